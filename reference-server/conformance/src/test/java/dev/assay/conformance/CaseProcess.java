@@ -102,7 +102,8 @@ final class CaseProcess {
       // It sets this in its own process when its server is started already.
       words.add("-Djute.maxbuffer=100");
     }
-    words.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    Optional.ofNullable(System.getProperty(ExternalServer.BROADCAST)).ifPresent(name -> words.add("-D" + ExternalServer.BROADCAST + "=" + name));
+words.addAll(List.of("-cp", System.getProperty("java.class.path")));
     words.addAll(LAUNCHER);
     words.add("--reports-dir=" + folder);
     cases.stream()

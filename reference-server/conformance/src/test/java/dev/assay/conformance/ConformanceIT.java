@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * Tests of ZooKeeper and Curator pass against the reference server. Properties say which: {@code
  * assay.cases}, a number or {@code all}; {@code assay.only}, a pattern for their names; {@code
  * assay.seed}, which draws them. {@code assay.nodes=3} runs an ensemble, {@code
- * assay.server=zookeeper} ZooKeeper itself.
+ * assay.server=zookeeper} ZooKeeper itself, {@code assay.broadcast=paxos} the other broadcast.
  */
 class ConformanceIT {
   private static final String ALL = "all";

@@ -32,7 +32,10 @@ final class ExternalServer {
   /** How many nodes there are. */
   static final String NODES = "assay.conformance.nodes";
 
-  /** The file that servers write to. */
+  /** The broadcast of the reference server, if one is asked for. */
+static final String BROADCAST = "assay.broadcast";
+
+/** The file that servers write to. */
   static final String LOG = "assay.conformance.log";
 
   private static final String PREFIX = "zookeeper.";
@@ -49,8 +52,10 @@ final class ExternalServer {
   private final int port;
   private final List<Process> nodes = new ArrayList<>();
 
-  private ExternalServer(int port) {
-    this.port = port;
+  /** Whether the test starts an ensemble itself, node by node: then one cannot serve alone. */
+private final boolean member;
+
+private ExternalServer(int port, boolean member) { this.port = port; this.member = member;
   }
 
   /** Returns when all nodes serve. */
@@ -61,7 +66,7 @@ final class ExternalServer {
     // itself.
     int port = wanted.equals(ANY_PORT) ? PortAssignment.unique() : Integer.parseInt(wanted);
     keys.put("clientPort", Integer.toString(port));
-    ExternalServer server = new ExternalServer(port);
+    ExternalServer server = new ExternalServer(port, keys.keySet().stream().filter(key -> key.matches("server\\.\\d+")).count() > 1);
     LIVE.add(server);
     try {
       List<Integer> ports = server.startNodes(keys);
@@ -85,7 +90,7 @@ final class ExternalServer {
       }
     }
     keys.putIfAbsent("4lw.commands.whitelist", "*");
-    keys.putIfAbsent("admin.enableServer", "false");
+    keys.putIfAbsent("admin.enableServer", "false"); Optional.ofNullable(System.getProperty(BROADCAST)).ifPresent(name -> keys.put("broadcast", name));
     given.stringPropertyNames().forEach(name -> keys.put(name, given.getProperty(name)));
     keys.putIfAbsent("clientPortAddress", "127.0.0.1");
     return keys;
@@ -94,7 +99,7 @@ final class ExternalServer {
   /** The ports of the nodes for clients. */
   private List<Integer> startNodes(Map<String, String> keys) throws IOException {
     int count = Integer.getInteger(NODES, 1);
-    if (count == 1) {
+    if (count == 1 || member) {
       nodes.add(process(keys));
       return List.of(port);
     }
@@ -170,14 +175,14 @@ final class ExternalServer {
     }
   }
 
-  private static boolean serves(int itsPort) {
+  private boolean serves(int itsPort) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), itsPort), 500);
       socket.setSoTimeout(1_000);
       socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();
       String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      return answer.startsWith("Zookeeper version") || answer.contains("not in the whitelist");
+      return (member && !answer.isEmpty()) || answer.startsWith("Zookeeper version") || answer.contains("not in the whitelist");
     } catch (IOException _) {
       return false;
     }

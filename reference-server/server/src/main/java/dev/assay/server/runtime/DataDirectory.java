@@ -2,17 +2,15 @@ package dev.assay.server.runtime;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 /**
- * A data directory that this process alone uses, as long as it is open. The kernel gives the lock
- * back when the process dies. The core's files are in a folder of their own, {@code state}.
+ * The directories that this process alone uses, as long as they are open. The kernel gives the
+ * locks back when the process dies. The core's files are in folders of their own, {@code state}.
  */
 final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
@@ -20,16 +18,65 @@ final class DataDirectory implements AutoCloseable {
   /** Where ZooKeeper keeps its data below the same directory. */
   private static final String ZOOKEEPERS = "version-2";
 
-  private final Path state;
-  private final FileChannel lock;
+  /** A file in dataDir that says that the log is in a dataLogDir. */
+  private static final String LOG_ELSEWHERE = "log-elsewhere";
 
-  private DataDirectory(Path state, FileChannel lock) {
-    this.state = state;
-    this.lock = lock;
+  private static final String SEGMENT = "log.";
+
+  private final List<FileChannel> locks = new ArrayList<>();
+  private final Folders folders;
+
+  /** Where the segments of the log lie, and where all else does; often the same. */
+  record Folders(Path log, Path snapshots) {
+    Path resolve(String file) {
+      return (file.startsWith(SEGMENT) ? log : snapshots).resolve(file);
+    }
   }
 
   /** Creates what is missing and locks; throws {@link StartFailure}. */
-  static DataDirectory open(Path directory) {
+  DataDirectory(Path data, Path log) {
+    try {
+      Path state = take(data);
+      boolean same = Files.exists(log) && Files.isSameFile(data, log);
+      folders = new Folders(logFolder(state, same ? data : log), state);
+    } catch (IOException e) {
+      close();
+      throw new StartFailure(StartFailure.CANNOT_CREATE, "cannot write the data directory " + data + ": " + e);
+    } catch (StartFailure e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** A log is never left behind: a node without its log would forget what it acknowledged. */
+  private Path logFolder(Path state, Path asked) throws IOException {
+    Path folder = asked.resolve("state");
+    boolean apart = !folder.equals(state);
+    if (holdsLog(state)) {
+      if (apart && holdsLog(folder)) {
+        throw new StartFailure(StartFailure.USAGE, "both %s and %s hold a log: keep it in one".formatted(state, folder));
+      }
+      if (apart) {
+        LOG.warn("the log stays in {}: stop the server, and move log.* to {}", state, folder);
+      }
+      return state;
+    }
+    Path mark = state.resolveSibling(LOG_ELSEWHERE);
+    if (Files.exists(mark) && !(apart && Files.isDirectory(folder))) {
+      throw new StartFailure(StartFailure.USAGE, "the log is not in %s: set dataLogDir as %s says".formatted(asked, mark));
+    }
+    if (apart) {
+      Files.writeString(mark, take(asked).toAbsolutePath().getParent() + "\n");
+    }
+    return folder;
+  }
+
+  private static boolean holdsLog(Path folder) {
+    String[] names = folder.toFile().list((_, name) -> name.startsWith(SEGMENT));
+    return names != null && names.length > 0;
+  }
+
+  private Path take(Path directory) throws IOException {
     if (Files.exists(directory.resolve(ZOOKEEPERS))) {
       throw new StartFailure(
           StartFailure.USAGE,
@@ -37,46 +84,35 @@ final class DataDirectory implements AutoCloseable {
                   + " does not ignore: set another dataDir")
               .formatted(directory, ZOOKEEPERS));
     }
-    Path state = directory.resolve("state");
-    try {
-      Files.createDirectories(state);
-      if (!Files.isWritable(state)) {
-        throw new StartFailure(
-            StartFailure.CANNOT_CREATE, "cannot write the data directory " + state);
-      }
-      FileChannel channel =
-          FileChannel.open(
-              directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      if (lock(channel)) {
-        return new DataDirectory(state, channel);
-      }
-      channel.close();
-    } catch (IOException e) {
-      throw new StartFailure(
-          StartFailure.CANNOT_CREATE, "cannot write the data directory " + directory + ": " + e);
+    Path state = Files.createDirectories(directory.resolve("state"));
+    if (!Files.isWritable(state)) {
+      throw new StartFailure(StartFailure.CANNOT_CREATE, "cannot write the data directory " + state);
     }
-    throw new StartFailure(
-        StartFailure.CANNOT_CREATE,
-        "the data directory " + directory + " is in use by another server");
+    locks.add(FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    if (!lock(locks.getLast())) {
+      throw new StartFailure(StartFailure.CANNOT_CREATE, "the data directory " + directory + " is in use by another server");
+    }
+    return directory.resolve("state");
   }
 
-  Path state() {
-    return state;
+  Folders folders() {
+    return folders;
   }
 
   @Override
   public void close() {
-    try {
-      lock.close();
-    } catch (IOException e) {
-      LOG.warn("cannot give back the lock of {}", state, e);
+    for (FileChannel lock : locks) {
+      try {
+        lock.close();
+      } catch (IOException e) {
+        LOG.warn("cannot give back the lock of a data directory", e);
+      }
     }
   }
 
   private static boolean lock(FileChannel channel) throws IOException {
     try {
-      FileLock lock = channel.tryLock();
-      return lock != null;
+      return channel.tryLock() != null;
     } catch (OverlappingFileLockException e) {
       return false;
     }

@@ -46,6 +46,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private static final Task END = new Task("sync", () -> {});
 
   private final Path directory;
+private final DataDirectory.Folders folders;
   private final LongSupplier tokens;
   private final Consumer<Event> events;
   private final long backlogLimit;
@@ -71,18 +72,18 @@ final class FileDisk implements Disk, AutoCloseable {
    * Opens the directory, which exists.
    *
    * @param name what the thread is called
+   * @param directory the one of the folders whose files this disk changes; it reads both
    * @param tokens gives each sync its own; called on the caller's thread
    * @param events takes {@link Event.Synced} and {@link Event.DiskFailed}, on the disk's thread
    * @param backlogLimitBytes so much may wait to be written; more is a failure of the disk
    */
   FileDisk(
-      String name,
-      Path directory,
+      String name, Path directory, DataDirectory.Folders folders,
       LongSupplier tokens,
       Consumer<Event> events,
       long backlogLimitBytes) {
     this.tokens = tokens;
-    this.directory = directory;
+    this.directory = directory; this.folders = folders;
     this.events = events;
     this.backlogLimit = backlogLimitBytes;
     this.thread = Thread.ofPlatform().name(name).daemon().start(this::run);
@@ -121,14 +122,14 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public void rename(String from, String to) {
-    Path target = directory.resolve(checked(to));
+    Path target = folders.resolve(checked(to));
     change(
         "rename of " + checked(from),
         () -> {
           forget(from);
           discard(to);
           Files.move(
-              directory.resolve(from),
+              folders.resolve(from),
               target,
               StandardCopyOption.ATOMIC_MOVE,
               StandardCopyOption.REPLACE_EXISTING);
@@ -141,7 +142,7 @@ final class FileDisk implements Disk, AutoCloseable {
         "delete of " + checked(file),
         () -> {
           discard(file);
-          Files.deleteIfExists(directory.resolve(file));
+          Files.deleteIfExists(folders.resolve(file));
         });
   }
 
@@ -168,8 +169,8 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public List<String> list() {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.map(file -> String.valueOf(file.getFileName())).sorted().toList();
+    try (Stream<Path> log = Files.list(folders.log()); Stream<Path> others = Files.list(folders.snapshots())) {
+return Stream.concat(log, others).map(file -> String.valueOf(file.getFileName())).distinct().sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list " + directory, e);
     }
@@ -177,7 +178,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public long size(String file) {
-    Path path = directory.resolve(checked(file));
+    Path path = folders.resolve(checked(file));
     try {
       return Files.exists(path) ? Files.size(path) : -1;
     } catch (IOException e) {
@@ -187,7 +188,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public byte[] read(String file, long offset, int length) {
-    Path path = directory.resolve(checked(file));
+    Path path = folders.resolve(checked(file));
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       long available = Math.max(0, channel.size() - offset);
       ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(length, available));
@@ -298,7 +299,7 @@ final class FileDisk implements Disk, AutoCloseable {
     }
     FileChannel channel =
         FileChannel.open(
-            directory.resolve(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            folders.resolve(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     open.put(file, channel);
     return channel;
   }

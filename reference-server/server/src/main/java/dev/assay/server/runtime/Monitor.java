@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * metrics. Whoever asks waits on a thread of his own for what the node's loop says.
  */
 record Monitor(
-    ServerConfig config, File files, NodeLoop loop, Node node, Clients clients, Standing standing) {
+    ServerConfig config, DataDirectory.Folders folders, NodeLoop loop, Node node, Clients clients, Standing standing) {
   private static final long ANSWER_SECONDS = 10;
 
   /** The version of the protocol that is spoken, for clients that look for one. */
@@ -209,7 +209,8 @@ record Monitor(
     lines.put("secureClientPort", config.secureClient().map(Address::port).orElse(-1));
     lines.put("dataDir", config.dataDirectory().toAbsolutePath());
     lines.put("dataDirSize", bytes("snapshot"));
-    lines.put("dataLogSize", bytes("log"));
+    lines.put("dataLogDir", folders.log().toAbsolutePath().resolve("..").normalize());
+lines.put("dataLogSize", bytes("log"));
     lines.put("tickTime", limits.tickMillis());
     lines.put("maxClientCnxns", limits.connectionsPerHost());
     lines.put("minSessionTimeout", config.core().minTimeoutMillis());
@@ -268,7 +269,8 @@ record Monitor(
 
   /** The size of the log's files, or of the snapshots. */
   private long bytes(String prefix) {
-    return files(files, prefix).mapToLong(File::length).sum();
+    Path folder = prefix.equals("log") ? folders.log() : folders.snapshots();
+return files(folder.toFile(), prefix).mapToLong(File::length).sum();
   }
 
   private static Stream<File> files(File folder, String prefix) {

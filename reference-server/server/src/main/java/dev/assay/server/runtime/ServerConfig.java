@@ -14,6 +14,7 @@ import java.util.Set;
  *
  * @param node this node's number
  * @param dataDirectory created when absent; no other process may use it
+ * @param logDirectory the same for the log; the data directory unless it has a disk of its own
  * @param client where clients are taken; port 0 for any free one
  * @param secureClient where clients are taken by TLS
  * @param admin where operators are answered by HTTP
@@ -33,7 +34,7 @@ import java.util.Set;
  */
 public record ServerConfig(
     int node,
-    Path dataDirectory,
+    Path dataDirectory, Path logDirectory,
     Address client,
     Optional<Address> secureClient,
     List<Address> admin,

@@ -34,7 +34,7 @@ final class ServerConfigReader {
   private static final String OWN =
       """
       tickTime initLimit syncLimit dataDir clientPort clientPortAddress secureClientPort \
-      minSessionTimeout maxSessionTimeout jute.maxbuffer \
+      minSessionTimeout maxSessionTimeout jute.maxbuffer dataLogDir \
       secureClientPortAddress maxClientCnxns maxCnxns maxClients peerType quorumListenOnAllIPs \
       quorumListen electionListen snapCount snapSizeLimitInKb txnLogSizeLimitInKb \
       4lw.commands.whitelist readonlymode.enabled admin.enableServer admin.serverPort \
@@ -96,9 +96,7 @@ final class ServerConfigReader {
     boolean readOnlyMode = settings.flag("readonlymode.enabled", false);
     ServerConfig.Limits limits = limits();
     return new ServerConfig(
-        node,
-        data,
-        client,
+        node, data, settings.find("dataLogDir").map(Setting::path).orElse(data), client,
         secure,
         admin(),
         peers(),

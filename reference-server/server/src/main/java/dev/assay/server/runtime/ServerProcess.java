@@ -72,8 +72,8 @@ public final class ServerProcess implements AutoCloseable {
     clientNetwork = new Network("clients-" + config.node(), Optional.empty());
     loop = new NodeLoop("node-" + config.node(), clock, new LoopListener());
     long backlogLimit = Runtime.getRuntime().maxMemory() / 4;
-    disk = disk("disk", data, backlogLimit);
-    snapshotDisk = disk("snapshots", data, backlogLimit);
+    disk = disk("disk", data.folders().log(), backlogLimit);
+    snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit);
     links =
         new PeerLinks(
             config.node(),
@@ -88,13 +88,13 @@ public final class ServerProcess implements AutoCloseable {
     clients = new Clients(config.limits(), clientNetwork, loop, this::deliver, this::told);
     node = factory.apply(new Machine());
     standing = new Standing(links, datagrams::unreachable, observer);
-    monitor = new Monitor(config, data.state().toFile(), loop, node, clients, standing);
+    monitor = new Monitor(config, data.folders(), loop, node, clients, standing);
   }
 
-  private FileDisk disk(String name, DataDirectory folder, long backlogLimit) {
+  private FileDisk disk(String name, Path folder, long backlogLimit) {
     return new FileDisk(
         name,
-        folder.state(),
+        folder, data.folders(),
         () -> ++lastSync,
         event -> loop.post(() -> deliver(event)),
         backlogLimit);
@@ -118,7 +118,7 @@ public final class ServerProcess implements AutoCloseable {
 
   static ServerProcess start(
       ServerConfig config, Consumer<String> observer, Function<Env, Node> factory) {
-    DataDirectory data = DataDirectory.open(config.dataDirectory());
+    DataDirectory data = new DataDirectory(config.dataDirectory(), config.logDirectory());
     ServerProcess process = new ServerProcess(config, data, observer, factory);
     try {
       process.loop.post(process.node::start);

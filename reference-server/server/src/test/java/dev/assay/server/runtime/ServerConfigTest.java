@@ -166,14 +166,13 @@ class ServerConfigTest {
   void saysWhatFollowsFromAFlagWithoutEffect() {
     assertThat(
             Options.parse(
-                    List.of("--data", "/d", "--set", "dataLogDir=/logs"),
+                    List.of("--data", "/d", "--set", "leaderServes=no"),
                     Map.of("znode.container.maxNeverUsedIntervalMs", "1000"))
                 .warnings())
         .containsExactly(
             "-Dznode.container.maxNeverUsedIntervalMs: znode.container.maxNeverUsedIntervalMs has"
                 + " no effect: a container that never had a child stays",
-            "--set: dataLogDir has no effect: the log lies in dataDir too: its disk must have room"
-                + " and speed for both");
+            "--set: leaderServes has no effect: the leader takes clients, too");
   }
 
   @Test
