@@ -12,6 +12,7 @@
   <description>The command line</description>
   <properties>
     <assay.module>dev.assay.cli</assay.module>
+    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>
@@ -71,6 +72,33 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Modules are built side by side, and tests here need these in the distribution. -->
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-system-zookeeper</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-system-etcd</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
   <build>

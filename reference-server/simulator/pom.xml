@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-server</artifactId>
+      <artifactId>assay-ring</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>

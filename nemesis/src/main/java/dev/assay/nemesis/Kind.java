@@ -52,7 +52,9 @@ public enum Kind {
   TRUNCATE(FaultKind.TRUNCATE, Track.DISK, ActionKind.TRUNCATE, 1),
   CLOCK_JUMP(FaultKind.CLOCK_JUMP, Track.CLOCK, ActionKind.CLOCK_JUMP, 1),
   CLOCK_SKEW(FaultKind.CLOCK_SKEW, Track.CLOCK, ActionKind.CLOCK_SKEW, 1),
-  CLOCK_DRIFT(FaultKind.CLOCK_DRIFT, Track.CLOCK, ActionKind.CLOCK_DRIFT, 1);
+  CLOCK_DRIFT(FaultKind.CLOCK_DRIFT, Track.CLOCK, ActionKind.CLOCK_DRIFT, 1),
+  /** An ensemble leaves a ring and joins it again, while other faults strike. */
+  RING_CHANGE(FaultKind.RING_CHANGE, Track.RING, ActionKind.RING_CHANGE, 1);
 
   private final FaultKind recorded;
   private final Track track;
@@ -144,7 +146,7 @@ public enum Kind {
    */
   Optional<String> group() {
     return switch (this) {
-      case CORE -> Optional.empty();
+      case CORE, RING_CHANGE -> Optional.empty();
       case UPGRADE, MEMBERSHIP -> Optional.of("changes");
       case POWER_LOSS -> Optional.of(Track.DISK.word());
       default -> Optional.of(track.word());
@@ -157,7 +159,8 @@ public enum Kind {
     PROCESS("process"),
     RESOURCES("resources"),
     DISK("disk"),
-    CLOCK("clock");
+    CLOCK("clock"),
+    RING("ring");
 
     private final String word;
 

@@ -176,12 +176,17 @@ public final class Schedule {
     List<Kind> known = new ArrayList<>(kinds.stream().map(Schedule::kind).distinct().toList());
     Collections.sort(known);
     boolean core = known.remove(Kind.CORE);
+    boolean ring = known.remove(Kind.RING_CHANGE);
     double limit = timeLimit.toNanos();
     double coreNanos = core ? Math.min(CORE_SPAN, limit / 2) : 0;
     List<PlannedFault> plan = new ArrayList<>();
     if (!known.isEmpty()) {
       double others = limit - coreNanos;
       plan.addAll(new Schedule(known, nodes, List.copyOf(moments), others, inTurns, seed).plan());
+    }
+    if (ring) {
+      plan =
+          RingSchedule.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
     }
     if (core) {
       Duration at = Duration.ofNanos((long) (limit - coreNanos * 0.95));

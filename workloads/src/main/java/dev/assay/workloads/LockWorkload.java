@@ -6,6 +6,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -106,18 +108,39 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
                 new Request.Create(witness(item), Conversation.NOTHING, Mode.EPHEMERAL),
                 new Request.Create(paths.of(lock), NumberText.of(item), Mode.EPHEMERAL))),
         "the acquisition",
-        _ -> token(lock, item, conversation),
+        _ -> acquired(lock, item, conversation),
         Map.of(Refusal.NODE_EXISTS, () -> conversation.fail(HELD)));
   }
 
+  /**
+   * On a ring positions begin anew when the lock moves. There the token is how often a child of the
+   * run's folder came or went, which a move keeps.
+   */
+  private void acquired(String lock, long item, Conversation conversation) {
+    if (!paths.moving()) {
+      token(lock, item, Coordination.Stat::czxid, conversation);
+      return;
+    }
+    conversation.confirm(
+        new Request.GetData(paths.root()),
+        reply -> {
+          if (reply instanceof Reply.Data folder) {
+            token(lock, item, _ -> folder.stat().childVersion(), conversation);
+          } else {
+            conversation.unknown("it was acquired, but then its folder was " + reply);
+          }
+        });
+  }
+
   /** A session sees what it has done. What is not its own node any more, it has lost already. */
-  private void token(String lock, long item, Conversation conversation) {
+  private void token(
+      String lock, long item, ToLongFunction<Coordination.Stat> token, Conversation conversation) {
     conversation.confirm(
         new Request.GetData(paths.of(lock)),
         reply -> {
           if (reply instanceof Reply.Data data && NumberText.shown(data.data()).equals(item)) {
             Map<String, Object> value = new LinkedHashMap<>();
-            value.put(TOKEN, data.stat().czxid());
+            value.put(TOKEN, token.applyAsLong(data.stat()));
             value.put(ITEM, item);
             conversation.ok(value, Long.toString(data.stat().czxid()));
           } else {

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * the number that is added; {@code list} reads the names of its children and sets a watch on them.
  *
  * <p>What an observation or a list shows says {@code late} where the system may tell of a change
- * later than it shows it.
+ * later than it shows it, and {@code wakes} on a ring, where a watch may fire on a new connection
+ * without a change.
  *
  * <p>An operation sets at most one watch, and what it shows is what the watch starts from: else it
  * would be open which events are due.
@@ -99,7 +100,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
     return TreeWorkload.value(operation, "a number is written or added");
   }
 
-  private static void observe(String path, Conversation conversation) {
+  private void observe(String path, Conversation conversation) {
     conversation.look(
         new Request.GetData(path, true),
         reply -> {
@@ -115,7 +116,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /** A read of what is absent sets no watch. */
-  private static void observeAbsent(String path, Conversation conversation) {
+  private void observeAbsent(String path, Conversation conversation) {
     conversation.look(
         new Request.Exists(path, true),
         reply -> {
@@ -130,17 +131,20 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
         });
   }
 
-  private static void shown(String what, Object state, long version, Conversation conversation) {
+  private void shown(String what, Object state, long version, Conversation conversation) {
     Map<String, Object> shown = new LinkedHashMap<>();
     shown.put(what, state);
     shown.put("version", version);
     if (!conversation.tellsBeforeAnswers()) {
       shown.put("late", true);
     }
+    if (paths.moving()) {
+      shown.put("wakes", true);
+    }
     conversation.ok(shown, null);
   }
 
-  private static void list(String folder, Conversation conversation) {
+  private void list(String folder, Conversation conversation) {
     conversation.look(
         new Request.GetChildren(folder, true),
         reply -> {

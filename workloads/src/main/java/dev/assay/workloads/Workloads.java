@@ -34,6 +34,10 @@ public final class Workloads {
           new Named("set", SetWorkload::new),
           new Named("watch", WatchWorkload::new));
 
+  /** Those whose nodes have nothing to do with each other, and may have different owners. */
+  private static final List<String> SPREAD =
+      List.of("append", "counter", "register", "register-local", "session");
+
   private record Named(String name, BiFunction<String, NodePaths, Workload> workload) {}
 
   private Workloads() {}
@@ -59,12 +63,25 @@ public final class Workloads {
     if (!scope.matches("[A-Za-z0-9-]{1,100}")) {
       throw new IllegalArgumentException("a scope is of letters, digits and dashes: " + scope);
     }
+    return named(name, new NodePaths(scope));
+  }
+
+  private static Workload named(String name, NodePaths paths) {
     return ALL.stream()
         .filter(known -> known.name.equals(name))
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException(KnownNames.unknown("workload", name, names())))
         .workload
-        .apply(name, new NodePaths(scope));
+        .apply(name, paths);
+  }
+
+  /**
+   * A workload for a ring of ensembles.
+   *
+   * @param key where its nodes lie if they must have one owner
+   */
+  public static Workload onRing(String name, String key) {
+    return named(name, SPREAD.contains(name) ? NodePaths.beside(key) : NodePaths.below(key));
   }
 }

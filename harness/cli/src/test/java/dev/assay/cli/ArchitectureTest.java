@@ -74,7 +74,7 @@ final class ArchitectureTest {
           Map.entry("generate", List.of("history")),
           Map.entry("checker", List.of("history")),
           Map.entry("core", List.of("checker")),
-          Map.entry("simulator", List.of("server", "core")),
+          Map.entry("simulator", List.of("ring", "core")),
           Map.entry("nemesis", List.of("core")),
           Map.entry("workloads", List.of("core")),
           Map.entry("cluster", List.of("core")),

@@ -32,7 +32,7 @@ record AssayProcess(int exitCode, String out, String err) {
 
   /** Begins a command, with results below a folder; what it says is in files there. */
   static Process begin(Path folder, String... arguments) throws IOException {
-    return begin(folder, List.of("-Xmx1g"), arguments);
+    return begin(folder, List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), arguments);
   }
 
   /** The same with these options of Java for the heap. */

@@ -31,8 +31,14 @@ class BenchIT {
             "--json");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out().lines())
-        .hasSize(9)
-        .allSatisfy(line -> assertThat(line).contains("\"peer\":\"zookeeper\"", "\"ratio\":"))
+        .hasSize(18)
+        .allSatisfy(line ->
+            assertThat(line)
+                .contains(
+                    line.contains("server.paxos.")
+                        ? "\"peer\":\"reference\""
+                        : "\"peer\":\"zookeeper\"",
+                    "\"ratio\":"))
         .anySatisfy(line -> assertThat(line).contains("\"name\":\"server.sync-reads.p99\""));
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--peer", "none");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -29,7 +29,8 @@ record Checkout(Path folder) {
     String script =
         """
         #!/bin/sh
-        exec %s -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \\
+        exec %s -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \\
+          --enable-native-access=ALL-UNNAMED \\
           -Dassay.home=%s -Dassay.dist=%s -cp %s dev.assay.cli.Main "$@"
         """
             .formatted(

@@ -34,7 +34,9 @@ record LocalRepository(Path folder) {
     for (String module : tree.modules()) {
       Path pom = tree.root().resolve(module).resolve("pom.xml");
       String artifact = found(ARTIFACT, Files.readString(pom));
-      install(folder, artifact, version, pom, artifact + "-" + version + ".jar");
+      if (Files.isDirectory(pom.resolveSibling("src/main/java"))) {
+        install(folder, artifact, version, pom, artifact + "-" + version + ".jar");
+      }
     }
     return new LocalRepository(folder);
   }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("runs")
 class OwnServerIT {
   /** Operations a second, so that several runs find room on two cores. */
   private static final String RATE = "300";
@@ -81,7 +82,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("runs")
   void itRunsInAContainerToo() throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--cluster", "docker", "--time-limit", "12s", "--seed", "11", "--json");
@@ -95,7 +95,6 @@ class OwnServerIT {
   /** Until the bug shows, however few operations a busy machine allows. */
   @ParameterizedTest
   @ValueSource(strings = {"stale", "lost"})
-  @Tag("runs")
   void aRunEndsEarlyOnceAPromiseIsBroken(String bug) throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
@@ -123,7 +122,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("runs")
   void theSuiteJudgesItWithTheWorkloadsThatItServes() throws IOException, InterruptedException {
     AssayProcess good = suite("4s", "--faults", "kill");
     assertThat(good.exitCode()).as(good.err()).isZero();
@@ -136,7 +134,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("runs")
   void whatIsAcknowledgedBeforeItIsOnDiskIsLostWithThePower()
       throws IOException, InterruptedException {
     AssayProcess run =
@@ -233,7 +230,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("runs")
   void aClientMayBeAProgram() throws IOException, InterruptedException {
     Path place = place();
     AssayProcess run = byProgram(place, program("good"), "--time-limit", "15s", "--json");
@@ -246,7 +242,6 @@ class OwnServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"dies", "rubbish", "strange-id"})
-  @Tag("runs")
   void aProgramThatGoesWrongNeverMakesAFalseVerdict(String habit)
       throws IOException, InterruptedException {
     Path place = place();
@@ -263,7 +258,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("runs")
   void theClientInPythonWorks() throws IOException, InterruptedException {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0,

@@ -7,6 +7,7 @@ import dev.assay.cluster.node.EndpointCluster;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.lab.RingRuns;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.SimCluster;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class AvailableFaults {
     boolean peers = !outside && (tested == null || !tested.peerPorts().isEmpty());
     boolean leader = !outside && (tested == null || tested.saysWhoLeads());
     Capabilities can =
-        of(cluster)
+        UsageException.unlessGiven(() -> RingRuns.capabilities(of(cluster), settings))
             .without(tested == null ? Map.of() : NodeVersions.unsupportedActions(settings, tested));
     return new FaultKinds.Means(can.actions(), can.lacking(), peers, leader);
   }

@@ -32,6 +32,7 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.Workload;
@@ -39,12 +40,12 @@ import dev.assay.engine.system.KnownHoles;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.system.Versions;
 import dev.assay.lab.FaultPlans;
+import dev.assay.lab.RingRuns;
 import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.report.history.RunProgress;
-import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,7 +204,7 @@ public final class RealRun {
       SystemUnderTest system, RunFiles files, List<PlannedFault> plan, Stopwatch clock)
       throws IOException, InterruptedException {
     String scope = scope(files);
-    Workload workload = Workloads.named(spec.workload(), scope);
+    Workload workload = RingRuns.workload(spec, scope);
     CompletableFuture<RunCompletion> crashed = new CompletableFuture<>();
     // The interruption is closed last: until then the virtual machine waits for the rest.
     try (Interruption interruption = Interruption.watch();
@@ -213,14 +214,15 @@ public final class RealRun {
         RealCluster cluster = open(system, files)) {
       CompletableFuture<Guarantee> broken = new CompletableFuture<>();
       ClientLines lines = new ClientLines(progress.before(watched(writer, broken)), driver);
+      Cluster faulty = RingMover.around(cluster, driver, spec.settings());
       Runner runner =
           new Runner(
               new RunParts(
                   spec,
                   plan,
                   driver,
-                  cluster,
-                  new PlannedNemesis(cluster, driver, lines),
+                  faulty,
+                  new PlannedNemesis(faulty, driver, lines),
                   workload,
                   clients(system, workload, cluster, scope),
                   lines),

@@ -2,10 +2,12 @@ package dev.assay.engine;
 
 import dev.assay.checker.KnownNames;
 import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.engine.system.Systems;
+import dev.assay.lab.RingRuns;
 import dev.assay.lab.hunt.Hunt;
 import dev.assay.lab.hunt.Hunts;
 import dev.assay.nemesis.FaultKinds;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,14 +79,43 @@ public record RunRequest(
     if (!faults.isEmpty()) {
       words = faults;
     }
+    words = withRingChanges(words, base);
     List<ChosenRun> all = new ArrayList<>();
     List<String> asked = sameCluster() ? base.faults() : words;
     for (String workload : workloads.isEmpty() ? List.of(base.workload()) : workloads) {
       RunSpec spec = inTime(spec(base, workload, asked, drawn), asked);
+      requireRingPossible(spec);
       boolean same = from != null && spec.equals(base);
       all.add(new ChosenRun(spec, words, same ? plan : null, own.brought()));
     }
     return all;
+  }
+
+  /** On a ring, changes of the ring belong to the groups that mix faults. */
+  private List<String> withRingChanges(List<String> words, RunSpec base) {
+    boolean ring = UsageException.unlessGiven(() -> RingRuns.ensembles(settings(base))) > 1;
+    String change = ActionKind.RING_CHANGE.word();
+    return ring && (words.contains("mixed") || words.contains("all"))
+        ? Stream.concat(words.stream(), Stream.of(change)).distinct().toList()
+        : words;
+  }
+
+  private Map<String, String> settings(RunSpec base) {
+    Map<String, String> both = new TreeMap<>(base.settings());
+    both.putAll(settings);
+    return both;
+  }
+
+  private static void requireRingPossible(RunSpec spec) {
+    if (spec.settings().containsKey(RingRuns.ENSEMBLES)
+        && !spec.system().equals(DEFAULTS.system())) {
+      throw new UsageException("only the reference server forms a ring: leave --ensembles out");
+    }
+    try {
+      RingRuns.requireServed(spec.workload(), spec.settings());
+    } catch (IllegalArgumentException unserved) {
+      throw new UsageException(unserved);
+    }
   }
 
   /** On virtual time there is time for all of them. */
@@ -114,7 +146,7 @@ public record RunRequest(
     return DEFAULTS
         .withWorkload(hunt.scene().workload())
         .withFaults(simulated || !processes ? hunt.scene().faults() : hunt.realFaults())
-        .withSettings(simulated ? Map.of() : hunt.realSettings());
+        .withSettings(hunt.enabling(simulated ? Map.of() : hunt.realSettings()));
   }
 
   private static Hunt hunt(String bug) {
@@ -133,8 +165,7 @@ public record RunRequest(
     String counted = outside ? "the number of --endpoints" : "--nodes";
     int count = UsageException.within(counted, wanted, 1, MOST_NODES);
     int clients = concurrency == null ? base.concurrency() : concurrency;
-    Map<String, String> all = new TreeMap<>(base.settings());
-    all.putAll(settings);
+    Map<String, String> all = settings(base);
     String seeded = bug == null ? base.bug() : bug;
     if (!seeded.isEmpty()) {
       hunt(seeded);
@@ -247,7 +278,7 @@ public record RunRequest(
    */
   public static final class ReferenceSettings {
     /** What the clusters read themselves. */
-    private static final Set<String> OF_CLUSTERS = Set.of("firstPort", "image");
+    private static final Set<String> OF_CLUSTERS = Set.of("firstPort", "image", RingRuns.ENSEMBLES);
 
     private static final String BUG = "bug";
     private static final String OWN = "; for a server of your own say --plugin JAR, too";

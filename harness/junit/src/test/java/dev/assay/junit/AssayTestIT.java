@@ -18,6 +18,7 @@ import org.opentest4j.TestAbortedException;
 import own.HttpRegisters;
 
 /** On real processes: the server of the example, from this class path, and the reference server. */
+@Tag("runs")
 final class AssayTestIT {
   private static final String ENGINE = "DOCKER_HOST";
 
@@ -141,19 +142,16 @@ final class AssayTestIT {
   }
 
   @Test
-  @Tag("runs")
   void aServerOfTheClassPathIsRunInAContainer() throws IOException {
     passesInContainers("isGoodInAContainer(dev.assay.junit.AssayRun)");
   }
 
   @Test
-  @Tag("runs")
   void assaysOwnSystemsAreRunInContainers() throws IOException {
     passesInContainers("isContained");
   }
 
   @Test
-  @Tag("runs")
   void assaysOwnSystemsAreFoundThroughTheVariable() {
     Ran ran = Ran.method(Examples.class, "isTheReference");
     assertThat(ran.ends()).isEmpty();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.opentest4j.AssertionFailedError;
@@ -73,6 +74,7 @@ final class AssayTestTest {
   }
 
   @Test
+  @Tag("runs")
   void eachSeedIsATestOfItsName() {
     Ran ran = Ran.method(Examples.class, "severalSeeds");
     assertThat(ran.names()).containsExactly("[1] seed 1", "[2] seed 2", "[3] seed 3");
@@ -80,6 +82,7 @@ final class AssayTestTest {
   }
 
   @Test
+  @Tag("runs")
   void freshSeedsAreDrawnAndSaid() {
     Ran ran = Ran.method(Examples.class, "freshSeeds");
     assertThat(ran.names()).hasSize(2).allMatch(name -> name.matches("\\[\\d] seed \\d+"));

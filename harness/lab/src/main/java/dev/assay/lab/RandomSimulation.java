@@ -5,7 +5,6 @@ import dev.assay.core.run.Seed;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Kind;
 import dev.assay.simulator.Ensemble;
-import dev.assay.simulator.SimCluster;
 import dev.assay.simulator.WorldSettings;
 import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
@@ -55,15 +54,10 @@ public final class RandomSimulation {
     int voters = List.of(1, 3, 3, 3, 5).get(dice.nextInt(5));
     int observers = voters > 3 ? 0 : List.of(0, 0, 1, 2).get(dice.nextInt(4));
     int nodes = voters + observers;
-    List<String> all = FaultKinds.expand(List.of("all"), nodes, SimCluster.ACTIONS);
-    List<String> kinds = new ArrayList<>(all.stream().filter(_ -> dice.nextInt(3) > 0).toList());
-    if (kinds.isEmpty()) {
-      kinds.addAll(all);
-    }
-    if (voters > 2) {
-      kinds.add(Kind.CORE.word());
-    }
-    List<String> workloads = Workloads.names();
+    List<String> kinds = kinds(dice, nodes, voters, fixed);
+    List<String> workloads = new ArrayList<>(Workloads.names());
+    workloads.removeAll(RingRuns.unserved(fixed).keySet());
+
     RunSpec spec =
         new RunSpec(
             "reference",
@@ -86,6 +80,22 @@ public final class RandomSimulation {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.putAll(fixed);
     return completed(spec.withSettings(settings));
+  }
+
+  private static List<String> kinds(
+      RandomGenerator dice, int nodes, int voters, Map<String, String> fixed) {
+    List<String> all = FaultKinds.expand(List.of("all"), nodes, RingRuns.simulated(fixed));
+    List<String> kinds = new ArrayList<>(all.stream().filter(_ -> dice.nextInt(3) > 0).toList());
+    if (kinds.isEmpty()) {
+      kinds.addAll(all);
+    }
+    if (voters > 2) {
+      kinds.add(Kind.CORE.word());
+    }
+    if (RingRuns.ensembles(fixed) > 1) {
+      kinds.add(Kind.RING_CHANGE.word());
+    }
+    return kinds;
   }
 
   /**
@@ -152,7 +162,8 @@ public final class RandomSimulation {
    */
   static WorldSettings world(RunSpec spec) {
     Map<String, String> settings = new TreeMap<>(spec.settings());
-    settings.keySet().removeAll(List.of(DRILL, FAULT_MILLIS, MOMENTS, SALT));
+    settings.keySet().removeAll(List.of(DRILL, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));
+    RingRuns.requireServed(spec.workload(), spec.settings());
     return WorldSettings.of(settings);
   }
 }

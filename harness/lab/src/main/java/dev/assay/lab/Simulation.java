@@ -13,22 +13,28 @@ import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.runner.RunnerSettings;
+import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Workload;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.PlannedNemesis;
+import dev.assay.nemesis.RingCluster;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.simulator.Ensemble;
 import dev.assay.simulator.Invariants;
 import dev.assay.simulator.SimCluster;
+import dev.assay.simulator.SimRing;
 import dev.assay.simulator.Traffic;
 import dev.assay.simulator.World;
 import dev.assay.simulator.WorldSettings;
-import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -127,34 +133,73 @@ public final class Simulation {
         plan,
         played.history(),
         judgement,
-        played.invariants().broken(),
+        played.broken(),
         world.traceHash(),
-        played.ensemble().moments(),
+        played.moments(),
         world.now());
   }
 
   /** A run that is not judged yet. */
-  private record Played(List<Entry> history, Invariants invariants, Ensemble ensemble) {}
+  private record Played(
+      List<Entry> history,
+      List<String> broken,
+      SortedMap<String, Long> moments,
+      List<Long> answers) {}
+
+  /** Runs it, and says how many requests each ensemble has answered. */
+  public static List<Long> answers(RunSpec spec) {
+    return play(spec, FaultPlans.of(spec), Inside.IGNORED, world(spec), Traffic.unheard())
+        .answers();
+  }
 
   private static Played play(
       RunSpec spec, List<PlannedFault> plan, Inside inside, World world, Traffic traffic) {
-    Invariants invariants = new Invariants(inside == Inside.WATCHED);
-    Ensemble ensemble =
-        RandomSimulation.world(spec).ensemble(world, spec.nodes(), bugs(spec), invariants);
-    if (FaultKinds.actions(spec.faults()).contains(ActionKind.UPGRADE)) {
-      ensemble.beOld();
+    int ring = RingRuns.ensembles(spec.settings());
+    Map<Ensemble, Invariants> watched = new LinkedHashMap<>();
+    for (int index = 0; index < Math.max(1, ring); index++) {
+      Invariants invariants = new Invariants(inside == Inside.WATCHED);
+      Seed seed = index == 0 ? world.seed() : world.seed().fork("ensemble").fork(index);
+      watched.put(
+          RandomSimulation.world(spec).ensemble(world, seed, spec.nodes(), bugs(spec), invariants),
+          invariants);
     }
-    ensemble.listen(traffic);
-    SimCluster cluster = new SimCluster(ensemble);
-    invariants.watch(ensemble);
-    List<Entry> history = drive(spec, plan, world, cluster);
-    invariants.end(ensemble);
-    return new Played(history, invariants, ensemble);
+    List<Ensemble> ensembles = List.copyOf(watched.keySet());
+    if (FaultKinds.actions(spec.faults()).contains(ActionKind.UPGRADE)) {
+      ensembles.getFirst().beOld();
+    }
+    ensembles.getFirst().listen(traffic);
+    Driven driven = driven(spec, ensembles);
+    watched.forEach((ensemble, invariants) -> invariants.watch(ensemble));
+    List<Entry> history = drive(spec, plan, world, driven.cluster, driven.sessions);
+    List<String> broken = new ArrayList<>();
+    SortedMap<String, Long> moments = new TreeMap<>();
+    watched.forEach((ensemble, invariants) -> {
+      invariants.end(ensemble);
+      broken.addAll(invariants.broken());
+      ensemble.moments().forEach((moment, times) -> moments.merge(moment, times, Long::sum));
+    });
+    return new Played(history, broken, moments, ensembles.stream().map(Ensemble::answers).toList());
+  }
+
+  private record Driven(Cluster cluster, Coordination.Factory sessions) {}
+
+  private static Driven driven(RunSpec spec, List<Ensemble> ensembles) {
+    Ensemble first = ensembles.getFirst();
+    if (RingRuns.ensembles(spec.settings()) == 0) {
+      SimCluster cluster = new SimCluster(first);
+      return new Driven(cluster, cluster);
+    }
+    SimRing ring = new SimRing(ensembles, bugs(spec));
+    return new Driven(new RingCluster(ring, first.world(), ensembles.size(), ring::move), ring);
   }
 
   private static List<Entry> drive(
-      RunSpec spec, List<PlannedFault> plan, World world, SimCluster cluster) {
-    Workload workload = Workloads.named(spec.workload());
+      RunSpec spec,
+      List<PlannedFault> plan,
+      World world,
+      Cluster cluster,
+      Coordination.Factory sessions) {
+    Workload workload = RingRuns.workload(spec, "run");
     List<Entry> history = new ArrayList<>();
     RunParts parts =
         new RunParts(
@@ -164,7 +209,7 @@ public final class Simulation {
             cluster,
             new PlannedNemesis(cluster, world),
             workload,
-            (_, node) -> workload.client(cluster.open(node)),
+            (_, node) -> workload.client(sessions.open(node)),
             history::add);
     CompletableFuture<RunCompletion> end =
         new Runner(parts, RunnerSettings.of(spec.timeLimitMillis(), recoveryMillis(spec))).start();

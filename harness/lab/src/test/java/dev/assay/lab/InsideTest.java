@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.run.RunSpec;
 import dev.assay.server.bug.SeededBug;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class InsideTest {
   }
 
   @Test
+  @Tag("simulation")
   void nothingIsLookedAtWhenSwitchedOff() {
     RunSpec spec = spec(1, SeededBug.REPLY_BEFORE_COMMIT);
     Simulation.Result looked = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.WATCHED);

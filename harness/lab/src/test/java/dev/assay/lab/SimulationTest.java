@@ -6,12 +6,14 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.simulator.Traffic;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
   private static final int SEEDS = 60;
 
   @Test
+  @Tag("simulation")
   void theServerKeepsItsPromisesAndEveryWayToSynchroniseIsSeen() throws InterruptedException {
     SimulationBatch.Summary summary =
         SimulationBatch.run(
@@ -52,6 +54,7 @@ class SimulationTest {
 
   /** Nodes of an older version are replaced one by one, while others fail. */
   @Test
+  @Tag("simulation")
   void aRollingUpgradeIsSeenByNobody() {
     for (long seed = 1; seed <= 10; seed++) {
       RunSpec spec =

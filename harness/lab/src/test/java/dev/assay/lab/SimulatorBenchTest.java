@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulatorBenchTest {
@@ -18,6 +19,7 @@ class SimulatorBenchTest {
   }
 
   @Test
+  @Tag("simulation")
   void aRoundSaysWhatItCameTo() throws InterruptedException {
     List<SimulatorBench.Round> heard = new ArrayList<>();
     long[] clock = {0};

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens reports in a real browser and uses them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("runs")
 final class ReportIT {
   private static final String RANGE = "document.getElementById('timeline-range').textContent";
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -102,8 +103,9 @@ final class CaseProcess {
       // It sets this in its own process when its server is started already.
       words.add("-Djute.maxbuffer=100");
     }
-    Optional.ofNullable(System.getProperty(ExternalServer.BROADCAST)).ifPresent(name -> words.add("-D" + ExternalServer.BROADCAST + "=" + name));
-words.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    Optional.ofNullable(System.getProperty(ExternalServer.BROADCAST))
+        .ifPresent(name -> words.add("-D" + ExternalServer.BROADCAST + "=" + name));
+    words.addAll(List.of("-cp", System.getProperty("java.class.path")));
     words.addAll(LAUNCHER);
     words.add("--reports-dir=" + folder);
     cases.stream()

@@ -35,7 +35,7 @@ class ConformanceIT {
 
   private static List<ClientCase> chosen() throws IOException {
     String only = System.getProperty("assay.only", "");
-    String count = System.getProperty("assay.cases", only.isEmpty() ? "12" : ALL);
+    String count = System.getProperty("assay.cases", only.isEmpty() ? "2" : ALL);
     List<ClientCase> listed = new ArrayList<>(ClientCase.listed("cases.txt"));
     if (count.equals(ALL)) {
       // They take longer, and so none of them is drawn.

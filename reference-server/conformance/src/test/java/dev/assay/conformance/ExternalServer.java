@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,9 +34,9 @@ final class ExternalServer {
   static final String NODES = "assay.conformance.nodes";
 
   /** The broadcast of the reference server, if one is asked for. */
-static final String BROADCAST = "assay.broadcast";
+  static final String BROADCAST = "assay.broadcast";
 
-/** The file that servers write to. */
+  /** The file that servers write to. */
   static final String LOG = "assay.conformance.log";
 
   private static final String PREFIX = "zookeeper.";
@@ -53,9 +54,11 @@ static final String BROADCAST = "assay.broadcast";
   private final List<Process> nodes = new ArrayList<>();
 
   /** Whether the test starts an ensemble itself, node by node: then one cannot serve alone. */
-private final boolean member;
+  private final boolean member;
 
-private ExternalServer(int port, boolean member) { this.port = port; this.member = member;
+  private ExternalServer(int port, boolean member) {
+    this.port = port;
+    this.member = member;
   }
 
   /** Returns when all nodes serve. */
@@ -66,7 +69,9 @@ private ExternalServer(int port, boolean member) { this.port = port; this.member
     // itself.
     int port = wanted.equals(ANY_PORT) ? PortAssignment.unique() : Integer.parseInt(wanted);
     keys.put("clientPort", Integer.toString(port));
-    ExternalServer server = new ExternalServer(port, keys.keySet().stream().filter(key -> key.matches("server\\.\\d+")).count() > 1);
+    ExternalServer server =
+        new ExternalServer(
+            port, keys.keySet().stream().filter(key -> key.matches("server\\.\\d+")).count() > 1);
     LIVE.add(server);
     try {
       List<Integer> ports = server.startNodes(keys);
@@ -90,7 +95,9 @@ private ExternalServer(int port, boolean member) { this.port = port; this.member
       }
     }
     keys.putIfAbsent("4lw.commands.whitelist", "*");
-    keys.putIfAbsent("admin.enableServer", "false"); Optional.ofNullable(System.getProperty(BROADCAST)).ifPresent(name -> keys.put("broadcast", name));
+    keys.putIfAbsent("admin.enableServer", "false");
+    Optional.ofNullable(System.getProperty(BROADCAST))
+        .ifPresent(name -> keys.put("broadcast", name));
     given.stringPropertyNames().forEach(name -> keys.put(name, given.getProperty(name)));
     keys.putIfAbsent("clientPortAddress", "127.0.0.1");
     return keys;
@@ -182,7 +189,9 @@ private ExternalServer(int port, boolean member) { this.port = port; this.member
       socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();
       String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      return (member && !answer.isEmpty()) || answer.startsWith("Zookeeper version") || answer.contains("not in the whitelist");
+      return (member && !answer.isEmpty())
+          || answer.startsWith("Zookeeper version")
+          || answer.contains("not in the whitelist");
     } catch (IOException _) {
       return false;
     }

@@ -1,11 +1,13 @@
 package dev.assay.simulator;
 
+import dev.assay.core.run.Seed;
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.client.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of one world, what is done to them, and who watches. */
@@ -18,6 +20,9 @@ public final class Ensemble {
   private final List<Observer> observers = new ArrayList<>();
   private Traffic traffic = Traffic.unheard();
   private int observing;
+  private long answers;
+  private final Seed seed;
+  private BiPredicate<Integer, Connection> door = (number, link) -> node(number).acceptClient(link);
 
   /** Hears of everything that happens inside. */
   public interface Observer {
@@ -39,8 +44,14 @@ public final class Ensemble {
   }
 
   public Ensemble(World world, int size, Program.Factory factory) {
+    this(world, world.seed(), size, factory);
+  }
+
+  /** One of several in a world, each with a seed of its own. */
+  Ensemble(World world, Seed seed, int size, Program.Factory factory) {
     this.world = world;
-    this.network = new Network(world);
+    this.seed = seed;
+    this.network = new Network(world, seed);
     this.factory = factory;
     for (int number = 1; number <= size; number++) {
       nodes.add(new SimNode(world, network, this, number));
@@ -91,6 +102,20 @@ public final class Ensemble {
   /** The names of the nodes whose majority makes a quorum. */
   public List<String> voters() {
     return names().subList(0, size() - observing);
+  }
+
+  Seed seed() {
+    return seed;
+  }
+
+  /** Lets something else than the servers take the connections of the harness's clients. */
+  void door(BiPredicate<Integer, Connection> other) {
+    door = other;
+  }
+
+  /** Whether a node takes the connection of one of the harness's clients. */
+  boolean accept(int number, Connection link) {
+    return door.test(number, link);
   }
 
   Network network() {
@@ -167,7 +192,13 @@ public final class Ensemble {
     observers.forEach(observer -> observer.halted(node, reason, provoked));
   }
 
+  /** How many requests of clients its servers have answered. */
+  public long answers() {
+    return answers;
+  }
+
   void replied(String node, ClientReply reply) {
+    answers += reply instanceof ClientReply.Answer ? 1 : 0;
     observers.forEach(observer -> observer.replied(node, reply));
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.core.run.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -60,9 +61,9 @@ final class Network {
     void closed();
   }
 
-  Network(World world) {
+  Network(World world, Seed seed) {
     this.world = world;
-    this.random = world.seed().fork("network").random();
+    this.random = seed.fork("network").random();
   }
 
   World world() {

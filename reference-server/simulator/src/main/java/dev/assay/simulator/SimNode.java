@@ -42,8 +42,8 @@ final class SimNode implements Env {
     this.ensemble = ensemble;
     this.number = number;
     this.name = Ensemble.name(number);
-    this.disk = new SimDisk(world, world.seed().fork("disk-" + number).random());
-    this.random = world.seed().fork("node-" + number).random();
+    this.disk = new SimDisk(world, ensemble.seed().fork("disk-" + number).random());
+    this.random = ensemble.seed().fork("node-" + number).random();
     this.memory = new Memory(name, disk, links);
     this.clock = new SimClock(world);
     this.timers = new Timers(world, clock, token -> held.offer(new Event.TimerFired(token)));
@@ -64,6 +64,11 @@ final class SimNode implements Env {
 
   void level(int newest) {
     level = newest;
+  }
+
+  /** Another number after each start and each end of its process. */
+  long incarnation() {
+    return incarnation;
   }
 
   boolean paused() {

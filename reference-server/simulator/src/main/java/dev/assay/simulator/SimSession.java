@@ -489,7 +489,7 @@ final class SimSession implements Coordination {
     }
 
     private boolean accepted(int node, ClientRequest.Connect hello) {
-      boolean accepted = !over && ensemble.node(node).acceptClient(link);
+      boolean accepted = !over && ensemble.accept(node, link);
       if (accepted) {
         send(hello);
       }

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.core.run.Seed;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.MemoryBudget;
@@ -220,6 +221,12 @@ public record WorldSettings(
    */
   public Ensemble ensemble(
       World world, int nodes, Set<SeededBug> bugs, DeliveryListener deliveries) {
+    return ensemble(world, world.seed(), nodes, bugs, deliveries);
+  }
+
+  /** The same for one of several in a world, each with a seed of its own. */
+  public Ensemble ensemble(
+      World world, Seed seed, int nodes, Set<SeededBug> bugs, DeliveryListener deliveries) {
     require(observers < nodes, OBSERVERS, "0 and " + (nodes - 1), observers);
     ServerProgram.Settings server =
         new ServerProgram.Settings(
@@ -231,7 +238,7 @@ public record WorldSettings(
             segmentBytes,
             MemoryBudget.of(memoryBytes, snapshotAfterBytes),
             bugs);
-    Ensemble ensemble = new Ensemble(world, nodes, ServerProgram.factory(server, deliveries));
+    Ensemble ensemble = new Ensemble(world, seed, nodes, ServerProgram.factory(server, deliveries));
     ensemble.observers(observers);
     shape(ensemble);
     return ensemble;

@@ -16,7 +16,7 @@ class NetworkTest {
   private static final Pair BACK = new Pair("b", "a");
 
   private World world = new World(new Seed(1));
-  private Network network = new Network(world);
+  private Network network = new Network(world, world.seed());
 
   /** One end of a connection: what it was told, in order; the text {@code closed} at its end. */
   private static final class End implements Network.Receiver {
@@ -38,7 +38,7 @@ class NetworkTest {
 
   private void fresh(long seed) {
     world = new World(new Seed(seed));
-    network = new Network(world);
+    network = new Network(world, world.seed());
     atA.told.clear();
     atB.told.clear();
   }

@@ -41,7 +41,8 @@ public enum FaultKind {
   TRUNCATE(Effect.WEAKENS, true),
   CLOCK_JUMP(Effect.WEAKENS, false),
   CLOCK_SKEW(Effect.WEAKENS, false),
-  CLOCK_DRIFT(Effect.WEAKENS, false);
+  CLOCK_DRIFT(Effect.WEAKENS, false),
+  RING_CHANGE(Effect.UNSETTLES, false);
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   final Effect effect;

@@ -34,6 +34,12 @@ record Registration(
         Boolean.TRUE.equals(fields.get("late")));
   }
 
+  /** Whether its event may come without a change once the connection was lost. */
+  boolean wakes() {
+    Entry completion = operation.completion();
+    return completion != null && Boolean.TRUE.equals(Events.fields(completion).get("wakes"));
+  }
+
   static String key(Entry entry) {
     String key = entry.key();
     if (key == null) {

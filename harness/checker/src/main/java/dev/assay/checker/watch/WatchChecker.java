@@ -226,6 +226,9 @@ public final class WatchChecker implements Checker {
         if (registration != null) {
           session(session).released(registration);
           session(session).told(event, registration);
+          if (registration.wakes() && !session(session).ofThisConnection(registration)) {
+            watcher.doubt();
+          }
           asked = true;
           toldLast.computeIfAbsent(session, _ -> new ArrayList<>()).add(watcher);
         }

@@ -20,7 +20,8 @@
  * system does not promise that its event comes before the change can be seen, as with etcd. Then
  * nothing is {@code missed}, since the event may still come; all else is promised. A registration
  * that failed may have been made all the same, after the change, and nothing is due from the one
- * before it any more.
+ * before it any more. A field {@code "wakes":true} says that the system may fire the watch without
+ * a change when the client sets it again on a new connection, as a ring of ensembles does.
  *
  * <p>and the clients' events {@code watch}: key, and value {@code {"change":c}} with {@code
  * created}, {@code deleted} or {@code data-changed}, which are about the key's data, or {@code

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of banks, right and wrong ones, against the definition read literally. */
+@Tag("judges")
 class BankDifferentialTest {
   private static final long SEED = 20_260_303;
   private static final List<Object> ACCOUNTS = List.of("a", "b", "c");

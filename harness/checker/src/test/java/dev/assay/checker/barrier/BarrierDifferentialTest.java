@@ -22,9 +22,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of barriers, against a slow check that tries all orders. */
+@Tag("judges")
 class BarrierDifferentialTest {
   private static final long SEED = 20_261_206;
   private static final List<String> STAGES = List.of("enter", "pass", "leave", "exit");

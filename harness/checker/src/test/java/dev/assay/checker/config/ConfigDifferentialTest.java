@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a watched key, against a slow check that tries all orders. */
+@Tag("judges")
 class ConfigDifferentialTest {
   private static final long SEED = 20_261_201;
   private static final Map<String, Object> SYNCED = Map.of("synced", true);

@@ -15,9 +15,11 @@ import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a counter, against a slow check that tries all orders. */
+@Tag("judges")
 class CounterDifferentialTest {
   private static final long SEED = 20_261_127;
 

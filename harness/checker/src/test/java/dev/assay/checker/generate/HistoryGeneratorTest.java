@@ -108,6 +108,7 @@ class HistoryGeneratorTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
+  @Tag("judges")
   void withoutAPlantAllIsValid(Subject model) {
     for (HistorySettings settings : small()) {
       List<Entry> history = HistoryGenerator.generate(model, settings);
@@ -124,6 +125,7 @@ class HistoryGeneratorTest {
 
   @ParameterizedTest
   @MethodSource("plants")
+  @Tag("judges")
   void aPlantIsFoundAndNamedAndShown(Subject model, String plant) {
     for (HistorySettings settings : small()) {
       List<Entry> history = new ArrayList<>();
@@ -154,6 +156,7 @@ class HistoryGeneratorTest {
   /** Without what is untrue of it, a plant is nothing but operations. */
   @ParameterizedTest
   @MethodSource("plants")
+  @Tag("judges")
   void nothingButWhatIsUntrueIsWrong(Subject model, String plant) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       List<Entry> history = new ArrayList<>();

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hints: right ones decide at once; wrong ones change no verdict. */
@@ -52,6 +53,7 @@ class HintedTest {
   }
 
   @Test
+  @Tag("judges")
   void aViolationInALargeTreeIsFoundInTheSubtreeThatHasIt() {
     List<Entry> entries =
         new ArrayList<>(

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counters to which one amount is always added: by the shortcut, against all orders. */
+@Tag("judges")
 class UniqueCounterDifferentialTest {
   private static final long SEED = 20_261_129;
   private static final int HISTORIES = Histories.count(10_000);

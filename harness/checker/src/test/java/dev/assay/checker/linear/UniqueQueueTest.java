@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class UniqueQueueTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("judges")
   void agreesWithAllOrders(boolean fifo) {
     QueueModel model = fifo ? FIFO : ANY;
     int invalid = 0;

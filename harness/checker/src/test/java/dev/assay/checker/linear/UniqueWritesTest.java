@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class UniqueWritesTest {
   @EnumSource(
       names = {"CONSTRAIN", "DROP"},
       value = FailedOps.class)
+  @Tag("judges")
   void agreesWithBruteForce(FailedOps failedOps) {
     RegisterModel model = new RegisterModel(failedOps, NilReads.ABSENT);
     int decided = 0;

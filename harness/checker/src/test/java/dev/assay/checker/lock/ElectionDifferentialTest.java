@@ -18,9 +18,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of an election, against a slow check that tries all that may have happened. */
+@Tag("judges")
 class ElectionDifferentialTest {
   private static final long SEED = 20_261_130;
 

@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a lock service, right and wrong ones, against a slow check. */
+@Tag("judges")
 class LockDifferentialTest {
   private static final long SEED = 20_260_302;
 

@@ -20,9 +20,11 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The check of trees against one that tries all orders on an obvious tree, on random histories. */
+@Tag("judges")
 class ZnodeDifferentialTest {
   private static final long SEED = 20_261_129;
   private static final Limits LIMITS = new Limits(10_000, 1L << 30);

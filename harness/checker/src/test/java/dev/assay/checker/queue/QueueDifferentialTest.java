@@ -18,9 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a queue, against a slow check that tries all orders. */
+@Tag("judges")
 class QueueDifferentialTest {
   private static final long SEED = 20_261_128;
 

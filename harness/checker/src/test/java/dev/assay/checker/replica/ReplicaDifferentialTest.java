@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a replicated tree, right and wrong ones, against the definition. */
+@Tag("judges")
 class ReplicaDifferentialTest {
   private static final long SEED = 20_260_304;
   private static final List<String> PATHS = List.of("/a", "/b", "/c");

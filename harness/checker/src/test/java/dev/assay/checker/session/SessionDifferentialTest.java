@@ -13,9 +13,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker against the obvious one, on thousands of random histories. */
+@Tag("judges")
 class SessionDifferentialTest {
   private static final long SEED = 20_261_001;
   private static final int ROUNDS = Histories.count(3_000);

@@ -22,12 +22,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random histories of a set, against a slow check: each element by itself is there or not, is added
  * and never goes away, and some order of its adds and of all reads explains who saw it.
  */
+@Tag("judges")
 class SetDifferentialTest {
   private static final long SEED = 20_261_129;
   private static final int NODES = 3;

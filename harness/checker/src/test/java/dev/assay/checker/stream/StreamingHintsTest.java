@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A growing tree's judge, by examples and against the checker of whole histories. */
@@ -159,6 +160,7 @@ class StreamingHintsTest {
   }
 
   @Test
+  @Tag("judges")
   void neverSaysYesWhereTheWholeCheckSaysNoAndSeldomGivesUp() {
     Map<Verdict, Integer> decided = new EnumMap<>(Verdict.class);
     Map<Verdict, Integer> all = new EnumMap<>(Verdict.class);

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A growing set judged as linearizable: by examples, against the whole check, and all orders. */
@@ -154,6 +155,7 @@ class StreamingLinearSetTest {
   }
 
   @Test
+  @Tag("judges")
   void agreesWithTheCheckerOfWholeHistoriesAtEachEntry() {
     Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);
     for (int round = 0; round < ROUNDS; round++) {
@@ -271,6 +273,7 @@ class StreamingLinearSetTest {
   }
 
   @Test
+  @Tag("judges")
   void whatIsOverIsForgotten() {
     StreamingLinearSet checker = new StreamingLinearSet(1 << 20);
     Lines lines = new Lines(checker::accept);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A growing set's judge, by examples and against the checker of whole histories. */
@@ -70,6 +71,7 @@ class StreamingSetTest {
   }
 
   @Test
+  @Tag("judges")
   void agreesWithTheCheckerOfWholeHistories() {
     Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);
     for (int round = 0; round < ROUNDS; round++) {
@@ -157,6 +159,7 @@ class StreamingSetTest {
   }
 
   @Test
+  @Tag("judges")
   void aMillionElementsOfFewRangesAreKeptInLittle() {
     StreamingSet checker = new StreamingSet(1 << 20);
     Lines lines = new Lines(checker::accept);

@@ -16,9 +16,11 @@ import org.jgrapht.GraphMetrics;
 import org.jgrapht.alg.connectivity.GabowStrongConnectivityInspector;
 import org.jgrapht.graph.DefaultDirectedGraph;
 import org.jgrapht.graph.DefaultEdge;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Components and shortest cycles of random graphs, against JGraphT's. */
+@Tag("judges")
 final class GraphOracleTest {
   private static final int RUNS = Histories.count(20_000);
   private static final int MOST_NODES = 24;

@@ -14,6 +14,7 @@ import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +83,7 @@ class ShortestCycleTest {
         "STRONG_SNAPSHOT_ISOLATION",
         "STRICT_SERIALIZABLE"
       })
+  @Tag("judges")
   void noCycleHasFewer(Consistency model) {
     int compared = 0;
     for (long seed = SEED; seed < SEED + HISTORIES; seed++) {

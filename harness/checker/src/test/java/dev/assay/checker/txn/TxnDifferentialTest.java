@@ -13,10 +13,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check of transactions against an oracle that tries all orders, on random histories. */
+@Tag("judges")
 class TxnDifferentialTest {
   private static final long SEED = 20_261_201;
 

@@ -397,4 +397,21 @@ class WatchCheckerTest {
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason()).contains("the memory was used up after 1 of 5 lines");
   }
+
+  @Test
+  void aWatchThatWakesMayFireWithoutAChangeOnANewConnectionAlone() {
+    String table =
+        """
+        1 0xa invoke observe x
+        1 0xa ok     observe x {'value':5,'version':0,'wakes':true}
+        1 0xa event  session - {'session':'0xa','state':'connected'}
+        1 0xa event  watch   x {'change':'data-changed'}
+        1 0xa invoke observe x
+        1 0xa ok     observe x {'value':5,'version':0}
+        """;
+    expectValid(table);
+    expect("before-data", table.replace("true", "false"));
+    expect("before-data", table.replaceAll(".*connected.*\n", ""));
+    expect("missed", table.replaceAll(".*changed.*\n", "").replace("0}", "1}"));
+  }
 }

@@ -12,10 +12,12 @@ import dev.assay.engine.bench.ServerBench.Measured;
 import dev.assay.engine.bench.ServerBench.Work;
 import dev.assay.engine.system.Systems;
 import dev.assay.lab.CheckerBench;
+import dev.assay.lab.RingRuns;
 import dev.assay.lab.SimulationBatch;
 import dev.assay.lab.SimulatorBench;
 import dev.assay.lab.SimulatorBench.Round;
 import dev.assay.report.text.TerminalText;
+import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +141,7 @@ public final class BenchCommand implements Runnable {
   @Command(
       name = "server",
       description = {
-        "Measures the reference server, and ZooKeeper beside it in turn.",
+        "Measures the reference server with both broadcasts, and ZooKeeper, in turn.",
         "Nodes are local processes; sessions are spread over them through the harness's proxy,"
             + " each",
         "with some requests open."
@@ -147,6 +149,9 @@ public final class BenchCommand implements Runnable {
       mixinStandardHelpOptions = true)
   static final class BenchServerCommand extends Benchmark {
     private static final String OWN = "reference";
+    private static final String PAXOS = "paxos";
+    private static final String RING = "ring";
+    private static final String RING_OF_ONE = "ring of 1";
 
     @Option(names = "--nodes", paramLabel = "N", description = "Nodes (3).")
     private int nodes = 3;
@@ -166,6 +171,12 @@ public final class BenchCommand implements Runnable {
     @Option(names = "--peer", paramLabel = "SYSTEM", description = "The peer (zookeeper).")
     private String peer = "zookeeper";
 
+    @Option(
+        names = "--ensembles",
+        paramLabel = "N",
+        description = "Also a ring of so many ensembles, beside a ring of one.")
+    private @Nullable Integer ensembles;
+
     @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
     private Path out = Path.of("results");
 
@@ -173,21 +184,49 @@ public final class BenchCommand implements Runnable {
     public Integer call() throws IOException, InterruptedException {
       ServerBench.Settings settings = settings();
       var _ = Systems.named(peer);
+      Map<String, Map<String, String>> contenders = contenders();
       Reaper.clean(out).forEach(System.err::println);
       Map<String, List<Measured>> all = new LinkedHashMap<>();
       for (int round = 0; round < rounds; round++) {
-        for (String system : List.of(OWN, peer)) {
-          List<Measured> measured = ServerBench.run(system, settings, out);
+        for (var contender : contenders.entrySet()) {
+          String system = contender.getKey();
+          List<Measured> measured =
+              ServerBench.run(
+                  system.equals(peer) ? peer : OWN, contender.getValue(), settings, out);
           all.computeIfAbsent(system, _ -> new ArrayList<>()).addAll(measured);
           measured.forEach(each -> told(system, each));
         }
       }
-      for (Work work : Work.values()) {
-        print(all, work, "per-second", "requests/s", Measured::perSecond);
-        print(all, work, "p50", "ms", Measured::p50);
-        print(all, work, "p99", "ms", Measured::p99);
+      compare(all, "server.", OWN, peer);
+      compare(all, "server.paxos.", PAXOS, OWN);
+      if (ensembles != null) {
+        compare(all, "server.ring.", RING, RING_OF_ONE);
       }
       return ExitCode.VALID;
+    }
+
+    /** What is measured, with the settings of its nodes. */
+    private Map<String, Map<String, String>> contenders() {
+      Map<String, Map<String, String>> all = new LinkedHashMap<>();
+      all.put(OWN, Map.of());
+      all.put(PAXOS, Map.of(BroadcastKind.KEY, PAXOS));
+      all.put(peer, Map.of());
+      if (ensembles != null) {
+        int count = UsageException.within("--ensembles", ensembles, 2, RingRuns.MOST_ENSEMBLES);
+        all.put(RING_OF_ONE, RingRuns.with(Map.of(), 1));
+        all.put(RING, RingRuns.with(Map.of(), count));
+      }
+      return all;
+    }
+
+    private void compare(Map<String, List<Measured>> all, String prefix, String one, String other) {
+      for (Work work : Work.values()) {
+        List<BenchFigure> own = figures(prefix, work, all.getOrDefault(one, List.of()));
+        List<BenchFigure> beside = figures(prefix, work, all.getOrDefault(other, List.of()));
+        for (int i = 0; i < own.size(); i++) {
+          own.get(i).against(other, beside.get(i).value()).print(json);
+        }
+      }
     }
 
     private ServerBench.Settings settings() {
@@ -209,18 +248,13 @@ public final class BenchCommand implements Runnable {
           each.p99());
     }
 
-    private void print(
-        Map<String, List<Measured>> all,
-        Work work,
-        String name,
-        String unit,
-        ToDoubleFunction<Measured> value) {
-      List<BenchFigure> figures = new ArrayList<>();
-      for (List<Measured> measured : all.values()) {
-        List<Measured> own = measured.stream().filter(each -> each.work() == work).toList();
-        figures.add(figure("server." + work.word() + "." + name, unit, own, value));
-      }
-      figures.getFirst().against(peer, figures.getLast().value()).print(json);
+    private static List<BenchFigure> figures(String prefix, Work work, List<Measured> all) {
+      List<Measured> own = all.stream().filter(each -> each.work() == work).toList();
+      String name = prefix + work.word();
+      return List.of(
+          figure(name + ".per-second", "requests/s", own, Measured::perSecond),
+          figure(name + ".p50", "ms", own, Measured::p50),
+          figure(name + ".p99", "ms", own, Measured::p99));
     }
   }
 

@@ -62,6 +62,9 @@ final class BugsHuntCommand implements Callable<Integer> {
   @Option(names = "--quick", description = "Only those that take few seeds.")
   private boolean quick;
 
+  @Option(names = "--paxos", description = "On Multi-Paxos, those that do not depend on ZAB.")
+  private boolean paxos;
+
   @Option(
       names = "--cluster",
       paramLabel = "KIND",
@@ -118,12 +121,14 @@ final class BugsHuntCommand implements Callable<Integer> {
     if (!clusters.contains(cluster)) {
       throw UsageException.unknown("cluster", cluster, clusters);
     }
+    List<HuntTarget> named = UsageException.unlessGiven(() -> Hunts.named(names));
     List<HuntTarget> chosen =
-        UsageException.unlessGiven(() -> Hunts.named(names)).stream()
-            .filter(target -> !quick || target.quick())
-            .filter(target ->
-                simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
-            .toList();
+        (paxos ? Hunts.onPaxos(named) : named)
+            .stream()
+                .filter(target -> !quick || target.quick())
+                .filter(target ->
+                    simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
+                .toList();
     if (chosen.isEmpty()) {
       throw new UsageException("nothing of what was named is hunted so: " + names);
     }
@@ -162,6 +167,7 @@ final class BugsHuntCommand implements Callable<Integer> {
     return PastedCommand.of("bugs", "hunt")
         + names.stream().map(name -> " " + name).collect(Collectors.joining())
         + (quick ? " --quick" : "")
+        + (paxos ? " --paxos" : "")
         + (simulated() ? "" : " --cluster " + cluster)
         + (count == USUAL_BASES ? "" : " --base-seeds " + count)
         + " --seed "

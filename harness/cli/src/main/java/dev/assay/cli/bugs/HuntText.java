@@ -9,6 +9,7 @@ import dev.assay.lab.hunt.Hunt;
 import dev.assay.lab.hunt.HuntResult;
 import dev.assay.lab.hunt.HuntScenario;
 import dev.assay.lab.hunt.HuntTarget;
+import dev.assay.lab.hunt.Hunts;
 import dev.assay.lab.hunt.RunFindings;
 import dev.assay.lab.hunt.Twin;
 import java.util.stream.Collectors;
@@ -81,7 +82,7 @@ final class HuntText {
   static String replay(HuntTarget target, RunFindings caught) {
     RunSpec spec = caught.spec();
     return switch (target) {
-      case Hunt hunt when spec.cluster().equals("sim") ->
+      case Hunt hunt when spec.cluster().equals("sim") && hunt.equals(Hunts.of(hunt.bug())) ->
           PastedCommand.of(
               "run", "--cluster", "sim", "--bug", hunt.name(), "--seed", "" + spec.seed());
       case Hunt _, Twin _ -> RepeatCommand.of(spec, spec.faults());

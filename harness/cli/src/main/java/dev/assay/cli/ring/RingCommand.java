@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
       RingChangeCommand.Join.class,
       RingChangeCommand.Leave.class,
       RingChangeCommand.Resume.class,
-      RingMeasureCommand.class
+      RingMeasureCommand.class,
+      RingLoadCommand.class
     })
 public final class RingCommand implements Callable<Integer> {
   private static final int MOST_WEIGHT_DIGITS = 3;

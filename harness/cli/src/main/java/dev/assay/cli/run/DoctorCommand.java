@@ -103,7 +103,7 @@ public final class DoctorCommand implements Callable<Integer> {
       Possible possible = new Possible(new TreeSet<>(), new TreeMap<>());
       can.actions().forEach(action -> possible.kinds.addAll(FaultKinds.of(action)));
       for (ActionKind action : FaultKinds.actions()) {
-        if (!can.actions().contains(action)) {
+        if (!can.actions().contains(action) && action != ActionKind.RING_CHANGE) {
           String lack = can.lacking().getOrDefault(action, UNKNOWN);
           FaultKinds.of(action).forEach(kind -> possible.lacking.put(kind, lack));
         }

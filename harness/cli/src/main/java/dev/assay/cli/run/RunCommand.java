@@ -13,6 +13,7 @@ import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.engine.system.Systems;
+import dev.assay.lab.RingRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +101,12 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable Integer nodes;
 
     @Option(
+        names = "--ensembles",
+        paramLabel = "N",
+        description = "A ring of so many ensembles, of which one leaves and joins (docs/ring.md).")
+    private @Nullable Integer ensembles;
+
+    @Option(
         names = "--workload",
         paramLabel = "NAME",
         split = ",",
@@ -159,7 +166,7 @@ public final class RunCommand implements Callable<Integer> {
               timeLimit,
               seed,
               bug,
-              settings,
+              RingRuns.with(settings, ensembles),
               own.request(),
               from)
           .chosen();

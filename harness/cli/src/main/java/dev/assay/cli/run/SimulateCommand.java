@@ -13,6 +13,7 @@ import dev.assay.engine.SimulatedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.RandomSimulation;
+import dev.assay.lab.RingRuns;
 import dev.assay.lab.Simulation;
 import dev.assay.lab.SimulationBatch;
 import dev.assay.lab.hunt.Hunts;
@@ -63,6 +64,9 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--set", paramLabel = "KEY=VALUE", description = "The same for all seeds.")
   private Map<String, String> settings = Map.of();
 
+  @Option(names = "--ensembles", paramLabel = "N", description = "A ring of so many ensembles.")
+  private @Nullable Integer ensembles;
+
   @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
   private Path out = Path.of("results");
 
@@ -71,8 +75,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    settings = RingRuns.with(settings, ensembles);
     if (!bug.isEmpty()) {
-      var _ = UsageException.unlessGiven(() -> Hunts.bug(bug));
+      settings = UsageException.unlessGiven(() -> Hunts.of(Hunts.bug(bug)).enabling(settings));
     }
     if (!workload.isEmpty()) {
       var _ = UsageException.unlessGiven(() -> Workloads.named(workload));

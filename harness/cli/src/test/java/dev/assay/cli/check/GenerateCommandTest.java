@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ final class GenerateCommandTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("runs")
   void aWorkloadsRunsAreValidAndThoseWithAPlantAreNot(GeneratedWorkload workload) {
     String word = workload.word();
     String[] how = {"--operations", "100", "--indeterminate", "3", "--seed", "4"};
@@ -83,6 +85,7 @@ final class GenerateCommandTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("runs")
   void allFormatsHoldTheWholeRun(GeneratedWorkload workload) {
     for (String name : List.of("h.edn", "h.bin", "h.json", "h.jsonl.gz")) {
       Path out = folder.resolve(name);

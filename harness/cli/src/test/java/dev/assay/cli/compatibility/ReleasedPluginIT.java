@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ final class ReleasedPluginIT {
   }
 
   @Test
+  @Tag("runs")
   void itsBugIsFound() throws ReflectiveOperationException {
     AssayCall run = run("released-registers", "--set", "bug=stale");
     assertThat(run.exitCode()).as(run.out()).isEqualTo(1);

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process of the command line, on a terminal that {@code script} makes and without one. */
+@Tag("runs")
 final class ScreenIT {
   private static final String HISTORY =
       """

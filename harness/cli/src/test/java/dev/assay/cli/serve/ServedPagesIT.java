@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code assay serve} shows, in a real browser: under its policy every page's script runs. */
+@Tag("runs")
 final class ServedPagesIT {
   private static final Path SAMPLE = Path.of("../../results/sample");
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
+  @Tag("runs")
   void whatIsLeftIsRepeatedWithItsPlanAndFailsAgain() throws IOException {
     assertThat(
             assay("simulate", "--seed", "1", "--workload", "set", "--bug", "reply-before-commit"))

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -52,6 +53,7 @@ final class SuiteCommandTest {
   }
 
   @Test
+  @Tag("runs")
   void aBrokenServerIsRedIsRememberedAndCanBeWaived() throws IOException {
     List<String> broken = List.of("--workload", "register", "--bug", "sync-skipped");
     List<String> faults = List.of("--faults", "partition+partition-leader", "--seeds", "6");

@@ -26,12 +26,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A system that brings its images along, one for each version. Skipped without an engine. */
 @Timeout(120)
+@Tag("runs")
 final class OwnImagesIT {
   private static final String OLDER = "assay-it-older:" + ProcessHandle.current().pid();
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class NodeMeetingsTest {
   }
 
   @Test
+  @Tag("runs")
   void whateverTwoFaultsDidToANodeNothingOfItIsLeft()
       throws InterruptedException, ExecutionException {
     long seed = Long.getLong("assay.seed", System.nanoTime());

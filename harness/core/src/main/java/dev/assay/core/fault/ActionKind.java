@@ -64,6 +64,8 @@ public enum ActionKind {
   /** Connections over a link are ended. */
   RESET("reset"),
 
+  /** An ensemble leaves a ring; healing lets it join again. */
+  RING_CHANGE("ring-change"),
   /** Asks the process to end, by SIGTERM. */
   STOP("stop"),
 

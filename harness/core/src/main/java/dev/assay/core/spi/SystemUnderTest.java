@@ -29,6 +29,14 @@ public interface SystemUnderTest {
     return "";
   }
 
+  /**
+   * The system as a run with these settings has it, for settings that change more than how a node
+   * is started, such as its ports.
+   */
+  default SystemUnderTest configured(Map<String, String> settings) {
+    return this;
+  }
+
   /** The names of the ports that nodes reach each other by ({@code quorum}, {@code election}). */
   List<String> peerPorts();
 

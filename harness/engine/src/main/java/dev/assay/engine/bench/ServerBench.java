@@ -3,6 +3,7 @@ package dev.assay.engine.bench;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
@@ -10,6 +11,7 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
+import dev.assay.engine.RingMover;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.system.Systems;
 import java.io.IOException;
@@ -47,9 +49,11 @@ public final class ServerBench {
 
   private final SystemUnderTest system;
   private final Settings settings;
+  private final Map<String, String> ofServer;
 
-  private ServerBench(SystemUnderTest system, Settings settings) {
-    this.system = system;
+  private ServerBench(SystemUnderTest system, Map<String, String> ofServer, Settings settings) {
+    this.system = system.configured(ofServer);
+    this.ofServer = ofServer;
     this.settings = settings;
   }
 
@@ -95,16 +99,18 @@ public final class ServerBench {
    * interrupted. What is left when it is killed is cleaned away as that of a run is.
    *
    * @param name the system's
+   * @param ofServer settings of its nodes
    * @param out the folder of the runs; nothing stays there
    * @throws IOException when the nodes do not serve
    * @throws InterruptedRunException at Ctrl-C and SIGTERM
    */
-  public static List<Measured> run(String name, Settings settings, Path out) throws IOException {
+  public static List<Measured> run(
+      String name, Map<String, String> ofServer, Settings settings, Path out) throws IOException {
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(Thread.currentThread()::interrupt);
       Path run = Files.createTempDirectory(Files.createDirectories(out.resolve(FOLDER)), "run-");
       try {
-        return new ServerBench(Systems.named(name), settings).run(run);
+        return new ServerBench(Systems.named(name), ofServer, settings).run(run);
       } finally {
         RunFiles.delete(run);
       }
@@ -116,13 +122,8 @@ public final class ServerBench {
   private List<Measured> run(Path folder) throws IOException, InterruptedException {
     try (ProcessCluster cluster =
         ProcessCluster.open(
-            system, settings.nodes(), folder, Map.of(), Set.of(), OptionalInt.empty())) {
-      CompletableFuture<String> started = new CompletableFuture<>();
-      cluster.start(started::complete);
-      String wrong = await(started);
-      if (!wrong.isEmpty()) {
-        throw new IOException("the cluster did not start: " + wrong);
-      }
+            system, settings.nodes(), folder, ofServer, Set.of(), OptionalInt.empty())) {
+      start(cluster);
       Coordination.Factory sessions = system.sessions(cluster::address, SESSION_MILLIS);
       List<Lane> lanes = new ArrayList<>();
       try {
@@ -141,6 +142,18 @@ public final class ServerBench {
         return measured;
       } finally {
         lanes.forEach(lane -> lane.session.close());
+      }
+    }
+  }
+
+  private void start(ProcessCluster cluster) throws IOException, InterruptedException {
+    CompletableFuture<String> started = new CompletableFuture<>();
+    try (RealTimeDriver driver =
+        new RealTimeDriver(new Stopwatch().beganNanos(), started::completeExceptionally)) {
+      RingMover.around(cluster, driver, ofServer).start(started::complete);
+      String wrong = await(started);
+      if (!wrong.isEmpty()) {
+        throw new IOException("the cluster did not start: " + wrong);
       }
     }
   }

@@ -78,9 +78,11 @@ public final class Systems {
 
   /** The system of a run. */
   public static SystemUnderTest of(ChosenRun chosen) throws IOException {
-    return chosen.brought() != null
-        ? chosen.brought().system()
-        : of(chosen.spec().own(), chosen.spec().system());
+    SystemUnderTest system =
+        chosen.brought() != null
+            ? chosen.brought().system()
+            : of(chosen.spec().own(), chosen.spec().system());
+    return system.configured(chosen.spec().settings());
   }
 
   /**

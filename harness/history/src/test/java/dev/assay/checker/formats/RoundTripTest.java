@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -166,6 +167,7 @@ class RoundTripTest {
       value = HistoryFormat.class,
       mode = Mode.INCLUDE,
       names = {"JSONL", "EDN", "ELLE_JSON", "BINARY"})
+  @Tag("judges")
   void nothingIsLostOnTheWay(HistoryFormat format) throws IOException {
     List<Entry> entries = history(20_000);
     byte[] bytes = Reading.written(entries, format, false);

@@ -1,7 +1,9 @@
 package dev.assay.lab.hunt;
 
 import dev.assay.core.run.RunSpec;
+import dev.assay.lab.RingRuns;
 import dev.assay.nemesis.Kind;
+import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
 import java.util.List;
 import java.util.Map;
@@ -87,5 +89,13 @@ public record Hunt(
       return List.of();
     }
     return realFaults.isEmpty() ? List.of("sim") : List.of("sim", "process", "docker");
+  }
+
+  /** These settings, and the broadcast or the ring without which the bug's code would never run. */
+  public Map<String, String> enabling(Map<String, String> settings) {
+    Map<String, String> all = new TreeMap<>(scene.settings());
+    all.keySet().retainAll(Set.of(BroadcastKind.KEY, RingRuns.ENSEMBLES));
+    all.putAll(settings);
+    return all;
   }
 }

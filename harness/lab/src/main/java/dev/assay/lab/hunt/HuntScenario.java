@@ -3,10 +3,10 @@ package dev.assay.lab.hunt;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.RandomSimulation;
+import dev.assay.lab.RingRuns;
 import dev.assay.lab.WrittenPlan;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Kind;
-import dev.assay.simulator.SimCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -112,7 +112,7 @@ public record HuntScenario(
             "sim",
             size,
             workload,
-            FaultKinds.expand(faults, size, SimCluster.ACTIONS),
+            FaultKinds.expand(faults, size, RingRuns.simulated(settings)),
             clients,
             rate,
             faultMillis + calmMillis,

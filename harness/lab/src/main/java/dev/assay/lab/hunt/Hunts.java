@@ -26,6 +26,7 @@ public final class Hunts {
             ObserverHunts.ALL,
             OrderHunts.ALL,
             PaxosHunts.ALL,
+            RingHunts.ALL,
             SessionHunts.ALL,
             StateHunts.ALL)
         .flatMap(List::stream)
@@ -53,6 +54,11 @@ public final class Hunts {
       throw new IllegalArgumentException("no hunt is declared for the bug " + bug.word());
     }
     return hunt;
+  }
+
+  /** Those of these targets that do not depend on ZAB, on servers with Multi-Paxos. */
+  public static List<HuntTarget> onPaxos(List<HuntTarget> targets) {
+    return targets.stream().flatMap(PaxosHunts::on).toList();
   }
 
   /** All that can be hunted: the bugs, then the twins. */

@@ -3,7 +3,10 @@ package dev.assay.lab.hunt;
 import dev.assay.nemesis.Kind;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Bugs of Multi-Paxos, on servers that have it for their broadcast. */
 final class PaxosHunts {
@@ -16,6 +19,15 @@ final class PaxosHunts {
                   .nodes(3)
                   .with("syncMicros", "20000")
                   .with("slowSyncNode", "n2"),
+              AnomalyClasses.lost()),
+          Hunt.of(
+              SeededBug.PAXOS_NUMBERS_MIXED,
+              200,
+              scene("set")
+                  .nodes(3)
+                  .rate(300)
+                  .with("latencyMicros", "10000")
+                  .drill("2500; partition-leader 300 1800"),
               AnomalyClasses.lost()),
           Hunt.of(
               SeededBug.PAXOS_LEARNS_ANY_NUMBER,
@@ -64,7 +76,68 @@ final class PaxosHunts {
                           + " partition-leader 1800 2000"),
               AnomalyClasses.notOneOrder()));
 
+  /** Bugs in steps that only ZAB takes. */
+  private static final Set<SeededBug> OF_ZAB =
+      EnumSet.of(
+          SeededBug.ACCEPTED_EPOCH_VOLATILE,
+          SeededBug.ACK_BEFORE_FSYNC,
+          SeededBug.CORRUPT_AS_EMPTY,
+          SeededBug.ELECTION_IGNORES_HISTORY,
+          SeededBug.EPOCH_BEFORE_HISTORY,
+          SeededBug.EPOCH_NOT_SYNCED,
+          SeededBug.EPOCH_REUSE_COUNTS,
+          SeededBug.ESTABLISHED_ALONE,
+          SeededBug.FOLLOWER_APPLIES_PROPOSALS,
+          SeededBug.FRESHNESS_UNCHECKED,
+          SeededBug.LEADER_COUNTS_ITSELF_EARLY,
+          SeededBug.LEASE_BY_WALL_CLOCK,
+          SeededBug.NEWLEADER_ACK_EARLY,
+          SeededBug.NO_TRUNC,
+          SeededBug.OBSERVER_ACK_COUNTS,
+          SeededBug.OBSERVER_CONFIRMS_SYNC,
+          SeededBug.OBSERVER_VOTES,
+          SeededBug.OTHERS_IGNORED,
+          SeededBug.QUORUM_SHORT,
+          SeededBug.SERVES_BEFORE_UPTODATE,
+          SeededBug.SNAPSHOT_CHUNK_TWICE,
+          SeededBug.SNAPSHOT_CUT_OFF,
+          SeededBug.SNAPSHOT_MISSES_ENTRIES,
+          SeededBug.SNAPSHOT_SENT_AT_ONCE,
+          SeededBug.SYNC_FORWARD_GAP,
+          SeededBug.SYNC_NO_QUORUM,
+          SeededBug.TRUNC_TOO_MUCH,
+          SeededBug.VOTE_IGNORES_HISTORY);
+
   private PaxosHunts() {}
+
+  /** The same target on servers with Multi-Paxos, if they can have it. */
+  static Stream<HuntTarget> on(HuntTarget target) {
+    HuntScenario scene = target.scene().with(BroadcastKind.KEY, BroadcastKind.PAXOS.word());
+    return switch (target) {
+      case Hunt hunt when OF_ZAB.contains(hunt.bug()) -> Stream.empty();
+      case Hunt hunt ->
+          Stream.of(
+              new Hunt(
+                      hunt.bug(),
+                      scene,
+                      hunt.declared(),
+                      hunt.seeds(),
+                      hunt.realFaults(),
+                      hunt.realSettings(),
+                      hunt.equivalent())
+                  .set(BroadcastKind.KEY, BroadcastKind.PAXOS.word()));
+      case Twin twin ->
+          Stream.of(
+              new Twin(
+                  twin.name(),
+                  twin.unusual(),
+                  twin.origin(),
+                  twin.promise(),
+                  scene,
+                  twin.seeds(),
+                  twin.quick()));
+    };
+  }
 
   private static HuntScenario scene(String workload, Kind... faults) {
     return HuntScenario.of(workload, faults).with(BroadcastKind.KEY, BroadcastKind.PAXOS.word());

@@ -8,7 +8,6 @@ import dev.assay.lab.hunt.Hunts;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Kind;
 import dev.assay.nemesis.Shortlist;
-import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.simulator.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -234,7 +233,7 @@ public final class SuitePlan {
 
     /**
      * The kinds by which hunts break the workload: the most frequent first, rare ones before. Those
-     * of a broadcast that must be asked for do not count.
+     * of a broadcast or a ring that must be asked for do not count.
      */
     private List<String> weakest(String workload) {
       Map<String, Integer> times = new TreeMap<>();
@@ -242,7 +241,7 @@ public final class SuitePlan {
       for (Hunt hunt : Hunts.all()) {
         if (!hunt.isEquivalent()
             && hunt.scene().workload().equals(workload)
-            && !hunt.scene().settings().containsKey(BroadcastKind.KEY)) {
+            && hunt.enabling(Map.of()).isEmpty()) {
           FaultKinds.expand(hunt.scene().faults(), MANY_NODES, SimCluster.ACTIONS)
               .forEach(kind -> times.merge(kind, 1, Integer::sum));
         }

@@ -2,18 +2,15 @@ package dev.assay.ring.admin;
 
 import dev.assay.ring.link.Link;
 import dev.assay.ring.link.Login;
+import dev.assay.ring.link.ServerChoice;
+import dev.assay.ring.link.Transport;
+import dev.assay.ring.request.Changes;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.server.tree.Code;
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A session of a command at one ensemble. Each call waits for the answer, for a while. */
@@ -22,26 +19,32 @@ final class EnsembleClient {
   private static final int PATIENCE_SECONDS = 15;
 
   private final String ensemble;
-  private final EventLoop loop;
+  private final Transport transport;
   private final Link link;
-  private final Future<?> ticking;
 
   /** Throws {@link RingException} when no server of the ensemble opens the session. */
-  EnsembleClient(EventLoopGroup group, String ensemble, List<String> servers, Login login) {
+  EnsembleClient(
+      Transport transport,
+      ServerChoice choice,
+      String ensemble,
+      List<String> servers,
+      Login login) {
     this.ensemble = ensemble;
-    loop = group.next();
-    link = answered(Link.open(loop, ensemble, servers, login, new Deaf()));
-    int tick = Math.max(1, link.login().timeoutMillis() / TICKS);
-    ticking =
-        loop.scheduleAtFixedRate(
-            () -> {
-              if (!link.tick(true)) {
-                link.close();
-              }
-            },
-            tick,
-            tick,
-            TimeUnit.MILLISECONDS);
+    this.transport = transport;
+    link = answered(() -> Link.open(transport, choice, ensemble, servers, login, new Deaf()));
+    tickEvery(Math.max(1, link.login().timeoutMillis() / TICKS));
+  }
+
+  private void tickEvery(int millis) {
+    transport.after(
+        millis,
+        () -> {
+          if (link.tick(true)) {
+            tickEvery(millis);
+          } else {
+            link.close();
+          }
+        });
   }
 
   Login login() {
@@ -50,17 +53,17 @@ final class EnsembleClient {
 
   /** The answer, whether or not it is an error. */
   Answer ask(byte[] frame) {
-    return Answer.of(answered(onLoop(() -> link.ask(frame))));
+    return Answer.of(answered(() -> link.ask(frame)));
   }
 
   /** The answers to requests that are sent at once. */
   List<Answer> askAll(List<byte[]> frames) {
     return answered(
-            onLoop(() -> {
+            () -> {
               List<CompletableFuture<byte[]>> all = frames.stream().map(link::ask).toList();
               return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                   .thenApply(_ -> all.stream().map(CompletableFuture::join).toList());
-            }))
+            })
         .stream()
         .map(Answer::of)
         .toList();
@@ -75,6 +78,13 @@ final class EnsembleClient {
     return answer;
   }
 
+  void require(String what, Changes changes) {
+    int error = Changes.Outcome.of(ask(changes.frame())).error();
+    if (error != 0) {
+      throw failed(what, error);
+    }
+  }
+
   RingException failed(String what, int error) {
     String hint =
         error == Code.NO_AUTH.number()
@@ -85,29 +95,36 @@ final class EnsembleClient {
   }
 
   void prove(byte[] proof) {
-    if (Answer.of(answered(onLoop(() -> link.prove(proof)))).error() != 0) {
+    if (Answer.of(answered(() -> link.prove(proof))).error() != 0) {
       throw new RingException("ensemble " + ensemble + " does not know this user");
     }
   }
 
-  /** A link knows its channel's thread alone. */
-  private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> work) {
-    return CompletableFuture.completedFuture(work).thenComposeAsync(Supplier::get, loop);
+  /** Sends a request, and does not wait. */
+  void tell(byte[] frame) {
+    transport.after(
+        0,
+        () -> {
+          var _ = link.ask(frame);
+        });
   }
 
-  private <T> T answered(CompletableFuture<T> future) {
-    try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException failed) {
-      throw new RingException(
-          String.valueOf(Objects.requireNonNull(failed.getCause()).getMessage()));
-    } catch (TimeoutException late) {
+  private <T> T answered(Supplier<CompletableFuture<T>> work) {
+    CompletableFuture<Boolean> begun = new CompletableFuture<>();
+    CompletableFuture<T> answer = begun.thenCompose(_ -> work.get());
+    Consumer<Runnable> begin =
+        done -> {
+          var _ = answer.whenComplete((_, _) -> done.run());
+          begun.complete(true);
+        };
+    if (!transport.await(begin, PATIENCE_SECONDS * 1_000L)) {
       throw new RingException(
           "ensemble %s has not answered for %d s".formatted(ensemble, PATIENCE_SECONDS));
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new RingException("interrupted while ensemble " + ensemble + " was asked");
     }
+    if (answer.isCompletedExceptionally()) {
+      throw new RingException(String.valueOf(answer.exceptionNow().getMessage()));
+    }
+    return answer.resultNow();
   }
 
   /** Ends the session. */
@@ -122,8 +139,7 @@ final class EnsembleClient {
 
   /** Ends the connection; the session lives on for whoever takes it up. */
   void leave() {
-    ticking.cancel(false);
-    loop.execute(link::close);
+    transport.after(0, link::close);
   }
 
   /** Who waits for each answer hears of the end by that. */

@@ -1,25 +1,21 @@
 package dev.assay.ring.admin;
 
 import dev.assay.ring.link.Login;
+import dev.assay.ring.link.ServerChoice;
+import dev.assay.ring.link.Transport;
 import dev.assay.ring.view.Ensemble;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** The sessions that one command has at ensembles; opened when they are needed. */
-final class Ensembles implements AutoCloseable {
+class Ensembles implements AutoCloseable {
   /** Of the command's own sessions. */
   private static final int TIMEOUT_MILLIS = 10_000;
 
-  private final EventLoopGroup group =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("ring", true), NioIoHandler.newFactory());
+  private final Transport transport;
+  private final ServerChoice choice = new ServerChoice();
   private final List<byte[]> proofs;
   private final Map<String, EnsembleClient> own = new TreeMap<>();
   private final List<EnsembleClient> others = new ArrayList<>();
@@ -29,7 +25,8 @@ final class Ensembles implements AutoCloseable {
    *
    * @param proofs who the command is, as requests to authenticate
    */
-  Ensembles(List<byte[]> proofs) {
+  Ensembles(Transport transport, List<byte[]> proofs) {
+    this.transport = transport;
     this.proofs = List.copyOf(proofs);
   }
 
@@ -37,6 +34,11 @@ final class Ensembles implements AutoCloseable {
   EnsembleClient at(Ensemble ensemble) {
     return own.computeIfAbsent(
         ensemble.name(), name -> open(name, ensemble.servers(), Login.fresh(TIMEOUT_MILLIS)));
+  }
+
+  /** Writes copies to their next owner; they are durable when the batch is finished. */
+  FencedBatch copies(Ensemble to, long version) {
+    return new FencedBatch(at(to), version);
   }
 
   /** The same where only the servers are known. */
@@ -53,7 +55,7 @@ final class Ensembles implements AutoCloseable {
   }
 
   private EnsembleClient open(String name, List<String> servers, Login login) {
-    EnsembleClient client = new EnsembleClient(group, name, servers, login);
+    EnsembleClient client = new EnsembleClient(transport, choice, name, servers, login);
     proofs.forEach(client::prove);
     return client;
   }
@@ -63,7 +65,6 @@ final class Ensembles implements AutoCloseable {
   public void close() {
     own.values().forEach(EnsembleClient::end);
     others.forEach(EnsembleClient::leave);
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
   /** As if the command had been killed. */

@@ -1,6 +1,7 @@
 package dev.assay.ring.admin;
 
 import dev.assay.ring.link.Login;
+import dev.assay.ring.request.Changes;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.OwnRequests.Data;
@@ -11,13 +12,13 @@ import dev.assay.ring.request.StoredNode;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
-import dev.assay.server.tree.CreateMode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Creates ephemeral nodes at their next owner, on behalf of the sessions that they belong to. Where
@@ -61,6 +62,29 @@ final class Ephemerals {
         boolean _ = batch.finish();
       }
     }
+  }
+
+  /**
+   * A session whose part at the leaving ensemble has expired has lost nodes, and must not go on.
+   * Its router would not find that out once the ensemble is gone, so its entry is deleted here.
+   */
+  void expireIncomplete(Ensemble leaving) {
+    Map<String, String> parts = owners();
+    EnsembleClient there = ensembles.at(leaving);
+    there.ask(OwnRequests.sync(RingNodes.OWNERS));
+    Set<String> alive =
+        new TreeSet<>(
+            OwnRequests.names(
+                there.require("list sessions", OwnRequests.getChildren(RingNodes.OWNERS)).body()));
+    parts.forEach((part, entry) -> {
+      String[] words = part.split(" ", -1);
+      if (words[0].equals(leaving.name())
+          && !alive.contains(Long.toHexString(Long.parseLong(words[1])))) {
+        FencedBatch batch = new FencedBatch(ensembles.at(view.first()), view.version());
+        batch.delete(entry);
+        boolean _ = batch.finish();
+      }
+    });
   }
 
   /** The entry of each session at any ensemble. */
@@ -127,11 +151,8 @@ final class Ephemerals {
     int timeout = stored.entry.backings().getFirst().timeoutMillis();
     EnsembleClient client = ensembles.as(to, Login.fresh(timeout));
     Login login = client.login();
-    byte[] name =
-        stored.path.substring(RingNodes.SESSIONS.length() + 1).getBytes(StandardCharsets.US_ASCII);
-    client.require(
-        "name a session",
-        OwnRequests.create(RingNodes.owner(login.session()), name, CreateMode.EPHEMERAL));
+    long whose = Long.parseUnsignedLong(stored.path.substring(RingNodes.SESSIONS.length() + 1), 16);
+    client.require("name a session", Changes.naming(whose, login.session()));
     stored.entry.add(
         new Backing(to.name(), login.session(), login.password(), login.timeoutMillis()));
     ensembles

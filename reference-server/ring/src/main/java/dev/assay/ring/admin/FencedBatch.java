@@ -6,7 +6,7 @@ import dev.assay.ring.request.StoredNode;
 import dev.assay.server.tree.Code;
 
 /** Changes at one ensemble, many in one request, and all for one version of the view. */
-final class FencedBatch {
+class FencedBatch {
   /** Stands for a child that was deleted, so that the next one gets the next number. */
   private static final String FORMER_CHILD = "ring-former-child";
 
@@ -64,8 +64,12 @@ final class FencedBatch {
     return !changedMeanwhile;
   }
 
+  Outcome commit(byte[] request) {
+    return Outcome.of(client.ask(request));
+  }
+
   private void send() {
-    Outcome outcome = Outcome.of(client.ask(changes.frame()));
+    Outcome outcome = commit(changes.frame());
     changes = Changes.within(version);
     boolean another = outcome.error() == Code.NO_NODE.number();
     if (another && outcome.part() == 0) {

@@ -3,6 +3,7 @@ package dev.assay.ring.admin;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.StoredNode;
+import dev.assay.ring.view.Change;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
@@ -42,7 +43,8 @@ final class KeyCopies {
       source.ask(OwnRequests.sync("/"));
       for (String key : keys(source)) {
         String path = "/" + key;
-        if (view.moves(path)) {
+        // A next owner lists the copies that it has just got, too.
+        if (view.moves(path) && view.owner(path).equals(from)) {
           steps.accept("copy " + path);
           copy(path, from, view.nextOwner(path));
         }
@@ -50,6 +52,9 @@ final class KeyCopies {
     }
     steps.accept("copy ephemeral nodes");
     ephemerals.copy();
+    view.change()
+        .filter(change -> change.phase() == Change.Phase.LEAVING)
+        .ifPresent(change -> ephemerals.expireIncomplete(change.ensemble()));
   }
 
   /** Ends at the new owners the sessions that ended elsewhere meanwhile. */
@@ -65,7 +70,7 @@ final class KeyCopies {
 
   private void copy(String top, Ensemble from, Ensemble to) {
     EnsembleClient source = ensembles.at(from);
-    FencedBatch batch = new FencedBatch(ensembles.at(to), view.version());
+    FencedBatch batch = ensembles.copies(to, view.version());
     ArrayDeque<String> left = new ArrayDeque<>(List.of(top));
     while (!left.isEmpty()) {
       List<String> paths = some(left);

@@ -78,12 +78,12 @@ final class Relocation {
     steps.accept("finish");
     Changes last = Changes.within(view.version());
     store(last, view.finished());
-    require(ensembles.at(view.first()), "keep the view", last);
+    ensembles.at(view.first()).require("keep the view", last);
   }
 
   /** The view with which an ensemble begins to join, which must bring nothing. */
-  View joining(Ensemble added) {
-    View next = view().joining(added);
+  View joining(View view, Ensemble added) {
+    View next = view.joining(added);
     EnsembleClient client = ensembles.at(added);
     if (client.ask(OwnRequests.getData(RingNodes.ALL)).error() == 0) {
       throw new RingException("ensemble " + added.name() + " belongs to a ring already");
@@ -99,13 +99,14 @@ final class Relocation {
   }
 
   /** The view with which an attempt follows on one that was broken off. */
-  View continued() {
-    View view = view();
+  static View continued(View view) {
     return phase(view).moves() ? view.again() : view;
   }
 
   private static Change.Phase phase(View view) {
-    return view.change().orElseThrow().phase();
+    return view.change()
+        .orElseThrow(() -> new RingException("another command has finished the change"))
+        .phase();
   }
 
   private void store(Changes changes, View view) {
@@ -152,7 +153,7 @@ final class Relocation {
     if (ensemble.equals(view.first())) {
       store(changes, view);
     }
-    require(client, "follow view " + view.version(), changes);
+    client.require("follow view " + view.version(), changes);
   }
 
   private static List<Long> fences(EnsembleClient client) {
@@ -169,13 +170,6 @@ final class Relocation {
     Changes changes = new Changes();
     changes.delete(RingNodes.fence(version));
     changes.delete(RingNodes.ALL);
-    require(ensembles.at(left), "forget the ring", changes);
-  }
-
-  private static void require(EnsembleClient client, String what, Changes changes) {
-    int error = Changes.Outcome.of(client.ask(changes.frame())).error();
-    if (error != 0) {
-      throw client.failed(what, error);
-    }
+    ensembles.at(left).require("forget the ring", changes);
   }
 }

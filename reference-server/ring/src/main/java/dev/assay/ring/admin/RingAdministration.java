@@ -1,5 +1,6 @@
 package dev.assay.ring.admin;
 
+import dev.assay.ring.link.SocketTransport;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.RingNodes;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes rings of ensembles, reads their views and changes them. Throws {@link RingException}, and
@@ -32,14 +34,23 @@ public final class RingAdministration {
 
   /** Reads the view that is kept there. */
   public static View view(List<String> firstServers) {
-    try (Ensembles ensembles = new Ensembles(List.of())) {
-      return new Relocation(ensembles, firstServers, _ -> {}).view();
-    }
+    return with(List.of(), ensembles -> new Relocation(ensembles, firstServers, _ -> {}).view());
+  }
+
+  /** Lends work its sessions, over sockets. */
+  static <T> T with(List<byte[]> proofs, Function<Ensembles, T> work) {
+    return SocketTransport.with(
+        UnaryOperator.identity(),
+        transport -> {
+          try (Ensembles ensembles = new Ensembles(transport, proofs)) {
+            return work.apply(ensembles);
+          }
+        });
   }
 
   /** Lets an ensemble that holds nothing join a ring, and moves to it what it owns then. */
   public static void join(Ensemble added, Command command) {
-    change(command, relocation -> relocation.joining(added));
+    change(command, relocation -> relocation.joining(relocation.view(), added));
   }
 
   /** Lets an ensemble leave, and moves to the others what it owns. */
@@ -52,15 +63,20 @@ public final class RingAdministration {
     if (view(command.firstServers()).change().isEmpty()) {
       return false;
     }
-    change(command, Relocation::continued);
+    change(command, relocation -> Relocation.continued(relocation.view()));
     return true;
   }
 
   private static void change(Command command, Function<Relocation, View> begin) {
-    try (Ensembles ensembles = new Ensembles(command.proofs())) {
-      Relocation relocation = new Relocation(ensembles, command.firstServers(), command.steps());
-      relocation.carryOut(begin.apply(relocation));
-    }
+    var _ =
+        with(
+            command.proofs(),
+            ensembles -> {
+              Relocation relocation =
+                  new Relocation(ensembles, command.firstServers(), command.steps());
+              relocation.carryOut(begin.apply(relocation));
+              return true;
+            });
   }
 
   /**
@@ -73,20 +89,27 @@ public final class RingAdministration {
         throw new RingException("the view does not say where ensemble " + each.name() + " is");
       }
     }
-    try (Ensembles ensembles = new Ensembles(List.of())) {
-      view.ensembles().forEach(each -> checkKeys(view, each, ensembles.at(each)));
-      for (Ensemble each : view.ensembles()) {
-        ensure(ensembles.at(each), RingNodes.ALL);
-        ensure(ensembles.at(each), RingNodes.OWNERS);
-        ensure(ensembles.at(each), RingNodes.fence(view.version()));
-      }
-      // The view comes last: with it routers begin.
-      EnsembleClient first = ensembles.at(view.first());
-      ensure(first, RingNodes.SESSIONS);
-      byte[] text = view.toString().getBytes(StandardCharsets.UTF_8);
-      first.require(
-          "keep the view", OwnRequests.create(RingNodes.VIEW, text, CreateMode.PERSISTENT));
+    var _ =
+        with(
+            List.of(),
+            ensembles -> {
+              create(view, ensembles);
+              return true;
+            });
+  }
+
+  static void create(View view, Ensembles ensembles) {
+    view.ensembles().forEach(each -> checkKeys(view, each, ensembles.at(each)));
+    for (Ensemble each : view.ensembles()) {
+      ensure(ensembles.at(each), RingNodes.ALL);
+      ensure(ensembles.at(each), RingNodes.OWNERS);
+      ensure(ensembles.at(each), RingNodes.fence(view.version()));
     }
+    // The view comes last: with it routers begin.
+    EnsembleClient first = ensembles.at(view.first());
+    ensure(first, RingNodes.SESSIONS);
+    byte[] text = view.toString().getBytes(StandardCharsets.UTF_8);
+    first.require("keep the view", OwnRequests.create(RingNodes.VIEW, text, CreateMode.PERSISTENT));
   }
 
   private static void checkKeys(View view, Ensemble ensemble, EnsembleClient client) {

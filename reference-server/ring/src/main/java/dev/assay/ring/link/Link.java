@@ -3,43 +3,24 @@ package dev.assay.ring.link;
 import dev.assay.ring.request.Frames;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session at an ensemble, on a connection to one of its servers. On the channel's thread alone.
+ * A session at an ensemble, on a connection to one of its servers. On its transport's thread alone.
  */
 public final class Link {
-  private static final int CONNECT_MILLIS = 1_000;
+  /** A login that takes longer makes others try another server first. */
+  private static final int SLOW_MILLIS = 400;
 
   /** A server that takes the connection and says nothing has no leader. */
   private static final int LOGIN_MILLIS = 3_000;
 
-  /** A list of children may be longer than any request. */
-  private static final int MAX_ANSWER_BYTES = 16 << 20;
-
-  private static final int FLUSH_AFTER = 256;
-  private static final AtomicInteger ROUND = new AtomicInteger();
   private static final int NOTIFICATION = -1;
   private static final int PING = -2;
   private static final int AUTH = -4;
@@ -49,12 +30,14 @@ public final class Link {
   private static final int SILENT_TICKS = 3;
 
   private final String ensemble;
-  private final Channel channel;
+  private final Wire wire;
+  private final Runnable doubt;
   private final Listener listener;
   private final Login login;
   private final ArrayDeque<CompletableFuture<byte[]>> expected = new ArrayDeque<>();
   private final ArrayDeque<CompletableFuture<byte[]>> proofs = new ArrayDeque<>();
   private boolean outdated;
+  private boolean open = true;
   private boolean pinged;
   private boolean sent;
   private int silentTicks;
@@ -68,9 +51,10 @@ public final class Link {
     void lost(Link link);
   }
 
-  private Link(String ensemble, Channel channel, Login login, Listener listener) {
+  private Link(String ensemble, Wire wire, Runnable doubt, Login login, Listener listener) {
     this.ensemble = ensemble;
-    this.channel = channel;
+    this.wire = wire;
+    this.doubt = doubt;
     this.login = login;
     this.listener = listener;
   }
@@ -82,12 +66,17 @@ public final class Link {
    * @param servers each as host:port
    */
   public static CompletableFuture<Link> open(
-      EventLoop loop, String ensemble, List<String> servers, Login login, Listener listener) {
-    List<String> order = new ArrayList<>(servers);
-    // Each time another one is the first, so that all get their part.
-    Collections.rotate(order, ROUND.getAndIncrement());
+      Transport transport,
+      ServerChoice choice,
+      String ensemble,
+      List<String> servers,
+      Login login,
+      Listener listener) {
+
     CompletableFuture<Link> opened = new CompletableFuture<>();
-    new Opening(loop, ensemble, order.iterator(), login, listener, opened).next("no servers");
+    new Opening(
+            transport, choice, ensemble, choice.order(servers).iterator(), login, listener, opened)
+        .next("no servers");
     return opened;
   }
 
@@ -113,7 +102,7 @@ public final class Link {
   }
 
   public boolean writable() {
-    return channel.isWritable();
+    return wire.writable();
   }
 
   /** Answers come in the order of the requests; when the connection ends, all that wait fail. */
@@ -129,10 +118,10 @@ public final class Link {
   private CompletableFuture<byte[]> send(
       byte[] frame, ArrayDeque<CompletableFuture<byte[]>> answers) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    if (channel.isActive()) {
+    if (open) {
       answers.add(answer);
       sent = true;
-      var _ = channel.writeAndFlush(frame);
+      wire.send(frame);
     } else {
       answer.completeExceptionally(new IOException("the connection has ended"));
     }
@@ -150,20 +139,24 @@ public final class Link {
     silentTicks = waiting ? silentTicks + 1 : 0;
     if (clientAlive && !sent && !pinged) {
       pinged = true;
-      var _ = channel.writeAndFlush(PING_FRAME);
+      wire.send(PING_FRAME);
     }
     sent = false;
-    return silentTicks <= SILENT_TICKS;
+    if (silentTicks >= SILENT_TICKS) {
+      doubt.run();
+    }
+    return open && silentTicks <= SILENT_TICKS;
   }
 
   /** Whether more is taken from the ensemble, which is held back by TCP meanwhile. */
   public void read(boolean on) {
-    channel.config().setAutoRead(on);
+    wire.read(on);
   }
 
   /** Ends the connection; the session lives until its time is over. */
   public void close() {
-    var _ = channel.close();
+    open = false;
+    wire.close();
   }
 
   private void received(byte[] frame) {
@@ -186,6 +179,7 @@ public final class Link {
   }
 
   private void ended() {
+    open = false;
     IOException why = new IOException("the connection to " + ensemble + " has ended");
     // First the owner, so that he takes nothing that fails now for an answer.
     listener.lost(this);
@@ -197,7 +191,8 @@ public final class Link {
 
   /** Tries one server after the other. */
   private record Opening(
-      EventLoop loop,
+      Transport transport,
+      ServerChoice choice,
       String ensemble,
       Iterator<String> servers,
       Login login,
@@ -209,103 +204,71 @@ public final class Link {
             new IOException("no server of ensemble %s: %s".formatted(ensemble, why)));
         return;
       }
-      String server = servers.next();
-      // A name is looked up elsewhere: a slow answer must not hold up those on this thread.
-      var _ =
-          CompletableFuture.supplyAsync(() -> address(server), Thread::startVirtualThread)
-              .thenAcceptAsync(this::dial, loop);
-    }
-
-    private void dial(InetSocketAddress address) {
-      ChannelFuture dialled =
-          new Bootstrap()
-              .group(loop)
-              .channel(NioSocketChannel.class)
-              .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-              .option(ChannelOption.TCP_NODELAY, true)
-              .handler(initializer())
-              .connect(address);
-      var _ =
-          dialled.addListener(_ -> {
-            if (dialled.cause() != null) {
-              next(String.valueOf(dialled.cause().getMessage()));
-            }
-          });
-    }
-
-    private static InetSocketAddress address(String server) {
-      int colon = server.lastIndexOf(':');
-      String host = server.substring(0, colon).replaceAll("[\\[\\]]", "");
-      return new InetSocketAddress(host, Integer.parseInt(server.substring(colon + 1)));
-    }
-
-    private ChannelInitializer<SocketChannel> initializer() {
-      return new ChannelInitializer<>() {
-        @Override
-        protected void initChannel(SocketChannel channel) {
-          channel
-              .pipeline()
-              .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
-              .addLast(new FrameDecoder(MAX_ANSWER_BYTES, MAX_ANSWER_BYTES))
-              .addLast(new FrameEncoder())
-              .addLast(new Handler(Opening.this));
-        }
-      };
+      new Attempt(this, servers.next()).begin();
     }
   }
 
   /** Until the login is answered the connection is the opening's, and then the link's. */
-  private static final class Handler extends ChannelInboundHandlerAdapter {
+  private static final class Attempt implements Wire.Receiver {
     private final Opening opening;
+    private final String server;
+    private @Nullable Wire wire;
     private @Nullable Link link;
 
-    Handler(Opening opening) {
+    Attempt(Opening opening, String server) {
       this.opening = opening;
+      this.server = server;
+    }
+
+    void begin() {
+      opening.transport.dial(server, this);
+      unlessAnswered(SLOW_MILLIS, this::doubt);
+    }
+
+    private void doubt() {
+      opening.choice.doubt(server, opening.transport);
+    }
+
+    private void unlessAnswered(long millis, Runnable task) {
+      opening.transport.after(
+          millis,
+          () -> {
+            if (link == null) {
+              task.run();
+            }
+          });
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext context) {
-      var _ = context.writeAndFlush(opening.login.frame());
-      var _ =
-          context
-              .executor()
-              .schedule(
-                  () -> {
-                    if (link == null) {
-                      var _ = context.close();
-                    }
-                  },
-                  LOGIN_MILLIS,
-                  TimeUnit.MILLISECONDS);
+    public void opened(Wire connected) {
+      wire = connected;
+      connected.send(opening.login.frame());
+      unlessAnswered(LOGIN_MILLIS, connected::close);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      byte[] frame = (byte[]) message;
-      Link known = link;
-      if (known != null) {
-        known.received(frame);
+    public void received(byte[] frame) {
+      if (link != null) {
+        link.received(frame);
         return;
       }
-      Login login = Login.answered(frame);
-      Link opened = new Link(opening.ensemble, context.channel(), login, opening.listener);
-      link = opened;
-      opening.opened.complete(opened);
+      link =
+          new Link(
+              opening.ensemble,
+              Objects.requireNonNull(wire),
+              this::doubt,
+              Login.answered(frame),
+              opening.listener);
+      opening.opened.complete(link);
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      Link known = link;
-      if (known == null) {
-        opening.next("it ended the connection");
+    public void closed(String why) {
+      if (link == null) {
+        opening.next(why);
       } else {
-        known.ended();
+        link.ended();
       }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      var _ = context.close();
     }
   }
 }

@@ -3,6 +3,8 @@ package dev.assay.ring.request;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.tree.CreateMode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Changes that an ensemble carries out together or not at all. */
@@ -16,6 +18,16 @@ public final class Changes {
   public static Changes within(long version) {
     Changes changes = new Changes();
     changes.part(Operation.CHECK, RingNodes.fence(version)).int32(-1);
+    return changes;
+  }
+
+  /** What a new session at an ensemble does first: it says which client's session it is part of. */
+  public static Changes naming(long client, long session) {
+    Changes changes = new Changes();
+    byte[] name = Long.toHexString(client).getBytes(StandardCharsets.US_ASCII);
+    for (String path : List.of(RingNodes.owner(session), RingNodes.part(client, session))) {
+      changes.create(path, name, OwnRequests.openAcl(), CreateMode.EPHEMERAL, 0);
+    }
     return changes;
   }
 

@@ -21,14 +21,12 @@ public final class Fence {
   private Fence() {}
 
   /** The frame for an ensemble; that of a request that needs no fence is as it came. */
-  public static byte[] around(Asked asked, long version) {
+  public static byte[] around(Asked asked, String fence) {
     if (!asked.operation().fenced()) {
       return asked.frame();
     }
     ByteWriter head = new ByteWriter().int32(asked.xid()).int32(Operation.MULTI.number());
-    Frames.multiHeader(head, Operation.CHECK.number(), false, -1)
-        .string(RingNodes.fence(version))
-        .int32(ANY_VERSION);
+    Frames.multiHeader(head, Operation.CHECK.number(), false, -1).string(fence).int32(ANY_VERSION);
     boolean multi = asked.operation() == Operation.MULTI;
     if (!multi) {
       Frames.multiHeader(head, asked.operation().number(), false, -1);

@@ -95,6 +95,10 @@ public final class OwnRequests {
     return Frames.request(Operation.SET_DATA, path).bytes(data).int32(version).toBytes();
   }
 
+  public static byte[] delete(String path, int version) {
+    return Frames.request(Operation.DELETE, path).int32(version).toBytes();
+  }
+
   /** Ends the session. */
   public static byte[] closeSession() {
     return new ByteWriter().int32(0).int32(Operation.CLOSE_SESSION.number()).toBytes();

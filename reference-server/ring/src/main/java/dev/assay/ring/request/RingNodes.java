@@ -33,6 +33,16 @@ public final class RingNodes {
     return OWNERS + "/" + Long.toHexString(session);
   }
 
+  /** Beside {@link #owner}: a node whose name tells whose part a session is. */
+  public static String part(long client, long session) {
+    return OWNERS + "/" + partOf(client) + Long.toHexString(session);
+  }
+
+  /** How the names of such nodes begin. */
+  public static String partOf(long client) {
+    return "of-" + Long.toHexString(client) + "-";
+  }
+
   /** The version that a node of that name is the fence of. */
   public static Optional<Long> fenced(String name) {
     String prefix = FENCE.substring(ALL.length() + 1);

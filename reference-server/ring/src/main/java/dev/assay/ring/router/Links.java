@@ -2,6 +2,8 @@ package dev.assay.ring.router;
 
 import dev.assay.ring.link.Link;
 import dev.assay.ring.link.Login;
+import dev.assay.ring.link.Transport;
+import dev.assay.ring.request.Changes;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.OwnRequests.Data;
@@ -11,17 +13,15 @@ import dev.assay.ring.request.SessionEntry;
 import dev.assay.ring.request.SessionEntry.Backing;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
+import dev.assay.server.tree.Code;
 import dev.assay.server.tree.CreateMode;
-import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +35,12 @@ final class Links {
   /** While a view is put in force, its fences come one after the other. */
   private static final int ATTEMPTS = 80;
 
-  private final EventLoop loop;
-  private final List<String> firstServers;
-  private final Views views;
+  private final Transport transport;
+  private final Routing routing;
   private final Link.Listener listener;
   private final TreeMap<String, Link> links = new TreeMap<>();
   private final List<byte[]> proofs = new ArrayList<>();
+  private final List<Link> opened = new ArrayList<>();
   private @Nullable Link first;
   private @Nullable View view;
   private SessionEntry entry = new SessionEntry();
@@ -48,15 +48,10 @@ final class Links {
   private boolean ending;
   private boolean closed;
 
-  /**
-   * Opens nothing yet.
-   *
-   * @param firstServers where the first ensemble takes clients
-   */
-  Links(EventLoop loop, List<String> firstServers, Views views, Link.Listener listener) {
-    this.loop = loop;
-    this.firstServers = firstServers;
-    this.views = views;
+  /** Opens nothing yet. */
+  Links(Transport transport, Routing routing, Link.Listener listener) {
+    this.transport = transport;
+    this.routing = routing;
     this.listener = listener;
   }
 
@@ -92,10 +87,10 @@ final class Links {
 
   /** Opens the client's session, or takes up all that belongs to it; without one it has expired. */
   CompletableFuture<Login> login(Login asked) {
-    return open("that keeps the view", firstServers, asked)
+    return open("that keeps the view", routing.firstServers, asked)
         .thenCompose(link -> {
           if (link.expired()) {
-            return CompletableFuture.completedFuture(link.login());
+            return gone(asked);
           }
           first = link;
           return renewed().thenCompose(_ -> asked.session() == 0 ? begin() : resume());
@@ -103,8 +98,9 @@ final class Links {
   }
 
   private CompletableFuture<Link> open(String ensemble, List<String> servers, Login login) {
-    return Link.open(loop, ensemble, servers, login, listener)
+    return Link.open(transport, routing.choice, ensemble, servers, login, listener)
         .thenApply(link -> {
+          opened.add(link);
           if (closed) {
             link.close();
           }
@@ -179,8 +175,46 @@ final class Links {
   }
 
   private CompletableFuture<Login> expired() {
-    Login none = Login.fresh(0);
-    return end().handle((_, _) -> none);
+    return end().thenCompose(_ -> gone(first().login()));
+  }
+
+  /**
+   * Each ensemble ends its part of a session by its own clock. A client that hears that its session
+   * has expired relies on its nodes being gone, so this fails as long as a part is left.
+   */
+  private CompletableFuture<Login> gone(Login session) {
+    return glance("that keeps the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
+        .thenCompose(stored -> {
+          require(stored.error(), "the first ensemble keeps no view of a ring");
+          List<Ensemble> all = routing.view(Data.of(stored.body()).text()).participants();
+          return CompletableFuture.allOf(
+              all.stream()
+                  .skip(1)
+                  .map(each -> gone(session, each))
+                  .toArray(CompletableFuture<?>[]::new));
+        })
+        .thenApply(_ -> Login.fresh(0));
+  }
+
+  private CompletableFuture<Void> gone(Login session, Ensemble at) {
+    String part = RingNodes.partOf(session.session());
+    return glance(at.name(), at.servers(), OwnRequests.getChildren(RingNodes.OWNERS))
+        .thenAccept(list -> {
+          if (list.error() == 0
+              && OwnRequests.names(list.body()).stream().anyMatch(name -> name.startsWith(part))) {
+            throw new IllegalStateException("an expired session has yet to end at " + at.name());
+          }
+        });
+  }
+
+  /** One read in a new session, which sees all that was done before it was opened. */
+  private CompletableFuture<Answer> glance(String ensemble, List<String> servers, byte[] read) {
+    return open(ensemble, servers, Login.fresh(SAVING_MILLIS))
+        .thenCompose(link -> {
+          CompletableFuture<byte[]> answer = link.ask(read);
+          var _ = link.ask(OwnRequests.closeSession());
+          return answer.thenApply(Answer::of);
+        });
   }
 
   /** Whether this link is needed still: an ensemble ends the connection of a session that ends. */
@@ -188,16 +222,47 @@ final class Links {
     return !ending && links.containsValue(link);
   }
 
-  /** Closes all sessions, the client's own as the last one; gives the answer to that. */
+  /**
+   * Closes all sessions, the client's own as the last one; gives the answer to that. Fails unless
+   * all of the client's nodes are surely gone. The entry goes only if no move has added a session
+   * to it.
+   */
   CompletableFuture<byte[]> end() {
     ending = true;
     Link home = first();
     CompletableFuture<?>[] others =
-        links.values().stream()
-            .filter(each -> each != home)
-            .map(each -> each.ask(OwnRequests.closeSession()).exceptionally(_ -> new byte[0]))
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(others).thenCompose(_ -> home.ask(OwnRequests.closeSession()));
+        view().participants().stream().skip(1).map(this::end).toArray(CompletableFuture<?>[]::new);
+    String path = RingNodes.session(home.login().session());
+    return CompletableFuture.allOf(others)
+        .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
+        .thenCompose(answer -> {
+          if (Answer.of(answer).error() != Code.NO_NODE.number()) {
+            require(answer, "a session got a part while it ended");
+          }
+          return ended(home);
+        });
+  }
+
+  private CompletableFuture<byte[]> end(Ensemble ensemble) {
+    Link known = links.get(ensemble.name());
+    if (known != null) {
+      return ended(known);
+    }
+    return entry
+        .at(ensemble.name())
+        .map(part -> new Login(part.session(), part.password(), part.timeoutMillis()))
+        .map(login -> open(ensemble.name(), ensemble.servers(), login).thenCompose(Links::ended))
+        .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]));
+  }
+
+  private static CompletableFuture<byte[]> ended(Link link) {
+    return link.expired()
+        ? CompletableFuture.completedFuture(new byte[0])
+        : link.ask(OwnRequests.closeSession())
+            .thenApply(answer -> {
+              require(answer, "cannot end a session");
+              return answer;
+            });
   }
 
   /** The link to an ensemble, where the client gets a session if it has none yet. */
@@ -232,10 +297,11 @@ final class Links {
 
   /** Whoever sees its nodes there is told the session that clients know. */
   private CompletableFuture<Void> named(Link link) {
-    byte[] name = Long.toHexString(first().login().session()).getBytes(StandardCharsets.US_ASCII);
-    String path = RingNodes.owner(link.login().session());
-    return link.ask(OwnRequests.create(path, name, CreateMode.EPHEMERAL))
-        .thenAccept(answer -> require(answer, "cannot name a session at " + link.ensemble()));
+    return link.ask(Changes.naming(first().login().session(), link.login().session()).frame())
+        .thenAccept(answer ->
+            require(
+                Changes.Outcome.of(Answer.of(answer)).error(),
+                "cannot name a session at " + link.ensemble()));
   }
 
   private CompletableFuture<Void> proven(Link link) {
@@ -284,9 +350,7 @@ final class Links {
               } else if (left == 0 || closed) {
                 result.completeExceptionally(new IOException("not all ensembles follow the view"));
               } else {
-                var _ =
-                    loop.schedule(
-                        () -> renew(result, left - 1), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+                transport.after(PAUSE_MILLIS, () -> renew(result, left - 1));
               }
             });
   }
@@ -297,7 +361,7 @@ final class Links {
         .ask(OwnRequests.getData(RingNodes.VIEW))
         .thenApply(frame -> {
           require(frame, "the first ensemble keeps no view of a ring");
-          return views.read(Data.of(Answer.of(frame).body()).text());
+          return routing.view(Data.of(Answer.of(frame).body()).text());
         });
   }
 
@@ -331,7 +395,10 @@ final class Links {
   }
 
   private static void require(byte[] answer, String otherwise) {
-    int error = Answer.of(answer).error();
+    require(Answer.of(answer).error(), otherwise);
+  }
+
+  private static void require(int error, String otherwise) {
     if (error != 0) {
       throw new IllegalStateException("%s: error %d".formatted(otherwise, error));
     }
@@ -349,18 +416,13 @@ final class Links {
       return;
     }
     ending = true;
-    var _ =
-        save()
-            .orTimeout(SAVING_MILLIS, TimeUnit.MILLISECONDS)
-            .whenComplete((_, _) -> loop.execute(this::close));
+    var _ = save().whenComplete((_, _) -> close());
+    transport.after(SAVING_MILLIS, this::close);
   }
 
   /** Ends the connections; the sessions live until their time is over. */
   void close() {
     closed = true;
-    if (first != null) {
-      first.close();
-    }
-    links.values().forEach(Link::close);
+    opened.forEach(Link::close);
   }
 }

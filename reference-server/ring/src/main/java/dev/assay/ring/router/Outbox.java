@@ -1,15 +1,15 @@
 package dev.assay.ring.router;
 
-import io.netty.channel.Channel;
+import dev.assay.ring.link.Wire;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /** What goes to a client, in its order, though some of it is not complete yet. */
 final class Outbox {
-  private final Channel client;
+  private final Wire client;
   private final ArrayDeque<CompletableFuture<byte[]>> waiting = new ArrayDeque<>();
 
-  Outbox(Channel client) {
+  Outbox(Wire client) {
     this.client = client;
   }
 
@@ -31,7 +31,7 @@ final class Outbox {
     while (!waiting.isEmpty()
         && waiting.element().isDone()
         && !waiting.element().isCompletedExceptionally()) {
-      var _ = client.writeAndFlush(waiting.remove().join());
+      client.send(waiting.remove().join());
     }
   }
 }

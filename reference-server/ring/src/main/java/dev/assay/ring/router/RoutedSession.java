@@ -2,6 +2,8 @@ package dev.assay.ring.router;
 
 import dev.assay.ring.link.Link;
 import dev.assay.ring.link.Login;
+import dev.assay.ring.link.Transport;
+import dev.assay.ring.link.Wire;
 import dev.assay.ring.request.Asked;
 import dev.assay.ring.request.Fence;
 import dev.assay.ring.request.Frames;
@@ -17,8 +19,6 @@ import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.Decoded;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,18 +53,22 @@ final class RoutedSession implements Link.Listener {
   private static final int OPENING_MILLIS = 10_000;
   private static final int PING = -2;
 
-  private final Channel client;
+  private final Wire client;
   private final Links links;
   private final ClientCodec codec = new ClientCodec();
   private final Outbox outbox;
-  private final SessionNames names;
-  private final Complaints complaints;
+  private final Transport transport;
+  private final Routing routing;
   private final ArrayDeque<Asked> waiting = new ArrayDeque<>();
 
   /** Those that an ensemble turned away, since it had another view. */
   private final List<Asked> turnedAway = new ArrayList<>();
 
+  /** Events that came after the view had ended: they may tell of a move, and not of a change. */
+  private final List<Runnable> heldEvents = new ArrayList<>();
+
   private @Nullable Link active;
+  private boolean renewing;
   private long lastSeen;
   private int sent;
   private int bytes;
@@ -84,17 +87,12 @@ final class RoutedSession implements Link.Listener {
     ALWAYS
   }
 
-  RoutedSession(
-      Channel client,
-      List<String> firstServers,
-      Views views,
-      SessionNames names,
-      Complaints complaints) {
+  RoutedSession(Wire client, Transport transport, Routing routing) {
     this.client = client;
-    this.names = names;
-    this.complaints = complaints;
+    this.transport = transport;
+    this.routing = routing;
     outbox = new Outbox(client);
-    links = new Links(client.eventLoop(), firstServers, views, this);
+    links = new Links(transport, routing, this);
   }
 
   /** A frame of the client. */
@@ -127,17 +125,13 @@ final class RoutedSession implements Link.Listener {
     Login login = new Login(asked.session(), asked.password(), asked.timeoutMillis());
     lastSeen = asked.lastPositionSeen();
     then(links.login(login), this::connected);
-    var _ =
-        client
-            .eventLoop()
-            .schedule(
-                () -> {
-                  if (!open) {
-                    close("its session cannot be had in time");
-                  }
-                },
-                OPENING_MILLIS,
-                TimeUnit.MILLISECONDS);
+    transport.after(
+        OPENING_MILLIS,
+        () -> {
+          if (!open) {
+            close("its session cannot be had in time");
+          }
+        });
   }
 
   private void connected(Login login) {
@@ -150,12 +144,20 @@ final class RoutedSession implements Link.Listener {
             new ClientReply.Connected(login.session(), login.timeoutMillis(), login.password())));
     open = true;
     links.positions().resume(lastSeen);
-    int tick = Math.max(1, login.timeoutMillis() / TICKS);
-    var ticking =
-        client.eventLoop().scheduleAtFixedRate(this::tick, tick, tick, TimeUnit.MILLISECONDS);
-    var _ = client.closeFuture().addListener(_ -> ticking.cancel(false));
+    tickEvery(Math.max(1, login.timeoutMillis() / TICKS));
     advance();
     readOn();
+  }
+
+  private void tickEvery(int millis) {
+    transport.after(
+        millis,
+        () -> {
+          if (!closed) {
+            tick();
+            tickEvery(millis);
+          }
+        });
   }
 
   /** Sessions live on while the client lives, and it is cut off when an ensemble is silent. */
@@ -183,7 +185,7 @@ final class RoutedSession implements Link.Listener {
 
   /** Whether the next one may follow at once. */
   private boolean advance(Asked next) {
-    return switch (Route.of(next, links.view())) {
+    return switch (routing.route(next, links.view())) {
       case Route.To(Ensemble ensemble) -> advance(next, ensemble);
       case Route.Everywhere _ when sent == 0 -> {
         busy = true;
@@ -199,7 +201,7 @@ final class RoutedSession implements Link.Listener {
   }
 
   private boolean advance(Asked next, Ensemble owner) {
-    if (next.operation().writes() && next.paths().stream().anyMatch(links.view()::moves)) {
+    if (routing.frozen(next, links.view())) {
       // Another ensemble gets it now: the next view says who takes writes.
       return false;
     }
@@ -227,7 +229,7 @@ final class RoutedSession implements Link.Listener {
     sent++;
     active = link;
     then(
-        link.ask(Fence.around(asked, links.view().version())),
+        link.ask(Fence.around(asked, routing.fence(links.view()))),
         reply -> {
           sent--;
           answered(asked, link, reply);
@@ -270,7 +272,7 @@ final class RoutedSession implements Link.Listener {
       CompletableFuture<Long> name =
           owner == link.login().session()
               ? CompletableFuture.completedFuture(links.first().login().session())
-              : names.name(link, link.ensemble(), owner, links.view().version());
+              : routing.names.name(link, link.ensemble(), owner, links.view().version());
       whole =
           whole.thenCombine(
               name,
@@ -293,11 +295,14 @@ final class RoutedSession implements Link.Listener {
       return;
     }
     busy = true;
+    renewing = true;
     View before = links.view();
     then(
         links.renewed(),
         after -> {
-          if (!Movement.between(before, after).isEmpty()) {
+          // Between two views that are further apart keys may have moved away and back.
+          if (after.version() > before.version() + 1
+              || !Movement.between(before, after).isEmpty()) {
             // Its watches are at ensembles that own the paths no more; it sets them when it comes.
             close("the view has changed");
             return;
@@ -306,6 +311,9 @@ final class RoutedSession implements Link.Listener {
             waiting.addFirst(turnedAway.get(index));
           }
           turnedAway.clear();
+          renewing = false;
+          heldEvents.forEach(Runnable::run);
+          heldEvents.clear();
           goOn();
         });
   }
@@ -360,7 +368,11 @@ final class RoutedSession implements Link.Listener {
     then(
         CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)),
         _ -> {
-          if (links.all().stream().anyMatch(Link::outdated)) {
+          boolean outdated = links.all().stream().anyMatch(Link::outdated);
+          if (outdated && asked.watches()) {
+            // To set them once more would make them fire twice.
+            close("the view changed while watches were set");
+          } else if (outdated) {
             turnedAway.add(asked);
             goOn();
           } else {
@@ -392,10 +404,20 @@ final class RoutedSession implements Link.Listener {
       return;
     }
     Notification notification = Notification.of(frame);
-    if (notification.ends(links.view())) {
+    if (routing.outdates(notification, links.view())) {
       link.outdated(true);
       advance();
-    } else if (notification.ofTopChildren()) {
+    } else if (!renewing && !link.outdated()) {
+      tell(link, notification, frame);
+    } else if (heldEvents.size() < MAX_REQUESTS) {
+      heldEvents.add(() -> tell(link, notification, frame));
+    } else {
+      close("too many events came while the view changed");
+    }
+  }
+
+  private void tell(Link link, Notification notification, byte[] frame) {
+    if (notification.ofTopChildren()) {
       if (topWatch != TopWatch.NONE) {
         outbox.write(frame);
       }
@@ -416,7 +438,7 @@ final class RoutedSession implements Link.Listener {
   private void end(byte[] lastWords) {
     closed = true;
     links.close();
-    var _ = client.writeAndFlush(lastWords).addListener(ChannelFutureListener.CLOSE);
+    client.sendLast(lastWords);
   }
 
   private <T> void then(CompletableFuture<T> future, Consumer<T> next) {
@@ -431,7 +453,7 @@ final class RoutedSession implements Link.Listener {
               Throwable cause = failure.getCause() == null ? failure : failure.getCause();
               String why = String.valueOf(cause.getMessage());
               if (!closed) {
-                complaints.warn(why, client.eventLoop());
+                routing.complaints.warn(why, transport);
               }
               close(why);
               return null;
@@ -445,12 +467,10 @@ final class RoutedSession implements Link.Listener {
             && !closed
             && waiting.size() + sent < MAX_REQUESTS
             && bytes < MAX_BYTES
-            && client.isWritable()
+            && client.writable()
             && (active == null || active.writable());
-    if (client.config().isAutoRead() != mayGoOn) {
-      client.config().setAutoRead(mayGoOn);
-    }
-    links.all().forEach(each -> each.read(client.isWritable()));
+    client.read(mayGoOn);
+    links.all().forEach(each -> each.read(client.writable()));
   }
 
   /** Ends the connection; the client comes again, here or at another router. */
@@ -463,7 +483,7 @@ final class RoutedSession implements Link.Listener {
       } else {
         links.close();
       }
-      var _ = client.close();
+      client.close();
     }
   }
 }

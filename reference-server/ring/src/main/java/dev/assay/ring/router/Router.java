@@ -1,13 +1,13 @@
 package dev.assay.ring.router;
 
 import dev.assay.ring.link.FrameDecoder;
-import dev.assay.ring.link.FrameEncoder;
+import dev.assay.ring.link.SocketTransport;
+import dev.assay.ring.link.SocketWire;
+import dev.assay.server.bug.SeededBug;
 import dev.assay.server.wire.ClientCodec;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -17,16 +17,20 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes clients until it is closed. */
 public final class Router implements AutoCloseable {
-  private static final int FLUSH_AFTER = 256;
+  private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
   /** A stranger may make the router hold so much, for so long. */
   private static final int CONNECT_BYTES = 1_024;
@@ -34,20 +38,28 @@ public final class Router implements AutoCloseable {
   /** With a fence around it a request must still be small enough for an ensemble. */
   private static final int MAX_REQUEST_BYTES = ClientCodec.MAX_FRAME_BYTES - 128;
 
-  private static final int STRANGER_MILLIS = 10_000;
-
   private final RouterSettings settings;
-  private final Views views = new Views();
-  private final SessionNames names = new SessionNames();
-  private final Complaints complaints = new Complaints();
+  private final Routing routing;
+  private final Host host;
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(
           0, new DefaultThreadFactory("router", true), NioIoHandler.newFactory());
   private final ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Channel listening;
 
-  private Router(RouterSettings settings) throws IOException {
+  /**
+   * What the process around a router adds to it.
+   *
+   * @param addresses gives the host:port to dial for a server of the view
+   * @param front may put handlers of its own before the router's
+   */
+  public record Host(
+      Set<SeededBug> bugs, UnaryOperator<String> addresses, Consumer<Channel> front) {}
+
+  private Router(RouterSettings settings, Host host) throws IOException {
     this.settings = settings;
+    this.host = host;
+    routing = Routing.of(settings.firstServers(), host.bugs(), LOG::warn);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(group)
@@ -70,7 +82,12 @@ public final class Router implements AutoCloseable {
 
   /** Takes clients from now on; fails when the address cannot be had. */
   public static Router start(RouterSettings settings) throws IOException {
-    return new Router(settings);
+    return start(settings, new Host(Set.of(), UnaryOperator.identity(), _ -> {}));
+  }
+
+  /** The same within a process that does more. */
+  public static Router start(RouterSettings settings, Host host) throws IOException {
+    return new Router(settings, host);
   }
 
   /** The port that clients are taken on. */
@@ -97,60 +114,11 @@ public final class Router implements AutoCloseable {
         return;
       }
       clients.add(channel);
-      channel
-          .pipeline()
-          .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
-          .addLast(new FrameDecoder(CONNECT_BYTES, MAX_REQUEST_BYTES))
-          .addLast(new FrameEncoder())
-          .addLast(
-              new Client(
-                  new RoutedSession(channel, settings.firstServers(), views, names, complaints)));
-    }
-  }
-
-  /** Hands over what a client sends. */
-  private static final class Client extends ChannelInboundHandlerAdapter {
-    private final RoutedSession session;
-    private boolean introduced;
-
-    Client(RoutedSession session) {
-      this.session = session;
-    }
-
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
-      var _ =
-          context
-              .executor()
-              .schedule(
-                  () -> {
-                    if (!introduced) {
-                      session.close("it says nothing");
-                    }
-                  },
-                  STRANGER_MILLIS,
-                  TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      introduced = true;
-      session.received((byte[]) message);
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-      session.readOn();
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      session.close("it has gone");
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      session.close(String.valueOf(cause.getMessage()));
+      host.front().accept(channel);
+      SocketWire.attach(
+          channel,
+          new FrameDecoder(CONNECT_BYTES, MAX_REQUEST_BYTES),
+          routing.accept(new SocketTransport(channel.eventLoop(), host.addresses())));
     }
   }
 }

@@ -52,8 +52,11 @@ final class RelocationIT {
 
   /** Whether it was done before the process was killed, before its step of this number. */
   private boolean done(int killedAt, Function<Relocation, View> begin) {
+    return RingAdministration.with(List.of(), ensembles -> done(ensembles, killedAt, begin));
+  }
+
+  private boolean done(Ensembles ensembles, int killedAt, Function<Relocation, View> begin) {
     int[] step = {0};
-    Ensembles ensembles = new Ensembles(List.of());
     try {
       Relocation relocation =
           new Relocation(
@@ -76,8 +79,11 @@ final class RelocationIT {
   /** Two attempts are killed at different steps, and the third one carries on. */
   private boolean killedTwice(int killedAt, Function<Relocation, View> begin) {
     boolean first = done(killedAt, begin);
-    if (!first && begun() && !done(killedAt / 2, Relocation::continued) && begun()) {
-      assertThat(done(Integer.MAX_VALUE, Relocation::continued)).isTrue();
+    if (!first
+        && begun()
+        && !done(killedAt / 2, next -> Relocation.continued(next.view()))
+        && begun()) {
+      assertThat(done(Integer.MAX_VALUE, next -> Relocation.continued(next.view()))).isTrue();
     }
     return first;
   }
@@ -98,7 +104,7 @@ final class RelocationIT {
       assertThat(before).hasSizeGreaterThan(3 * KEYS.size());
       boolean whole = false;
       for (int killedAt = 0; !whole; killedAt++) {
-        whole = killedTwice(killedAt, relocation -> relocation.joining(added));
+        whole = killedTwice(killedAt, relocation -> relocation.joining(relocation.view(), added));
         if (ring.view().ensemble("c").isPresent()) {
           assertThat(state(reader)).as("joined, killed at %d", killedAt).isEqualTo(before);
           assertOneOwner(List.of("a", "b", "c"));
@@ -193,7 +199,9 @@ final class RelocationIT {
         fill(holder, KEYS.get(index), index);
       }
       SortedMap<String, String> before = state(reader);
-      assertThat(done(Integer.MAX_VALUE, relocation -> relocation.joining(added))).isTrue();
+      assertThat(
+              done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), added)))
+          .isTrue();
       assertThat(state(reader)).isEqualTo(before);
       assertOneOwner(List.of("a", "b", "c"));
       assertThat(keysAt(added)).isNotEmpty();
@@ -211,7 +219,8 @@ final class RelocationIT {
     try (Client direct = Client.to(added.servers().getFirst())) {
       direct.create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
-    assertThatThrownBy(() -> done(Integer.MAX_VALUE, relocation -> relocation.joining(added)))
+    assertThatThrownBy(() ->
+            done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), added)))
         .hasMessageContaining("must be empty to join");
     Ensemble again = new Ensemble("again", 1, ring.firstServers());
     assertThatThrownBy(() -> done(Integer.MAX_VALUE, relocation -> relocation.joining(again)))

@@ -31,7 +31,7 @@ final class FenceTest {
   private static final int AFTER = -2;
 
   private static List<Op> parts(Asked asked) throws IOException {
-    byte[] frame = Fence.around(asked, 5);
+    byte[] frame = Fence.around(asked, RingNodes.fence(5));
     assertThat(Arrays.copyOf(frame, 8)).containsExactly(0, 0, 0, Records.XID, 0, 0, 0, 14);
     ByteArrayInputStream in = new ByteArrayInputStream(frame, 8, frame.length - 8);
     MultiOperationRecord multi = new MultiOperationRecord();
@@ -102,7 +102,7 @@ final class FenceTest {
   @Test
   void aReadPassesAsItIs() {
     Asked read = Records.asked(Operation.GET_DATA, new GetDataRequest("/a", true));
-    assertThat(Fence.around(read, 5)).isSameAs(read.frame());
+    assertThat(Fence.around(read, RingNodes.fence(5))).isSameAs(read.frame());
     byte[] answer = Records.reply(0, new SetDataResponse(Records.stat(0, 0, 0)));
     assertThat(Fence.without(read, answer)).hasValue(answer);
   }

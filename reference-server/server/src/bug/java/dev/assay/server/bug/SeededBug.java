@@ -337,7 +337,31 @@ public enum SeededBug {
   PAXOS_READS_UNCONFIRMED(
       "a leader of Multi-Paxos answers a sync without asking whether it still leads",
       "ZOOKEEPER-1675, with Paxos below",
-      "a read after a sync sees every write that was acknowledged before it");
+      "a read after a sync sees every write that was acknowledged before it"),
+  PAXOS_NUMBERS_MIXED(
+      "promises that a server got for an earlier number count towards the quorum of its next one",
+      "Paxos Made Simple, phase 2",
+      "an acknowledged write is durable"),
+  RING_STALE_VIEW(
+      "a router goes on reading by its view when an ensemble has a newer one",
+      "any client that caches who owns what",
+      "each key is linearizable"),
+  RING_COPY_UNFROZEN(
+      "keys are written while they are copied to their next owner",
+      "any copy of data in use",
+      "an acknowledged write is durable"),
+  RING_FLIP_EARLY(
+      "the next owner is put in charge when the copy is sent, before it is durable",
+      "an acknowledgement without a sync, between two stores",
+      "an acknowledged write is durable"),
+  RING_WRITE_UNFENCED(
+      "a write that was sent under an older view takes effect, however late it comes",
+      "the late write that fencing tokens were made for",
+      "an acknowledged write is durable"),
+  RING_ORDER_OF_JOINING(
+      "routers deal out the virtual nodes in the order in which the ensembles joined",
+      "rings that hash a member's place in a list",
+      "each key has one owner");
 
   private final String change;
   private final String origin;

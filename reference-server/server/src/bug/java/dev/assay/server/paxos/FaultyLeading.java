@@ -1,13 +1,15 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.bug.SeededBug;
+import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** A leader with seeded bugs. */
 final class FaultyLeading extends Leading {
-  private final Paxos paxos;
+  private final FaultyPaxos paxos;
 
-  FaultyLeading(Paxos paxos, long number) {
+  FaultyLeading(FaultyPaxos paxos, long number) {
     super(paxos, number);
     this.paxos = paxos;
   }
@@ -40,5 +42,14 @@ final class FaultyLeading extends Leading {
         super.promised(acceptor, deaf ? null : accepted);
       }
     };
+  }
+
+  @Override
+  SortedMap<Integer, List<Message.Open>> promises() {
+    if (!has(SeededBug.PAXOS_NUMBERS_MIXED)) {
+      return super.promises();
+    }
+    paxos.promisesOfAnyNumber.putAll(super.promises());
+    return paxos.promisesOfAnyNumber;
   }
 }

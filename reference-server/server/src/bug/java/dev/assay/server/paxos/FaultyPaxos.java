@@ -4,9 +4,14 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.log.Storage;
 import dev.assay.server.zab.ZabSettings;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A node with seeded bugs. */
 final class FaultyPaxos extends Paxos {
+  final SortedMap<Integer, List<Message.Open>> promisesOfAnyNumber = new TreeMap<>();
+
   FaultyPaxos(Env env, ZabSettings settings, Application application) {
     super(env, settings, application);
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -163,14 +164,16 @@ class Leading implements Role {
    * be left, since slots behind it may be chosen.
    */
   private void propose() {
-    if (inherited != UNKNOWN || !promised || voters().size() + 1 < quorum()) {
+    if (inherited != UNKNOWN || !promised) {
+      return;
+    }
+    SortedMap<Integer, List<Message.Open>> promises = promises();
+    if (promises.size() < quorum()) {
       return;
     }
     TreeMap<Long, Proposer<byte[]>> proposers = new TreeMap<>();
     last = slots.chosen();
-    TreeMap<Integer, List<Message.Open>> promises = new TreeMap<>();
-    promises.put(paxos.self(), slots.open());
-    voters().forEach(peer -> promises.put(peer.node, peer.accepted));
+
     long highest = last;
     for (List<Message.Open> accepted : promises.values()) {
       highest = accepted.isEmpty() ? highest : Math.max(highest, accepted.getLast().slot());
@@ -195,6 +198,14 @@ class Leading implements Role {
     flush();
     peers.values().forEach(peer -> peer.accepted = List.of());
     establish();
+  }
+
+  /** Those who have promised this number, and what each had accepted by then. */
+  SortedMap<Integer, List<Message.Open>> promises() {
+    SortedMap<Integer, List<Message.Open>> promises = new TreeMap<>();
+    promises.put(paxos.self(), slots.open());
+    voters().forEach(peer -> promises.put(peer.node, peer.accepted));
+    return promises;
   }
 
   Proposer<byte[]> proposer(long own) {

@@ -6,8 +6,11 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /**
  * The directories that this process alone uses, as long as they are open. The kernel gives the
  * locks back when the process dies. The core's files are in folders of their own, {@code state}.
@@ -41,7 +44,8 @@ final class DataDirectory implements AutoCloseable {
       folders = new Folders(logFolder(state, same ? data : log), state);
     } catch (IOException e) {
       close();
-      throw new StartFailure(StartFailure.CANNOT_CREATE, "cannot write the data directory " + data + ": " + e);
+      throw new StartFailure(
+          StartFailure.CANNOT_CREATE, "cannot write the data directory " + data + ": " + e);
     } catch (StartFailure e) {
       close();
       throw e;
@@ -54,7 +58,9 @@ final class DataDirectory implements AutoCloseable {
     boolean apart = !folder.equals(state);
     if (holdsLog(state)) {
       if (apart && holdsLog(folder)) {
-        throw new StartFailure(StartFailure.USAGE, "both %s and %s hold a log: keep it in one".formatted(state, folder));
+        throw new StartFailure(
+            StartFailure.USAGE,
+            "both %s and %s hold a log: keep it in one".formatted(state, folder));
       }
       if (apart) {
         LOG.warn("the log stays in {}: stop the server, and move log.* to {}", state, folder);
@@ -63,7 +69,9 @@ final class DataDirectory implements AutoCloseable {
     }
     Path mark = state.resolveSibling(LOG_ELSEWHERE);
     if (Files.exists(mark) && !(apart && Files.isDirectory(folder))) {
-      throw new StartFailure(StartFailure.USAGE, "the log is not in %s: set dataLogDir as %s says".formatted(asked, mark));
+      throw new StartFailure(
+          StartFailure.USAGE,
+          "the log is not in %s: set dataLogDir as %s says".formatted(asked, mark));
     }
     if (apart) {
       Files.writeString(mark, take(asked).toAbsolutePath().getParent() + "\n");
@@ -86,11 +94,16 @@ final class DataDirectory implements AutoCloseable {
     }
     Path state = Files.createDirectories(directory.resolve("state"));
     if (!Files.isWritable(state)) {
-      throw new StartFailure(StartFailure.CANNOT_CREATE, "cannot write the data directory " + state);
+      throw new StartFailure(
+          StartFailure.CANNOT_CREATE, "cannot write the data directory " + state);
     }
-    locks.add(FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    locks.add(
+        FileChannel.open(
+            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     if (!lock(locks.getLast())) {
-      throw new StartFailure(StartFailure.CANNOT_CREATE, "the data directory " + directory + " is in use by another server");
+      throw new StartFailure(
+          StartFailure.CANNOT_CREATE,
+          "the data directory " + directory + " is in use by another server");
     }
     return directory.resolve("state");
   }

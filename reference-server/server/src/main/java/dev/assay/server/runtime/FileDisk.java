@@ -46,7 +46,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private static final Task END = new Task("sync", () -> {});
 
   private final Path directory;
-private final DataDirectory.Folders folders;
+  private final DataDirectory.Folders folders;
   private final LongSupplier tokens;
   private final Consumer<Event> events;
   private final long backlogLimit;
@@ -78,12 +78,15 @@ private final DataDirectory.Folders folders;
    * @param backlogLimitBytes so much may wait to be written; more is a failure of the disk
    */
   FileDisk(
-      String name, Path directory, DataDirectory.Folders folders,
+      String name,
+      Path directory,
+      DataDirectory.Folders folders,
       LongSupplier tokens,
       Consumer<Event> events,
       long backlogLimitBytes) {
     this.tokens = tokens;
-    this.directory = directory; this.folders = folders;
+    this.directory = directory;
+    this.folders = folders;
     this.events = events;
     this.backlogLimit = backlogLimitBytes;
     this.thread = Thread.ofPlatform().name(name).daemon().start(this::run);
@@ -169,8 +172,13 @@ private final DataDirectory.Folders folders;
 
   @Override
   public List<String> list() {
-    try (Stream<Path> log = Files.list(folders.log()); Stream<Path> others = Files.list(folders.snapshots())) {
-return Stream.concat(log, others).map(file -> String.valueOf(file.getFileName())).distinct().sorted().toList();
+    try (Stream<Path> log = Files.list(folders.log());
+        Stream<Path> others = Files.list(folders.snapshots())) {
+      return Stream.concat(log, others)
+          .map(file -> String.valueOf(file.getFileName()))
+          .distinct()
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list " + directory, e);
     }

@@ -9,6 +9,7 @@ import dev.assay.server.tree.State;
 import dev.assay.server.wire.FourLetterWord;
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,12 @@ import java.util.stream.Stream;
  * metrics. Whoever asks waits on a thread of his own for what the node's loop says.
  */
 record Monitor(
-    ServerConfig config, DataDirectory.Folders folders, NodeLoop loop, Node node, Clients clients, Standing standing) {
+    ServerConfig config,
+    DataDirectory.Folders folders,
+    NodeLoop loop,
+    Node node,
+    Clients clients,
+    Standing standing) {
   private static final long ANSWER_SECONDS = 10;
 
   /** The version of the protocol that is spoken, for clients that look for one. */
@@ -210,7 +216,7 @@ record Monitor(
     lines.put("dataDir", config.dataDirectory().toAbsolutePath());
     lines.put("dataDirSize", bytes("snapshot"));
     lines.put("dataLogDir", folders.log().toAbsolutePath().resolve("..").normalize());
-lines.put("dataLogSize", bytes("log"));
+    lines.put("dataLogSize", bytes("log"));
     lines.put("tickTime", limits.tickMillis());
     lines.put("maxClientCnxns", limits.connectionsPerHost());
     lines.put("minSessionTimeout", config.core().minTimeoutMillis());
@@ -270,7 +276,7 @@ lines.put("dataLogSize", bytes("log"));
   /** The size of the log's files, or of the snapshots. */
   private long bytes(String prefix) {
     Path folder = prefix.equals("log") ? folders.log() : folders.snapshots();
-return files(folder.toFile(), prefix).mapToLong(File::length).sum();
+    return files(folder.toFile(), prefix).mapToLong(File::length).sum();
   }
 
   private static Stream<File> files(File folder, String prefix) {

@@ -34,7 +34,8 @@ import java.util.Set;
  */
 public record ServerConfig(
     int node,
-    Path dataDirectory, Path logDirectory,
+    Path dataDirectory,
+    Path logDirectory,
     Address client,
     Optional<Address> secureClient,
     List<Address> admin,

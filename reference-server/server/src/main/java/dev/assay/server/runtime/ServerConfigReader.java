@@ -96,7 +96,10 @@ final class ServerConfigReader {
     boolean readOnlyMode = settings.flag("readonlymode.enabled", false);
     ServerConfig.Limits limits = limits();
     return new ServerConfig(
-        node, data, settings.find("dataLogDir").map(Setting::path).orElse(data), client,
+        node,
+        data,
+        settings.find("dataLogDir").map(Setting::path).orElse(data),
+        client,
         secure,
         admin(),
         peers(),

@@ -9,6 +9,7 @@ import dev.assay.server.env.Event;
 import dev.assay.server.node.Node;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +95,8 @@ public final class ServerProcess implements AutoCloseable {
   private FileDisk disk(String name, Path folder, long backlogLimit) {
     return new FileDisk(
         name,
-        folder, data.folders(),
+        folder,
+        data.folders(),
         () -> ++lastSync,
         event -> loop.post(() -> deliver(event)),
         backlogLimit);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class CommandLineIT {
   @TempDir private Path directory = Path.of("");
 
   @Test
+  @Tag("simulation")
   void zkCliWorksAgainstTheServer() throws Exception {
     List<String> options = List.of("--data", directory.resolve("data").toString(), "--port", "0");
     try (ServerProcess server = ServerProcess.start(Options.parse(options))) {

@@ -25,7 +25,13 @@ class FileDiskTest {
   private FileDisk disk = opened();
 
   private FileDisk opened() {
-    return new FileDisk("disk", directory, new DataDirectory.Folders(directory, directory), () -> ++lastToken, events::add, LIMIT);
+    return new FileDisk(
+        "disk",
+        directory,
+        new DataDirectory.Folders(directory, directory),
+        () -> ++lastToken,
+        events::add,
+        LIMIT);
   }
 
   @BeforeEach

@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class OperatorsIT {
   }
 
   @Test
+  @Tag("simulation")
   void aServerAloneSaysWhomItMisses() throws Exception {
     List<Integer> ports = FreePorts.some(4);
     try (ServerProcess process =

@@ -19,10 +19,12 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients and servers prove who they are, or are turned away. */
+@Tag("simulation")
 class TlsIT {
   private static final int WHO_AM_I = 107;
   private static final Duration DEADLINE = Duration.ofSeconds(30);

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three real members of etcd, spoken to as a coordination service, broken and healed. */
 @Timeout(240)
+@Tag("runs")
 final class EtcdSystemIT {
   private static final Duration LIMIT = Duration.ofSeconds(40);
   private static final String PATH = "/register";
@@ -144,7 +145,6 @@ final class EtcdSystemIT {
   }
 
   @Test
-  @Tag("runs")
   void aMemberLeavesAndANewOneTakesItsPlace() throws IOException, InterruptedException {
     FaultAction change =
         new FaultAction(0, ActionKind.MEMBERSHIP, List.of("n2"), List.of(), Map.of());
@@ -178,7 +178,6 @@ final class EtcdSystemIT {
 
   /** As when the request to take it out was answered by nobody, and carried out all the same. */
   @Test
-  @Tag("runs")
   void aMemberThatIsTakenOutLateComesBackAsANewOne() throws IOException, InterruptedException {
     FaultAction pause =
         new FaultAction(0, ActionKind.PAUSE, List.of("n1", "n3"), List.of(), Map.of());
@@ -196,7 +195,6 @@ final class EtcdSystemIT {
   }
 
   @Test
-  @Tag("runs")
   void aMemberThatComesBackAloneRunsAndNobodyWaitsForItsAnswer()
       throws IOException, InterruptedException {
     FaultAction one = new FaultAction(0, ActionKind.KILL, List.of("n1"), List.of(), Map.of());
@@ -334,7 +332,6 @@ final class EtcdSystemIT {
   }
 
   @Test
-  @Tag("runs")
   void everyNodeCanBeCutOffAndNoConnectionPassesTheGatewayBy() throws Exception {
     int id = 0;
     for (String node : cluster().nodes()) {

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The reference server, one JVM for each node, as a local process or in a container. */
 public final class ReferenceSystem implements SystemUnderTest {
@@ -31,8 +32,8 @@ public final class ReferenceSystem implements SystemUnderTest {
   private static final String REHEARSAL = "dev.assay.server.runtime.ImageTraining";
 
   private static final String CLASSES = "/opt/assay/server.aot";
-  private static final String QUORUM = "quorum";
-  private static final String ELECTION = "election";
+  static final String QUORUM = "quorum";
+  static final String ELECTION = "election";
   private static final String LOOPBACK = "127.0.0.1";
   private static final Pattern SEGMENT = Pattern.compile("state/log\\.(\\d{10})");
   private static final Pattern SNAPSHOT = Pattern.compile("state/snapshot\\.[0-9a-f]{16}");
@@ -74,11 +75,26 @@ public final class ReferenceSystem implements SystemUnderTest {
           "jdk.unsupported");
 
   /** A search for another system at the same time sets another one. */
-  private final String classPath =
-      System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path", ""));
+  private final String classPath;
+
+  private final @Nullable RingLayout ring;
 
   /** For {@link java.util.ServiceLoader}. */
-  public ReferenceSystem() {}
+  public ReferenceSystem() {
+    this(System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path", "")), null);
+  }
+
+  private ReferenceSystem(String classPath, @Nullable RingLayout ring) {
+    this.classPath = classPath;
+    this.ring = ring;
+  }
+
+  @Override
+  public SystemUnderTest configured(Map<String, String> settings) {
+    String ensembles = settings.get(RingLayout.ENSEMBLES);
+    return new ReferenceSystem(
+        classPath, ensembles == null ? null : new RingLayout(Integer.parseInt(ensembles)));
+  }
 
   @Override
   public String name() {
@@ -94,7 +110,7 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public List<String> peerPorts() {
-    return List.of(QUORUM, ELECTION);
+    return ring == null ? List.of(QUORUM, ELECTION) : ring.ports();
   }
 
   @Override
@@ -147,7 +163,7 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public long failoverMillis(Map<String, String> settings) {
-    return ZooCfgWriter.failoverMillis(settings);
+    return ZooCfgWriter.failoverMillis(settings) + (ring == null ? 0 : RingLayout.ROUTER_MILLIS);
   }
 
   @Override
@@ -192,17 +208,18 @@ public final class ReferenceSystem implements SystemUnderTest {
     return Path.of(home, "bin", "java").toString();
   }
 
-  private static Command command(
-      NodePlan plan, String home, List<String> options, String classPath) {
-    Path configuration = ZooCfgWriter.write(plan.folder(), configuration(plan));
+  private Command command(NodePlan plan, String home, List<String> options, String classPath) {
+
     List<String> words = new ArrayList<>();
     words.add(java(home));
     words.addAll(VIRTUAL_MACHINE);
     words.addAll(options);
     words.add("-cp");
     words.add(classPath);
-    words.add(MAIN);
-    words.add(configuration.toString());
+    words.addAll(
+        ring == null
+            ? List.of(MAIN, ZooCfgWriter.write(plan.folder(), configuration(plan)).toString())
+            : ring.program(plan));
     return new Command(words, Map.of());
   }
 
@@ -231,11 +248,11 @@ public final class ReferenceSystem implements SystemUnderTest {
         + ZooCfgWriter.port(ports, ELECTION);
   }
 
-  private static String address(NodePlan plan, String node, int port) {
+  static String address(NodePlan plan, String node, int port) {
     return host(plan, node) + ":" + port;
   }
 
-  private static String host(NodePlan plan, String node) {
+  static String host(NodePlan plan, String node) {
     String host = plan.hosts().get(node);
     if (host == null) {
       throw new IllegalArgumentException("no address of " + node + " among " + plan.hosts());

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in containers, broken and healed. Skipped where there is no engine, but in CI. */
 @Timeout(300)
+@Tag("runs")
 final class DockerClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> ONE = List.of("n1");
@@ -244,7 +245,6 @@ final class DockerClusterIT {
 
   /** Faults of one link overlap, and a node is killed and comes back in the middle of them. */
   @Test
-  @Tag("runs")
   void linksAreLossySlowAndNarrowAndSoundAgain() throws IOException, InterruptedException {
     needsAnEngine();
     ReferenceSystem system = system();

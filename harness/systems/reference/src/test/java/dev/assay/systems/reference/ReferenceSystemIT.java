@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -221,6 +222,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void aLeaderThatIsCutOffServesNoMoreAndJoinsAgain() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
     String old = leader().orElseThrow();
@@ -236,6 +238,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void aPausedLeaderIsReplaced() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
     String old = leader().orElseThrow();
@@ -249,6 +252,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void allNodesKilledAtOnceKeepWhatWasAcknowledged() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("kept"), Mode.PERSISTENT));
     FaultAction kill = new FaultAction(0, ActionKind.KILL, cluster.nodes(), List.of(), Map.of());
@@ -262,6 +266,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void delaysAndResetsAreProvenOnLinksOfServers() throws Exception {
     List<Link> links = around("n1", cluster.nodes());
     FaultAction delay =
@@ -275,6 +280,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void clientsThatAreCutOffLoseTheirConnectionAndNotTheirPlace() throws Exception {
     Coordination session = open("n2");
     assertThat(submit(session, new Request.Create(PATH, bytes("0"), Mode.PERSISTENT)))

@@ -1,0 +1,89 @@
+package dev.assay.ring.link;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.flush.FlushConsolidationHandler;
+
+/** A channel of Netty as a wire. */
+public final class SocketWire extends ChannelInboundHandlerAdapter implements Wire {
+  private static final int FLUSH_AFTER = 256;
+
+  private final Channel channel;
+  private final Wire.Receiver receiver;
+  private String why = "the other end has closed the connection";
+
+  private SocketWire(Channel channel, Wire.Receiver receiver) {
+    this.channel = channel;
+    this.receiver = receiver;
+  }
+
+  /** Lets a receiver hear the frames of a channel that is not active yet. */
+  public static void attach(Channel channel, FrameDecoder decoder, Wire.Receiver receiver) {
+    channel
+        .pipeline()
+        .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
+        .addLast(decoder)
+        .addLast(new FrameEncoder())
+        .addLast(new SocketWire(channel, receiver));
+  }
+
+  @Override
+  public void send(byte[] frame) {
+    var _ = channel.writeAndFlush(frame);
+  }
+
+  @Override
+  public void sendLast(byte[] frame) {
+    var _ = channel.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  @Override
+  public boolean writable() {
+    return channel.isWritable();
+  }
+
+  @Override
+  public void read(boolean on) {
+    if (channel.config().isAutoRead() != on) {
+      channel.config().setAutoRead(on);
+    }
+  }
+
+  @Override
+  public void close() {
+    var _ = channel.close();
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    receiver.opened(this);
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    receiver.received((byte[]) message);
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    receiver.writabilityChanged();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    receiver.closed(why);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    why = String.valueOf(cause.getMessage());
+    close();
+  }
+
+  @Override
+  public String toString() {
+    return channel.toString();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.assay.ring.router;
+
+import dev.assay.ring.link.ServerChoice;
+import dev.assay.ring.link.Transport;
+import dev.assay.ring.link.Wire;
+import dev.assay.ring.request.Asked;
+import dev.assay.ring.request.Notification;
+import dev.assay.ring.request.RingNodes;
+import dev.assay.ring.request.Route;
+import dev.assay.ring.view.View;
+import dev.assay.ring.view.ViewText;
+import dev.assay.server.bug.SeededBug;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A router without its sockets: what its sessions share, and the rules that they follow. */
+public class Routing {
+  /** A connection that says nothing is ended after so long. */
+  private static final int STRANGER_MILLIS = 10_000;
+
+  final List<String> firstServers;
+  final ServerChoice choice = new ServerChoice();
+  final SessionNames names = new SessionNames();
+  final Complaints complaints;
+
+  /** All sessions read the same view, which is then placed once. */
+  private volatile Known last = new Known("", null);
+
+  private record Known(String text, @Nullable View view) {}
+
+  Routing(List<String> firstServers, Consumer<String> warnings) {
+    this.firstServers = List.copyOf(firstServers);
+    complaints = new Complaints(warnings);
+  }
+
+  /**
+   * The right one, or one with the seeded bugs that are switched on.
+   *
+   * @param firstServers where the first ensemble takes clients, each as host:port
+   * @param warnings hears why clients are turned away
+   */
+  public static Routing of(
+      List<String> firstServers, Set<SeededBug> bugs, Consumer<String> warnings) {
+    return bugs.isEmpty()
+        ? new Routing(firstServers, warnings)
+        : new FaultyRouting(firstServers, warnings, bugs);
+  }
+
+  /** Serves one connection of a client. */
+  public Wire.Receiver accept(Transport transport) {
+    return new Accepted(transport);
+  }
+
+  /** Throws {@link IllegalArgumentException} for what is no view. */
+  final View view(String text) {
+    Known known = last;
+    if (known.view != null && known.text.equals(text)) {
+      return known.view;
+    }
+    View read = ViewText.read(text);
+    last = new Known(text, read);
+    return read;
+  }
+
+  Route route(Asked asked, View view) {
+    return Route.of(asked, view);
+  }
+
+  /** Whether a request waits for the next view, since it would change what is being copied. */
+  boolean frozen(Asked asked, View view) {
+    return asked.operation().writes() && asked.paths().stream().anyMatch(view::moves);
+  }
+
+  /** The node without which an ensemble refuses a write. */
+  String fence(View view) {
+    return RingNodes.fence(view.version());
+  }
+
+  /** Whether what an ensemble answers after this may be about keys that it owns no more. */
+  boolean outdates(Notification notification, View view) {
+    return notification.ends(view);
+  }
+
+  private final class Accepted implements Wire.Receiver {
+    private final Transport transport;
+    private @Nullable RoutedSession session;
+    private boolean introduced;
+
+    Accepted(Transport transport) {
+      this.transport = transport;
+    }
+
+    @Override
+    public void opened(Wire wire) {
+      session = new RoutedSession(wire, transport, Routing.this);
+      transport.after(
+          STRANGER_MILLIS,
+          () -> {
+            if (!introduced) {
+              closed("it says nothing");
+            }
+          });
+    }
+
+    @Override
+    public void received(byte[] frame) {
+      introduced = true;
+      Objects.requireNonNull(session).received(frame);
+    }
+
+    @Override
+    public void writabilityChanged() {
+      Objects.requireNonNull(session).readOn();
+    }
+
+    @Override
+    public void closed(String why) {
+      if (session != null) {
+        session.close(why);
+      }
+    }
+  }
+}

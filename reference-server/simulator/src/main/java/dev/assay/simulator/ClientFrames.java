@@ -1,0 +1,205 @@
+package dev.assay.simulator;
+
+import dev.assay.ring.request.Changes;
+import dev.assay.ring.request.OwnRequests;
+import dev.assay.server.bytes.ByteReader;
+import dev.assay.server.bytes.ByteWriter;
+import dev.assay.server.client.ClientReply;
+import dev.assay.server.client.ClientRequest;
+import dev.assay.server.client.ReadRequest;
+import dev.assay.server.client.WatchType;
+import dev.assay.server.tree.Acl;
+import dev.assay.server.tree.Code;
+import dev.assay.server.tree.CreateMode;
+import dev.assay.server.tree.Request;
+import dev.assay.server.tree.Result;
+import dev.assay.server.tree.Stat;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The client's side of ZooKeeper's protocol on one connection, as far as workloads use it:
+ * simulated sessions speak in objects, and routers in frames.
+ */
+final class ClientFrames {
+  private static final int DELETE = 2;
+  private static final int EXISTS = 3;
+  private static final int GET_DATA = 4;
+  private static final int SET_DATA = 5;
+  private static final int SYNC = 9;
+  private static final int PING = 11;
+  private static final int GET_CHILDREN = 12;
+  private static final int CHECK = 13;
+  private static final int MULTI = 14;
+  private static final int CREATE = 15;
+  private static final int CREATE_CONTAINER = 19;
+  private static final int CREATE_TTL = 21;
+  private static final int AUTH = 100;
+  private static final int SET_WATCHES = 105;
+  private static final int ADD_WATCH = 106;
+  private static final int CLOSE = -11;
+  private static final int NOTIFICATION_XID = -1;
+  private static final int PING_XID = -2;
+  private static final int AUTH_XID = -4;
+
+  private final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
+  private boolean connected;
+
+  private record Asked(int xid, int operation) {}
+
+  byte[] encode(ClientRequest request) {
+    int xid = request.xid();
+    ByteWriter out =
+        switch (request) {
+          case ClientRequest.Connect hello ->
+              new ByteWriter()
+                  .int32(0)
+                  .int64(hello.lastPositionSeen())
+                  .int32(hello.timeoutMillis())
+                  .int64(hello.session())
+                  .bytes(hello.password());
+          case ClientRequest.Ping _ -> new ByteWriter().int32(PING_XID).int32(PING);
+          case ClientRequest.Authenticate(String scheme, byte[] proof) ->
+              new ByteWriter().int32(AUTH_XID).int32(AUTH).int32(0).string(scheme).bytes(proof);
+          case ClientRequest.Write(_, Request.Single one) -> single(head(xid, operation(one)), one);
+          case ClientRequest.Write(_, Request.Multi multi) -> multi(head(xid, MULTI), multi);
+          case ClientRequest.Read(_, ReadRequest.OfNode read) ->
+              head(xid, operation(read)).string(read.path()).int8(read.watch() ? 1 : 0);
+          case ClientRequest.Sync(_, String path) -> head(xid, SYNC).string(path);
+          case ClientRequest.Close _ -> head(xid, CLOSE);
+          case ClientRequest.AddWatch(_, String path, boolean recursive) ->
+              head(xid, ADD_WATCH).string(path).int32(recursive ? 1 : 0);
+          case ClientRequest.SetWatches all -> watches(head(xid, SET_WATCHES), all);
+          default -> throw unused(request);
+        };
+    return out.toBytes();
+  }
+
+  private static IllegalArgumentException unused(Object request) {
+    return new IllegalArgumentException("no workload asks for " + request);
+  }
+
+  private ByteWriter head(int xid, int operation) {
+    unanswered.add(new Asked(xid, operation));
+    return new ByteWriter().int32(xid).int32(operation);
+  }
+
+  private static int operation(Object request) {
+    return switch (request) {
+      case Request.Create create when create.mode().ttl() -> CREATE_TTL;
+      case Request.Create create ->
+          create.mode() == CreateMode.CONTAINER ? CREATE_CONTAINER : CREATE;
+      case Request.Delete _ -> DELETE;
+      case Request.SetData _ -> SET_DATA;
+      case Request.Check _ -> CHECK;
+      case ReadRequest.Exists _ -> EXISTS;
+      case ReadRequest.GetData _ -> GET_DATA;
+      case ReadRequest.GetChildren _ -> GET_CHILDREN;
+      default -> throw unused(request);
+    };
+  }
+
+  private static ByteWriter single(ByteWriter out, Request.Single request) {
+    return switch (request) {
+      case Request.Create create -> {
+        out.string(create.path()).nullable(create.data()).int32(create.acl().entries().size());
+        for (Acl.Entry entry : create.acl().entries()) {
+          String[] identity = entry.identity().split(":", 2);
+          out.int32(entry.permissions()).string(identity[0]).string(identity[1]);
+        }
+        out.int32(create.mode().flag());
+        yield create.mode().ttl() ? out.int64(create.ttlMillis()) : out;
+      }
+      case Request.Delete(String path, int version) -> out.string(path).int32(version);
+      case Request.Check(String path, int version) -> out.string(path).int32(version);
+      case Request.SetData set -> out.string(set.path()).nullable(set.data()).int32(set.version());
+      default -> throw unused(request);
+    };
+  }
+
+  private static ByteWriter multi(ByteWriter out, Request.Multi multi) {
+    multi.requests().forEach(one -> single(out.int32(operation(one)).int8(0).int32(-1), one));
+    return out.int32(-1).int8(1).int32(-1);
+  }
+
+  private static ByteWriter watches(ByteWriter out, ClientRequest.SetWatches all) {
+    out.int64(all.position());
+    for (List<String> paths :
+        List.of(all.data(), all.exists(), all.children(), all.persistent(), all.recursive())) {
+      out.int32(paths.size());
+      paths.forEach(out::string);
+    }
+    return out;
+  }
+
+  /** Throws {@link IllegalStateException} for an answer out of turn. */
+  ClientReply decode(byte[] frame) {
+    ByteReader in = new ByteReader(frame);
+    int xid = in.int32();
+    if (!connected) {
+      connected = true;
+      int timeout = in.int32();
+      return timeout <= 0
+          ? new ClientReply.SessionExpired()
+          : new ClientReply.Connected(in.int64(), timeout, in.bytes());
+    }
+    long position = in.int64();
+    Code code = code(in.int32());
+    return switch (xid) {
+      case PING_XID -> new ClientReply.Pong(position);
+      case AUTH_XID -> new ClientReply.Authenticated(code == Code.OK);
+      case NOTIFICATION_XID -> {
+        WatchType type = WatchType.values()[in.int32() - 1];
+        in.int32();
+        // ZooKeeper's client takes no position from an event.
+        yield new ClientReply.WatchFired(type, in.string(), 0);
+      }
+      default -> {
+        Asked asked = unanswered.remove();
+        if (asked.xid != xid) {
+          throw new IllegalStateException("an answer to " + xid + " before one to " + asked.xid);
+        }
+        yield new ClientReply.Answer(
+            xid, position, code == Code.OK ? result(asked.operation, in) : new Result.Failed(code));
+      }
+    };
+  }
+
+  private static Code code(int number) {
+    return Arrays.stream(Code.values())
+        .filter(code -> code.number() == number)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Result result(int operation, ByteReader in) {
+    return switch (operation) {
+      case CREATE, CREATE_CONTAINER, CREATE_TTL -> new Result.Created(in.string(), stat(in), true);
+      case SET_DATA -> new Result.DataSet(stat(in));
+      case EXISTS -> new Result.Existing(stat(in));
+      case GET_DATA -> new Result.Data(in.nullable(), stat(in));
+      case GET_CHILDREN -> new Result.Children(OwnRequests.names(in), stat(in));
+      case MULTI -> {
+        int error = Changes.Outcome.of(new OwnRequests.Answer(0, in)).error();
+        yield error == 0 ? new Result.Checked() : new Result.Failed(code(error));
+      }
+      default -> new Result.Checked();
+    };
+  }
+
+  private static Stat stat(ByteReader in) {
+    return new Stat(
+        in.int64(),
+        in.int64(),
+        in.int64(),
+        in.int64(),
+        in.int32(),
+        in.int32(),
+        in.int32(),
+        in.int64(),
+        in.int32(),
+        in.int32(),
+        in.int64());
+  }
+}
