@@ -35,7 +35,6 @@ final class CaseProcess {
           "--disable-banner",
           "--disable-ansi-colors",
           "--details=verbose",
-          "--config=junit.jupiter.execution.timeout.default=60s",
           "--config=junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD");
 
   private final ServerKind server;
@@ -107,6 +106,9 @@ final class CaseProcess {
         .ifPresent(name -> words.add("-D" + ExternalServer.BROADCAST + "=" + name));
     words.addAll(List.of("-cp", System.getProperty("java.class.path")));
     words.addAll(LAUNCHER);
+    // Some of Curator's cases wait for several sessions of 50 s to expire.
+    String limit = type.contains(".curator.") ? "300s" : "60s";
+    words.add("--config=junit.jupiter.execution.timeout.default=" + limit);
     words.add("--reports-dir=" + folder);
     cases.stream()
         .map(ClientCase::selector)

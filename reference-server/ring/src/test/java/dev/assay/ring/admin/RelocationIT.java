@@ -223,7 +223,8 @@ final class RelocationIT {
             done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), added)))
         .hasMessageContaining("must be empty to join");
     Ensemble again = new Ensemble("again", 1, ring.firstServers());
-    assertThatThrownBy(() -> done(Integer.MAX_VALUE, relocation -> relocation.joining(again)))
+    assertThatThrownBy(() ->
+            done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), again)))
         .hasMessageContaining("belongs to a ring already");
   }
 }
