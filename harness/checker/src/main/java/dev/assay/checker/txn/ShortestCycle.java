@@ -6,15 +6,25 @@ import dev.assay.checker.Meter;
 import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.txn.OrderEdges.Chain;
 import java.util.Arrays;
+import org.jgrapht.Graph;
+import org.jgrapht.GraphPath;
+import org.jgrapht.alg.shortestpath.DijkstraShortestPath;
+import org.jgrapht.graph.DirectedWeightedPseudograph;
+import org.jgrapht.graph.MaskSubgraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for the cycle of one class that has the fewest transactions: from each transaction, breadth
- * first, back to itself. What lies between transactions (see {@link Chain}) counts for nothing.
+ * Looks for the cycle of one class that has the fewest transactions: from each transaction back to
+ * itself, over pairs of a node and the state of the way. What lies between transactions (see {@link
+ * Chain}) counts for nothing. A small graph is searched by JGraphT, a large one breadth first over
+ * its arrays.
  */
 final class ShortestCycle {
   /** What need not be found is looked for until so many edges were passed. */
   private static final long EDGES = 20_000_000;
+
+  /** A graph of at most so many edges is small. */
+  private static final int SMALL = 500;
 
   /** The state of a way: it has had no rw edge besides the one that it began with. */
   private static final int NO_OTHER = 0;
@@ -40,8 +50,15 @@ final class ShortestCycle {
   private IntStack far = new IntStack();
   private int round;
   private long passed;
+  private final boolean small;
+  private final Graph<Integer, Hop> ways = new DirectedWeightedPseudograph<>(Hop.class);
 
   ShortestCycle(DependencyGraph graph, Shape shape, Meter meter) {
+    this(graph, shape, meter, graph.target.length <= SMALL);
+  }
+
+  ShortestCycle(DependencyGraph graph, Shape shape, Meter meter, boolean small) {
+    this.small = small;
     this.graph = graph;
     this.shape = shape;
     this.meter = meter;
@@ -84,7 +101,8 @@ final class ShortestCycle {
           continue;
         }
         meter.look();
-        Cycles.Cycle cycle = from(node, kind, components, bound);
+        Cycles.Cycle cycle =
+            small ? inSmall(node, kind, bound) : inLarge(node, kind, components, bound);
         if (cycle != null) {
           best = cycle;
           bound = cycle.transactions().length;
@@ -98,7 +116,57 @@ final class ShortestCycle {
   }
 
   /** The shortest from a transaction back to itself, if it has fewer than so many. */
-  private Cycles.@Nullable Cycle from(
+  private Cycles.@Nullable Cycle inSmall(int start, AnomalyKind kind, int fewerThan) {
+    int first = STATES * start + BEGUN;
+    int last = STATES * start + lastState();
+    addWaysFrom(first);
+    addWaysFrom(last);
+    Graph<Integer, Hop> open =
+        new MaskSubgraph<>(
+            ways,
+            pair -> pair / STATES == start && pair != first && pair != last,
+            hop -> hop.from() % STATES == BEGUN && graph.target[hop.edge()] == start);
+    GraphPath<Integer, Hop> path =
+        new DijkstraShortestPath<>(open, fewerThan - 1).getPath(first, last);
+    if (path == null) {
+      return null;
+    }
+    cameFrom[first] = TxnHistory.NONE;
+    cameBy[first] = TxnHistory.NONE;
+    for (Hop hop : path.getEdgeList()) {
+      cameFrom[ways.getEdgeTarget(hop)] = hop.from();
+      cameBy[ways.getEdgeTarget(hop)] = hop.edge();
+    }
+    return trace(kind, cameFrom[last], cameBy[last]);
+  }
+
+  /** An edge of the graph, taken from a pair. */
+  private record Hop(int from, int edge) {}
+
+  private void addWaysFrom(int first) {
+    IntStack added = new IntStack();
+    if (ways.addVertex(first)) {
+      added.push(first);
+    }
+    for (int at = 0; at < added.size(); at++) {
+      int pair = added.at(at);
+      for (int edge = graph.first[pair / STATES]; edge < graph.first[pair / STATES + 1]; edge++) {
+        int state = step(pair % STATES, edge);
+        if (state >= 0) {
+          int next = STATES * graph.target[edge] + state;
+          if (ways.addVertex(next)) {
+            added.push(next);
+          }
+          Hop hop = new Hop(pair, edge);
+          ways.addEdge(pair, next, hop);
+          ways.setEdgeWeight(hop, graph.target[edge] < graph.transactions ? 1 : 0);
+        }
+      }
+    }
+  }
+
+  /** The same, without an object for each edge. */
+  private Cycles.@Nullable Cycle inLarge(
       int start, AnomalyKind kind, Components components, int fewerThan) {
     round++;
     near.truncate(0);
@@ -111,7 +179,7 @@ final class ShortestCycle {
         for (int edge = graph.first[source]; edge < graph.first[source + 1]; edge++) {
           int target = graph.target[edge];
           int state = components.together(start, target) ? step(pair % STATES, edge) : -1;
-          if (target == start && length > 1 && ends(state)) {
+          if (target == start && length > 1 && state == lastState()) {
             return trace(kind, pair, edge);
           }
           if (state >= 0 && target != start && seenIn[STATES * target + state] != round) {
@@ -146,9 +214,9 @@ final class ShortestCycle {
     };
   }
 
-  /** Whether a way that is back where it began may end in this state. */
-  private boolean ends(int state) {
-    return state == (shape.rule() == Rule.NONE ? NO_OTHER : OTHER);
+  /** The state in which a way may end that is back where it began. */
+  private int lastState() {
+    return shape.rule() == Rule.NONE ? NO_OTHER : OTHER;
   }
 
   private void enter(IntStack queue, int pair, int from, int edge) {

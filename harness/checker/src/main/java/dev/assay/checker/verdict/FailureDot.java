@@ -1,7 +1,18 @@
 package dev.assay.checker.verdict;
 
+import java.io.StringWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jgrapht.Graph;
+import org.jgrapht.graph.DirectedPseudograph;
+import org.jgrapht.nio.Attribute;
+import org.jgrapht.nio.AttributeType;
+import org.jgrapht.nio.DefaultAttribute;
+import org.jgrapht.nio.dot.DOTExporter;
 
 /**
  * A {@link FailureGraph} in the language of Graphviz. Texts come from the system under test: in a
@@ -10,28 +21,43 @@ import java.util.Locale;
  */
 public final class FailureDot {
   private static final int LONGEST_LINE = 200;
+  private static final Map<String, String> BOX = Map.of("shape", "box", "style", "rounded");
+  private static final Map<String, String> END =
+      Map.of("shape", "box", "style", "bold", "color", "red");
 
   private FailureDot() {}
 
   /** The graph as the text of a file. */
   public static String of(FailureGraph graph) {
-    StringBuilder dot = new StringBuilder("digraph failure {\n");
-    dot.append("  label=")
-        .append(quoted(List.of(graph.title())))
-        .append("; labelloc=t; fontname=\"sans-serif\";\n");
-    dot.append("  node [shape=box, style=rounded, fontname=\"sans-serif\"];\n");
-    dot.append("  edge [fontname=\"sans-serif\", fontsize=11];\n");
+    Graph<Integer, Integer> numbered = new DirectedPseudograph<>(Integer.class);
     for (int at = 0; at < graph.nodes().size(); at++) {
-      FailureGraph.Node node = graph.nodes().get(at);
-      dot.append("  n%d [label=%s".formatted(at, quoted(node.lines())));
-      dot.append(node.end() ? ", style=bold, color=red];\n" : "];\n");
+      numbered.addVertex(at);
     }
-    for (FailureGraph.Edge edge : graph.edges()) {
-      dot.append(
-          "  n%d -> n%d [label=%s];\n"
-              .formatted(edge.from(), edge.to(), quoted(List.of(" " + edge.label()))));
+    for (int at = 0; at < graph.edges().size(); at++) {
+      numbered.addEdge(graph.edges().get(at).from(), graph.edges().get(at).to(), at);
     }
-    return dot.append("}\n").toString();
+    DOTExporter<Integer, Integer> exporter = new DOTExporter<>(at -> "n" + at);
+    exporter.setGraphIdProvider(() -> "failure");
+    exporter.setGraphAttributeProvider(
+        () -> attributes(List.of(graph.title()), Map.of("labelloc", "t")));
+    exporter.setVertexAttributeProvider(
+        at -> attributes(graph.nodes().get(at).lines(), graph.nodes().get(at).end() ? END : BOX));
+    exporter.setEdgeAttributeProvider(
+        at -> attributes(List.of(" " + graph.edges().get(at).label()), Map.of("fontsize", "11")));
+    StringWriter dot = new StringWriter();
+    exporter.exportGraph(numbered, dot);
+    return dot.toString();
+  }
+
+  /** The exporter escapes nothing but quotes, so it gets values that it writes as they are. */
+  private static Map<String, Attribute> attributes(List<String> label, Map<String, String> style) {
+    Map<String, Attribute> all = new LinkedHashMap<>();
+    BiConsumer<String, String> put =
+        (key, value) -> all.put(key, new DefaultAttribute<>(value, AttributeType.IDENTIFIER));
+    put.accept("label", quoted(label));
+    put.accept("fontname", "\"sans-serif\"");
+    new TreeMap<>(style).forEach(put);
+    return all;
   }
 
   private static String quoted(List<String> lines) {

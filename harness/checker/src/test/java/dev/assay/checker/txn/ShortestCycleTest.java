@@ -5,6 +5,7 @@ import static dev.assay.checker.txn.Txns.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Recording;
@@ -12,8 +13,10 @@ import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,5 +112,54 @@ class ShortestCycleTest {
       }
     }
     assertThat(compared).isGreaterThan(HISTORIES / 100);
+  }
+
+  /** A class is compared where no graver one has a cycle: else the search may pass it over. */
+  @Test
+  void smallAndLargeGraphsGiveCyclesOfOneLength() {
+    int all = DependencyGraph.WW | DependencyGraph.RW;
+    List<ShortestCycle.Shape> shapes =
+        List.of(
+            new ShortestCycle.Shape(
+                DependencyGraph.WW, DependencyGraph.WW, ShortestCycle.Rule.NONE),
+            new ShortestCycle.Shape(
+                DependencyGraph.RW, DependencyGraph.WW, ShortestCycle.Rule.NONE),
+            new ShortestCycle.Shape(DependencyGraph.RW, all, ShortestCycle.Rule.APART),
+            new ShortestCycle.Shape(DependencyGraph.RW, all, ShortestCycle.Rule.TOGETHER));
+    Set<ShortestCycle.Shape> found = new HashSet<>();
+    for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
+      DependencyGraph graph = randomGraph(new Random(seed));
+      for (ShortestCycle.Shape shape : shapes) {
+        int length = length(graph, shape, true);
+        assertThat(length(graph, shape, false)).as("seed %d, %s", seed, shape).isEqualTo(length);
+        if (length > 0) {
+          found.add(shape);
+          break;
+        }
+      }
+    }
+    assertThat(found).containsAll(shapes);
+  }
+
+  private static int length(DependencyGraph graph, ShortestCycle.Shape shape, boolean small) {
+    Meter meter = Meter.start(Limits.DEFAULT, 1, "graphs");
+    Cycles.Cycle cycle = new ShortestCycle(graph, shape, meter, small).find(AnomalyKind.G0, true);
+    return cycle == null ? 0 : cycle.transactions().length;
+  }
+
+  private static DependencyGraph randomGraph(Random random) {
+    int transactions = 4 + random.nextInt(12);
+    DependencyGraph.Builder graph = new DependencyGraph.Builder(transactions, 64);
+    for (int edges = 2 * transactions; edges > 0; edges--) {
+      int type = random.nextBoolean() ? DependencyGraph.WW : DependencyGraph.RW;
+      int from = random.nextInt(transactions);
+      while (random.nextBoolean()) {
+        int between = graph.newNode();
+        graph.add(from, between, type);
+        from = between;
+      }
+      graph.add(from, random.nextInt(transactions), type);
+    }
+    return graph.build();
   }
 }

@@ -21,12 +21,12 @@ class FailureDotTest {
         .isEqualTo(
             """
             digraph failure {
-              label="why"; labelloc=t; fontname="sans-serif";
-              node [shape=box, style=rounded, fontname="sans-serif"];
-              edge [fontname="sans-serif", fontsize=11];
-              n0 [label="a\\nb"];
-              n1 [label="c", style=bold, color=red];
-              n0 -> n1 [label=" w1"];
+              label="why";
+              fontname="sans-serif";
+              labelloc=t;
+              n0 [ label="a\\nb" fontname="sans-serif" shape=box style=rounded ];
+              n1 [ label="c" fontname="sans-serif" color=red shape=box style=bold ];
+              n0 -> n1 [ label=" w1" fontname="sans-serif" fontsize=11 ];
             }
             """);
   }
@@ -43,8 +43,11 @@ class FailureDotTest {
             + " \\\\u202egnp.\\\\u0000\\\\ud800 é \ud83d\ude00\\\\\"";
     assertThat(FailureDot.of(graph).lines())
         .hasSize(7)
-        .contains("  " + label + "; labelloc=t; fontname=\"sans-serif\";", "  n0 [" + label + "];")
-        .contains("  n0 -> n0 [" + label.replace("label=\"", "label=\" ") + "];");
+        .contains("  " + label + ";")
+        .anyMatch(line -> line.startsWith("  n0 [ " + label + " fontname="))
+        .anyMatch(line ->
+            line.startsWith(
+                "  n0 -> n0 [ " + label.replace("label=\"", "label=\" ") + " fontname="));
   }
 
   @Test
