@@ -150,7 +150,12 @@ final class ClientFrames {
       case PING_XID -> new ClientReply.Pong(position);
       case AUTH_XID -> new ClientReply.Authenticated(code == Code.OK);
       case NOTIFICATION_XID -> {
-        WatchType type = WatchType.values()[in.int32() - 1];
+        int number = in.int32();
+        WatchType type =
+            Arrays.stream(WatchType.values())
+                .filter(one -> one.number() == number)
+                .findFirst()
+                .orElseThrow();
         in.int32();
         // ZooKeeper's client takes no position from an event.
         yield new ClientReply.WatchFired(type, in.string(), 0);

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.Cluster;
@@ -139,6 +140,9 @@ public final class SimRing implements Cluster, Coordination.Factory {
       Consumer<Evidence> done) {
     if (DiskFaults.KINDS.contains(action.kind()) || DamageFaults.KINDS.contains(action.kind())) {
       deed.accept(clusters.get(action.id() % clusters.size()), done);
+    } else if (action.kind() == ActionKind.RESET) {
+      // An ensemble that no session uses may have no connection to reset.
+      askAll(deed, all -> done.accept(firstUnless(all, Evidence::proven)));
     } else {
       askAll(deed, all -> done.accept(firstUnless(all, evidence -> !evidence.proven())));
     }

@@ -2,6 +2,7 @@ package dev.assay.cli.run;
 
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.fault.PlannedFault;
@@ -147,8 +148,8 @@ public final class SimulateCommand implements Callable<Integer> {
             new SimulationBatch.Plan(from, seeds, this::spec, Simulation.Inside.WATCHED, false),
             done -> {
               counts[0]++;
-              if (done.failed()) {
-                counts[1]++;
+              counts[1] += done.failed() ? 1 : 0;
+              if (done.failed() || done.verdict() == Verdict.UNKNOWN) {
                 System.err.println(failure(done));
               }
               if (watch.nanos() - last[0] > PROGRESS_NANOS) {
@@ -164,7 +165,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return "seed %d: %s: %s%n  again: %s"
         .formatted(
             failed.seed(),
-            failed.anomaly(),
+            failed.failed() ? failed.anomaly() : "unknown",
             TerminalText.line(failed.reason()),
             replay(failed.seed()));
   }

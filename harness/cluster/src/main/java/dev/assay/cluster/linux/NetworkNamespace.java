@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class NetworkNamespace {
   private static final int CLONE_NEWNET = 0x40000000;
-  private static final int READ_ONLY = 0;
+  private static final int READ_ONLY_CLOSED_ON_EXEC = 0x80000;
 
   /** To open a socket takes no time at all. */
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -41,7 +41,10 @@ public final class NetworkNamespace {
         .start(() -> {
           try {
             enter(pid);
-            answer.complete(task.call());
+            T made = task.call();
+            if (!answer.complete(made) && made instanceof AutoCloseable late) {
+              late.close();
+            }
           } catch (Throwable e) {
             // Whatever it is, it belongs to the one who waits.
             answer.completeExceptionally(e);
@@ -50,6 +53,7 @@ public final class NetworkNamespace {
     try {
       return answer.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
+      answer.cancel(false);
       throw new IOException(
           "no answer from the network of process %d in time".formatted(pid), late);
     } catch (ExecutionException e) {
@@ -65,7 +69,7 @@ public final class NetworkNamespace {
       MemorySegment path = arena.allocateFrom("/proc/" + pid + "/ns/net");
       FunctionDescriptor opening =
           FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
-      int file = (int) Libc.function("open", opening).invokeExact(path, READ_ONLY);
+      int file = (int) Libc.function("open", opening).invokeExact(path, READ_ONLY_CLOSED_ON_EXEC);
       if (file < 0) {
         throw new IOException("no process " + pid + ", or its network may not be entered");
       }

@@ -81,11 +81,18 @@ final class DurabilityHunts {
               200,
               HuntScenario.of("set", Kind.POWER_LOSS, Kind.KILL_ALL),
               AnomalyClasses.lost()),
-          // What is damaged is led to the others, who end when they find no sense in it.
+          // The damaged node leads one that lags, and hands it what is damaged.
           Hunt.of(
                   SeededBug.CHECKSUM_IGNORED,
                   200,
-                  HuntScenario.of("set", Kind.BIT_FLIP, Kind.KILL_LEADER),
+                  HuntScenario.of("set")
+                      .nodes(3)
+                      .drill(
+                          "5000; partition-one 0 2500 order=n2+n1+n3 size=1;"
+                              + " power-loss 2300 2200 order=n3+n1+n2 size=1;"
+                              + " bit-flip 2350 2100 order=n1+n2+n3 file=0 millionths=900000 bit=0"
+                              + " size=1")
+                      .with("snapshotEvery", "100000"),
                   AnomalyClasses.LOST,
                   AnomalyClasses.STALE_SET,
                   AnomalyClasses.DIED)

@@ -136,12 +136,20 @@ final class Relocation {
 
   private void fence(View view, Ensemble ensemble) {
     EnsembleClient client = ensembles.at(ensemble);
-    client.ask(OwnRequests.sync(RingNodes.ALL));
+    if (outside(client)) {
+      if (phase(view) == Change.Phase.LEFT) {
+        return;
+      }
+      // An attempt that was held up must not put an old view in force where the ring has gone.
+      if (phase(view) != Change.Phase.JOINING || view().version() != view.version()) {
+        throw new RingException("ensemble " + ensemble.name() + " has left the ring meanwhile");
+      }
+    }
     RingAdministration.ensure(client, RingNodes.ALL);
     RingAdministration.ensure(client, RingNodes.OWNERS);
     List<Long> there = fences(client);
     if (there.stream().anyMatch(version -> version > view.version())) {
-      throw new RingException("somebody else goes on with this change");
+      throw new RingException("another command goes on with this change");
     }
     Changes changes = new Changes();
     if (!there.contains(view.version())) {
@@ -156,6 +164,11 @@ final class Relocation {
     client.require("follow view " + view.version(), changes);
   }
 
+  private static boolean outside(EnsembleClient client) {
+    client.ask(OwnRequests.sync(RingNodes.ALL));
+    return client.ask(OwnRequests.getData(RingNodes.ALL)).error() == Code.NO_NODE.number();
+  }
+
   private static List<Long> fences(EnsembleClient client) {
     Answer answer = client.require("list its fences", OwnRequests.getChildren(RingNodes.ALL));
     return OwnRequests.names(answer.body()).stream()
@@ -166,6 +179,9 @@ final class Relocation {
   /** It may join another ring, or this one again. */
   private void retire(Ensemble left, long version) {
     steps.accept("retire " + left.name());
+    if (outside(ensembles.at(left))) {
+      return;
+    }
     KeyCopies.delete(RingNodes.OWNERS, ensembles.at(left), version);
     Changes changes = new Changes();
     changes.delete(RingNodes.fence(version));

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
@@ -226,5 +227,26 @@ final class RelocationIT {
     assertThatThrownBy(() ->
             done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), again)))
         .hasMessageContaining("belongs to a ring already");
+  }
+
+  @Test
+  void anAttemptThatWasHeldUpDoesNotBringTheRingBackToAnEnsembleThatHasLeft() {
+    assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
+    Consumer<String> overtaken =
+        step -> {
+          if (step.startsWith("leaving") && step.endsWith(" at c")) {
+            assertThat(done(Integer.MAX_VALUE, next -> Relocation.continued(next.view()))).isTrue();
+          }
+        };
+    assertThatThrownBy(() ->
+            RingAdministration.with(
+                List.of(),
+                ensembles -> {
+                  Relocation late = new Relocation(ensembles, ring.firstServers(), overtaken);
+                  late.carryOut(late.view().leaving("c"));
+                  return true;
+                }))
+        .hasMessageContaining("c has left the ring");
+    assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
   }
 }
