@@ -109,13 +109,8 @@ final class Parameters {
       case CPU -> sized(parameters, 1 + random.nextInt(nodes), CPU_PERCENT, 2 + random.nextInt(14));
       case MEMORY ->
           sized(parameters, 1 + random.nextInt(minority), MEMORY_PERCENT, 50 + random.nextInt(50));
-      case KILL_LEADER,
-          KILL_ALL,
-          PAUSE_LEADER,
-          ROLLING_RESTART,
-          UPGRADE,
-          MEMBERSHIP,
-          RING_CHANGE -> {}
+      case KILL_LEADER, KILL_ALL, PAUSE_LEADER, ROLLING_RESTART -> {}
+      case UPGRADE, MEMBERSHIP, RING_CHANGE -> {}
       case POWER_LOSS -> powerLoss(parameters, nodes, random);
       case CORE -> core(parameters, nodes, CORE_DEADLINE_MILLIS);
       case DISK_SLOW ->

@@ -15,7 +15,9 @@ final class PaxosHunts {
           Hunt.of(
               SeededBug.PAXOS_OWN_VALUE,
               200,
-              scene("set", Kind.KILL_LEADER, Kind.POWER_LOSS)
+              scene("set")
+                  .drill("1500; power-loss 900 200 size=3")
+                  .rate(20)
                   .nodes(3)
                   .with("syncMicros", "20000")
                   .with("slowSyncNode", "n2"),
@@ -115,6 +117,13 @@ final class PaxosHunts {
     HuntScenario scene = target.scene().with(BroadcastKind.KEY, BroadcastKind.PAXOS.word());
     return switch (target) {
       case Hunt hunt when OF_ZAB.contains(hunt.bug()) -> Stream.empty();
+      case Hunt hunt when hunt.bug() == SeededBug.SNAPSHOT_NOT_SAVED ->
+          Stream.of(
+              Hunt.equivalent(
+                  hunt.bug(),
+                  hunt.seeds(),
+                  scene,
+                  "slots are numbered without gaps, so the node asks again for what it lacks"));
       case Hunt hunt ->
           Stream.of(
               new Hunt(

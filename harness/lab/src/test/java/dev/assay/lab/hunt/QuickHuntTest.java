@@ -3,6 +3,7 @@ package dev.assay.lab.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.lab.Simulation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -30,5 +31,16 @@ class QuickHuntTest {
           .isEqualTo(Verdict.VALID);
     }
     assertThat(quick).anyMatch(Hunt.class::isInstance).anyMatch(Twin.class::isInstance);
+  }
+
+  /**
+   * With this seed a follower of Multi-Paxos gets a snapshot while it serves clients that watch.
+   */
+  @Test
+  void noWatchIsMissedWhenAServingFollowerGetsASnapshot() {
+    HuntTarget twin = Hunts.onPaxos(Hunts.named(List.of("watches-coalesce"))).getFirst();
+    Simulation.Result run = Simulation.run(twin.spec(863_848_757));
+    assertThat(run.moments()).containsKey("sync-snap");
+    assertThat(run.judgement().verdict()).as(run.judgement().reason()).isEqualTo(Verdict.VALID);
   }
 }

@@ -223,6 +223,9 @@ final class Following implements Role {
           chunks -> {
             incoming = null;
             asked = UNKNOWN;
+            // A snapshot fires no watch and answers no request: clients must connect anew.
+            serving = false;
+            paxos.deactivate();
             paxos.restore(shown, chunks);
             lastHeard = env.nanos();
             learn(slots.chosen());

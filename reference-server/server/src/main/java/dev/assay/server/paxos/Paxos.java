@@ -263,11 +263,15 @@ public class Paxos implements AtomicBroadcast {
   private void become(Role next) {
     role.end();
     role = next;
+    deactivate();
+    next.begin();
+  }
+
+  void deactivate() {
     if (active) {
       active = false;
       application.inactive();
     }
-    next.begin();
   }
 
   @SuppressWarnings("ReferenceEquality") // This very role: it may have ended.
