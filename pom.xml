@@ -34,7 +34,9 @@
     <module>harness/lab</module>
     <module>harness/engine</module>
     <module>harness/junit</module>
+    <module>harness/testcontainers</module>
     <module>harness/cli</module>
+    <module>bom</module>
   </modules>
 
   <properties>
@@ -52,12 +54,14 @@
     <slf4j.version>2.0.18</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <formatter.mode>check</formatter.mode>
+    <!-- Modules with public classes say no. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- So many classes of unit tests run side by side, each in a virtual machine of its own. -->
     <test.forks>1</test.forks>
     <!-- Short tests end before optimised code would pay; empty for tests that run for long. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- The long tests, by their tags: .ci/run runs them when what they guard has changed. -->
-    <tests.left>judges|simulation|runs</tests.left>
+    <tests.left>judges|simulation|runs|outside</tests.left>
   </properties>
 
   <dependencyManagement>
@@ -412,6 +416,55 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Sources and Javadoc are made just before they are installed: verify does not wait for them. -->
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <doclint>none</doclint>
+          <quiet>true</quiet>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <legacyMode>true</legacyMode>
+          <additionalOptions>--no-fonts</additionalOptions>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>after-the-jars</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -483,6 +536,25 @@
   </build>
 
   <profiles>
+    <!-- harness/cli packs the archives; no jar of an earlier build may get into them. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Error Prone and NullAway make compiling five times as slow; .ci/run has them on. -->
     <profile>
       <id>lint</id>

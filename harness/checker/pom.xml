@@ -12,6 +12,7 @@
   <description>Checkers and verdicts</description>
   <properties>
     <assay.module>dev.assay.checker</assay.module>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
     <test.forks>2</test.forks>
   </properties>
   <dependencies>

@@ -12,6 +12,7 @@
   <description>Runner, generators, SPIs, run files</description>
   <properties>
     <assay.module>dev.assay.core</assay.module>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
     <dependency>

@@ -12,6 +12,7 @@
   <description>Histories and the formats of their files</description>
   <properties>
     <assay.module>dev.assay.checker.history</assay.module>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
     <dependency>

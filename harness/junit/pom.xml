@@ -12,6 +12,7 @@
   <description>Runs under faults as tests of JUnit</description>
   <properties>
     <assay.module>dev.assay.junit</assay.module>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
     <dependency>

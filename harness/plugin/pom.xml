@@ -12,6 +12,7 @@
   <description>A system of the user's own, in a few lines of Java or by a program</description>
   <properties>
     <assay.module>dev.assay.plugin</assay.module>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
     <dependency>

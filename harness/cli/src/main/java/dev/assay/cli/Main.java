@@ -17,6 +17,7 @@ import dev.assay.cli.run.InitCommand;
 import dev.assay.cli.run.RunCommand;
 import dev.assay.cli.run.SimulateCommand;
 import dev.assay.cli.serve.ServeCommand;
+import dev.assay.cli.shard.MergeCommand;
 import dev.assay.cli.shrink.ShrinkCommand;
 import dev.assay.cli.suite.SuiteCommand;
 import dev.assay.cluster.EnvironmentException;
@@ -75,6 +76,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RunCommand.class,
       SuiteCommand.class,
       SimulateCommand.class,
+      MergeCommand.class,
       CheckCommand.class,
       ConvertCommand.class,
       GenerateCommand.class,

@@ -49,6 +49,7 @@ final class ArchitectureTest {
           Map.entry("harness/lab", "lab"),
           Map.entry("harness/engine", "engine"),
           Map.entry("harness/junit", "junit"),
+          Map.entry("harness/testcontainers", "testcontainers"),
           Map.entry("harness/cli", "cli"),
           Map.entry("nemesis", "nemesis"),
           Map.entry("workloads", "workloads"));
@@ -83,6 +84,7 @@ final class ArchitectureTest {
           Map.entry("lab", List.of("generate", "workloads", "nemesis", "cluster", "simulator")),
           Map.entry("engine", List.of("lab", "report", "plugin")),
           Map.entry("junit", List.of("engine")),
+          Map.entry("testcontainers", List.of("junit")),
           Map.entry("cli", List.of("engine", "ring")));
 
   /** The server's core, which the simulator runs as it is. */

@@ -10,10 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Does what docs/junit.md says, in a fresh folder, with the code that stands there. */
-@Tag("runs")
+/**
+ * Does what the pages on JUnit, Testcontainers and the library say, in a fresh folder, with the
+ * code that stands there.
+ */
+@Tag("outside")
 class JunitPageIT {
   /** Where the page says that the test lies. */
   private static final Pattern PLACE = Pattern.compile("`(own/src/test/java/[\\w/]+\\.java)`");
@@ -51,5 +55,54 @@ class JunitPageIT {
         .contains("HttpRegistersTest.neverAnswersFromThePast()[1] INVALID: Not linearizable")
         .contains("  linearizable\n      Let ", "  report: " + folder.toRealPath().resolve("own"))
         .contains("again:  mvn test -Dtest='own.HttpRegistersTest#neverAnswersFromThePast'");
+  }
+
+  /** Runs Maven in a project of nothing but the BOM, a page's dependencies and one class of it. */
+  private String built(DocPage page, String file, String source, String commands) throws Exception {
+    String pom =
+        Files.readString(SourceTree.ofProject().root().resolve("examples/own-server/pom.xml"));
+    String dependencies =
+        DocPage.of("docs/install.md").block("xml", "assay-bom")
+            + page.block("xml", "<dependencies>");
+    Files.writeString(
+        folder.resolve("pom.xml"), DEPENDENCIES.matcher(pom).replaceFirst(dependencies));
+    Files.createDirectories(folder.resolve(file).resolveSibling(""));
+    Files.writeString(folder.resolve(file), page.block("java", source));
+    Checkout.Said said =
+        Checkout.type(
+            folder,
+            commands,
+            Map.of(
+                "MAVEN_OPTS",
+                "-XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + LocalRepository.create().folder(),
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "TESTCONTAINERS_RYUK_DISABLED",
+                "true",
+                "TESTCONTAINERS_CHECKS_DISABLE",
+                "true",
+                "TESTCONTAINERS_HOST_OVERRIDE",
+                "127.0.0.1"));
+    assertThat(said.exitCode()).as(said.text()).isZero();
+    return said.text();
+  }
+
+  @Test
+  @EnabledIfEnvironmentVariable(named = "ASSAY_REQUIRE_DOCKER", matches = "1")
+  void theContainersOfThePageAreBrokenAndJudged() throws Exception {
+    assertThat(
+            built(
+                DocPage.of("docs/testcontainers.md"),
+                "src/test/java/ClusterTest.java",
+                "class ClusterTest",
+                "mvn -B test"))
+        .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0", "valid: seed");
+  }
+
+  @Test
+  void theLibrarysExampleSaysWhatThePageShows() throws Exception {
+    DocPage page = DocPage.of("docs/library.md");
+    assertThat(built(page, "src/main/java/Tickets.java", "class Tickets", page.block("", "mvn ")))
+        .contains(page.block("", "INVALID"));
   }
 }

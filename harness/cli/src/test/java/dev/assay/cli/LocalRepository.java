@@ -31,6 +31,7 @@ record LocalRepository(Path folder) {
     String text = Files.readString(tree.root().resolve("pom.xml"));
     String version = found(VERSION, text);
     install(folder, "assay", version, tree.root().resolve("pom.xml"), null);
+    install(folder, "assay-bom", version, tree.root().resolve("bom/pom.xml"), null);
     for (String module : tree.modules()) {
       Path pom = tree.root().resolve(module).resolve("pom.xml");
       String artifact = found(ARTIFACT, Files.readString(pom));

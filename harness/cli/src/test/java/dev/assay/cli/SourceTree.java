@@ -64,10 +64,14 @@ record SourceTree(Path root, List<Path> files) {
     return files.stream().sorted().toList();
   }
 
-  /** The folders that the project's {@code pom.xml} lists. */
+  /** The folders with code that the project's {@code pom.xml} lists. */
   List<String> modules() {
     Matcher matcher = MODULE.matcher(text(root.resolve("pom.xml")));
-    return matcher.results().map(found -> found.group(1)).toList();
+    return matcher
+        .results()
+        .map(found -> found.group(1))
+        .filter(module -> !module.equals("bom"))
+        .toList();
   }
 
   /** Those files whose name ends in one of these, for example {@code .java}. */

@@ -2,6 +2,7 @@ package dev.assay.engine;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.docker.DockerCluster;
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.EndpointCluster;
 import dev.assay.cluster.process.ProcessCluster;
@@ -61,6 +62,7 @@ public final class AvailableFaults {
       case "process" -> ProcessCluster.capabilities();
       case RealRun.ENDPOINTS -> Capabilities.of(EndpointCluster.ACTIONS, "");
       case RealRun.DOCKER -> DockerCluster.capabilities();
+      case RealRun.BORROWED -> UsersContainers.capabilities();
       case "sim" -> Capabilities.of(SimCluster.ACTIONS, "");
       default -> throw UsageException.unknown("cluster", cluster, CLUSTERS);
     };

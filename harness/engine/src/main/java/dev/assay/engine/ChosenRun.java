@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
@@ -38,8 +39,14 @@ public record ChosenRun(
    * A system that no command line can name.
    *
    * @param again the command that repeats a run of it, but for the seed, which follows
+   * @param containers its nodes, where the user has started them
    */
-  public record Brought(SystemUnderTest system, String again) {}
+  public record Brought(
+      SystemUnderTest system, String again, @Nullable UsersContainers containers) {
+    public Brought(SystemUnderTest system, String again) {
+      this(system, again, null);
+    }
+  }
 
   /**
    * Carries it out, and judges it.

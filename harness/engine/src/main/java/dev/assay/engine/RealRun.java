@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.docker.DockerCluster;
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.Endpoint;
 import dev.assay.cluster.node.EndpointCluster;
@@ -73,6 +74,9 @@ public final class RealRun {
 
   /** Where the nodes live that run already. */
   static final String ENDPOINTS = "endpoints";
+
+  /** Where the nodes live that are containers of the user's own. */
+  static final String BORROWED = "testcontainers";
 
   private static final long SESSION_MILLIS = 4_000;
 
@@ -170,7 +174,7 @@ public final class RealRun {
     try {
       NodeVersions nodes = NodeVersions.of(spec.settings(), system);
       nodes.requireApart(planned, system);
-      if (spec.cluster().equals(ENDPOINTS)) {
+      if (outlivesTheRun()) {
         return "";
       }
       String first = version(system, nodes.first(planned));
@@ -179,6 +183,10 @@ public final class RealRun {
     } catch (IllegalArgumentException wrong) {
       throw new UsageException(wrong);
     }
+  }
+
+  private boolean outlivesTheRun() {
+    return spec.cluster().equals(ENDPOINTS) || spec.cluster().equals(BORROWED);
   }
 
   /** Of an image, its name. */
@@ -278,7 +286,7 @@ public final class RealRun {
 
   /** On a cluster that goes on, what this run writes must not be what another one reads. */
   private String scope(RunFiles files) {
-    if (!spec.cluster().equals(ENDPOINTS)) {
+    if (!outlivesTheRun()) {
       return "run";
     }
     String mark = UUID.randomUUID().toString().substring(0, 8);
@@ -302,6 +310,10 @@ public final class RealRun {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     if (!spec.bug().isEmpty()) {
       settings.put("bug", spec.bug());
+    }
+    UsersContainers users = chosen.brought() == null ? null : chosen.brought().containers();
+    if (users != null) {
+      return DockerCluster.borrow(system, users, files.folder());
     }
     if (spec.cluster().equals(ENDPOINTS)) {
       return EndpointCluster.open(

@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlannedFault;
@@ -203,7 +204,13 @@ public record RunRequest(
     if (outside) {
       return RealRun.ENDPOINTS;
     }
+    if (own.brought() != null && own.brought().containers() != null) {
+      return RealRun.BORROWED;
+    }
     String where = cluster == null ? base.cluster() : cluster;
+    if (where.equals(RealRun.BORROWED)) {
+      throw new UsageException("only a test can hand its containers over: run that test");
+    }
     if (where.equals(RealRun.ENDPOINTS)) {
       throw new UsageException("which endpoints? Give --endpoints HOST:PORT,...");
     }
@@ -317,5 +324,43 @@ public record RunRequest(
     private static UsageException wrong(String key, String value, String why) {
       return new UsageException("--set %s=%s: %s%s".formatted(key, value, why, OWN));
     }
+  }
+
+  /**
+   * This run on containers that the user has started. Its settings then say how their servers are
+   * configured.
+   *
+   * @param again the command that repeats it, but for the seed
+   */
+  public RunRequest on(UsersContainers containers, String again) throws IOException {
+    if (cluster != null || nodes != null || bug != null) {
+      throw new UsageException(
+          "cluster, nodes and bug say how to start servers, and the containers run");
+    }
+    SystemUnderTest tested =
+        own.brought() != null
+            ? own.brought().system()
+            : Systems.client(system == null ? DEFAULTS.system() : system);
+    Map<String, String> all = new TreeMap<>(settings);
+    if (Set.of(DEFAULTS.system(), "zookeeper").contains(tested.name())) {
+      // The short ticks of the harness's own nodes would demand too quick a failover.
+      all.putIfAbsent("tickTime", "2000");
+    }
+    UserSystem theirs =
+        new UserSystem(null, null, null, new ChosenRun.Brought(tested, again, containers));
+    return new RunRequest(
+        null,
+        null,
+        containers.ids().size(),
+        workloads,
+        faults,
+        concurrency,
+        rate,
+        timeLimit,
+        seed,
+        null,
+        all,
+        theirs,
+        null);
   }
 }

@@ -1,7 +1,9 @@
 package dev.assay.junit;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.engine.ChosenRun;
+import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
 import java.io.IOException;
@@ -48,9 +50,16 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
   private static List<TestTemplateInvocationContext> seeded(
       AssayTest test, ExtensionContext context) throws IOException {
     Requests requests = Requests.of(test, context);
+    // The module for Testcontainers leaves them there.
+    UsersContainers declared =
+        context
+            .getStore(ExtensionContext.Namespace.GLOBAL)
+            .get(UsersContainers.class, UsersContainers.class);
     List<TestTemplateInvocationContext> all = new ArrayList<>();
     for (long seed : requests.seeds()) {
-      for (ChosenRun chosen : requests.request(seed).chosen()) {
+      RunRequest request = requests.request(seed);
+      for (ChosenRun chosen :
+          (declared == null ? request : request.on(declared, requests.again())).chosen()) {
         Systems.requireReady(chosen);
         all.add(new SeededTest(test, chosen, Path.of(test.out()), requests.again()));
       }

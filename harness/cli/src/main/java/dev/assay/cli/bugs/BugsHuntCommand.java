@@ -6,6 +6,8 @@ import dev.assay.cli.bugs.HuntFiles.HuntJson;
 import dev.assay.cli.output.Durations;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.results.ResultsIndex;
+import dev.assay.cli.shard.PartFile;
+import dev.assay.cli.shard.Shard;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.RealRun;
@@ -18,6 +20,8 @@ import dev.assay.lab.hunt.HuntRunner;
 import dev.assay.lab.hunt.HuntScore;
 import dev.assay.lab.hunt.HuntTarget;
 import dev.assay.lab.hunt.Hunts;
+import dev.assay.report.suite.Part;
+import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -84,12 +88,31 @@ final class BugsHuntCommand implements Callable<Integer> {
   @Option(names = "--json", description = "One JSON object a line on stdout.")
   private boolean json;
 
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      converter = Shard.Converter.class,
+      description = Shard.HELP)
+  private @Nullable Shard shard;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
+    Shard.requireSeed(shard, seed);
     List<HuntTarget> targets = chosen();
     long from = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     int asked = baseSeeds == null ? (simulated() ? USUAL_BASES : 1) : baseSeeds;
     int count = UsageException.within("--base-seeds", asked, 1, MOST_BASES);
+    if (shard == null) {
+      return hunt(targets, from, count, null);
+    }
+    String plan = targets.stream().map(HuntTarget::name).toList().toString();
+    PartFile part = new PartFile(out, shard, again(from, count), plan, targets.size(), "hunt");
+    out = part.folder();
+    return hunt(shard.dealt(targets), from, count, part);
+  }
+
+  private int hunt(List<HuntTarget> targets, long from, int count, @Nullable PartFile part)
+      throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     HuntRunner.Order order = HuntRunner.Order.from(targets, from, count, timeLimit.toNanos());
     System.err.printf(
@@ -109,7 +132,29 @@ final class BugsHuntCommand implements Callable<Integer> {
     ResultsIndex.refresh(out);
     print(hunted, files);
     boolean broken = scores.stream().anyMatch(score -> score.ending() == HuntResult.BROKEN);
-    return broken ? ExitCode.INTERNAL : ExitCode.of(hunted.verdict());
+    int code = broken ? ExitCode.INTERNAL : ExitCode.of(hunted.verdict());
+    if (part != null) {
+      long done = scores.stream().filter(score -> score.ending() != HuntResult.NOT_DONE).count();
+      String page = part.link(files.page());
+      part.write(
+          done,
+          scores.stream()
+              .map(score -> asCase(score, again(List.of(score.target().name()), from, count), page))
+              .toList(),
+          code);
+    }
+    return code;
+  }
+
+  private static Part.Case asCase(HuntScore score, String again, String page) {
+    Status status =
+        switch (score.ending().verdict()) {
+          case VALID -> Status.VALID;
+          case INVALID -> Status.INVALID;
+          case UNKNOWN -> Status.UNKNOWN;
+        };
+    return new Part.Case(
+        score.target().name(), status, score.ending().word() + ", " + ends(score), again, page);
   }
 
   private boolean simulated() {
@@ -164,8 +209,12 @@ final class BugsHuntCommand implements Callable<Integer> {
   }
 
   private String again(long from, int count) {
+    return again(names, from, count);
+  }
+
+  private String again(List<String> named, long from, int count) {
     return PastedCommand.of("bugs", "hunt")
-        + names.stream().map(name -> " " + name).collect(Collectors.joining())
+        + named.stream().map(name -> " " + name).collect(Collectors.joining())
         + (quick ? " --quick" : "")
         + (paxos ? " --paxos" : "")
         + (simulated() ? "" : " --cluster " + cluster)

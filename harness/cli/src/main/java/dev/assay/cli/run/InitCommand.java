@@ -81,7 +81,8 @@ public final class InitCommand implements Callable<Integer> {
    * command, a script or a pom as each of them takes a name with blanks and quotes.
    */
   static String located(String text, Path home) {
-    String tool = PastedCommand.quoted(home.resolve("assay").toString());
+    boolean release = Files.exists(home.resolve("VERSION"));
+    String tool = PastedCommand.quoted(home.resolve(release ? "bin/assay" : "assay").toString());
     String jdk = PastedCommand.quoted(System.getProperty("java.home"));
     return LINK.matcher(text)
         .replaceAll(link -> Matcher.quoteReplacement("](<" + home + "/" + link.group(1) + ">)"))
@@ -89,6 +90,8 @@ public final class InitCommand implements Callable<Integer> {
             "${project.basedir}/../..", home.toString().replace("&", "&amp;").replace("<", "&lt;"))
         .replace("${ASSAY:-../..}", "${ASSAY:-" + PastedCommand.quoted(home.toString()) + "}")
         .replace("../../assay", tool)
+        .replace(
+            "${assay.home}/target/dist", release ? "${assay.home}" : "${assay.home}/target/dist")
         .replace("\njdk=\n", "\njdk=" + jdk + "\n");
   }
 

@@ -2,9 +2,10 @@ package dev.assay.cli.run;
 
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.cli.shard.PartFile;
+import dev.assay.cli.shard.Shard;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
@@ -37,7 +38,6 @@ import picocli.CommandLine.Option;
     description = "Runs the reference server in a seeded world of virtual time.",
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {
-  private static final long PROGRESS_NANOS = 5_000_000_000L;
 
   @Option(names = "--seeds", paramLabel = "N", description = "How many seeds (100).")
   private long seeds = 100;
@@ -74,6 +74,13 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--json", description = "JSON alone on stdout.")
   private boolean json;
 
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      converter = Shard.Converter.class,
+      description = Shard.HELP)
+  private @Nullable Shard shard;
+
   @Override
   public Integer call() throws InterruptedException {
     settings = RingRuns.with(settings, ensembles);
@@ -89,6 +96,9 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     if (shrink && seed == null) {
       throw new UsageException("--shrink needs --seed: which run shall be made smaller?");
+    }
+    if (shard != null && seed != null) {
+      throw new UsageException("--shard splits --seeds, and --seed is one run: leave one out");
     }
     return seed == null ? batch() : one(seed);
   }
@@ -141,40 +151,31 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int batch() throws InterruptedException {
     Stopwatch watch = new Stopwatch();
-    long[] last = {0};
-    long[] counts = new long[2];
-    SimulationBatch.Summary summary =
-        SimulationBatch.run(
-            new SimulationBatch.Plan(from, seeds, this::spec, Simulation.Inside.WATCHED, false),
-            done -> {
-              counts[0]++;
-              counts[1] += done.failed() ? 1 : 0;
-              if (done.failed() || done.verdict() == Verdict.UNKNOWN) {
-                System.err.println(failure(done));
-              }
-              if (watch.nanos() - last[0] > PROGRESS_NANOS) {
-                last[0] = watch.nanos();
-                System.err.printf("%d of %d seeds, %d failed%n", counts[0], seeds, counts[1]);
-              }
-            });
+    Shard mine = shard == null ? new Shard(1, 1) : shard;
+    String whole =
+        PastedCommand.of("simulate", "--seeds", "" + seeds, "--from", "" + from) + common();
+    PartFile part = shard == null ? null : new PartFile(out, shard, whole, "", seeds, "seed");
+    SimulationBatch.Plan plan =
+        new SimulationBatch.Plan(
+            from + mine.before(seeds),
+            mine.share(seeds),
+            this::spec,
+            Simulation.Inside.WATCHED,
+            false);
+    SeedProgress progress = new SeedProgress(plan, part, this::replay);
+    SimulationBatch.Summary summary = SimulationBatch.run(plan, progress::add);
+    int code = summary.failures().isEmpty() ? ExitCode.VALID : ExitCode.INVALID;
+    progress.keep(code);
     print(summary, watch.seconds());
-    return summary.failures().isEmpty() ? ExitCode.VALID : ExitCode.INVALID;
-  }
-
-  private String failure(SimulationBatch.Seeded failed) {
-    return "seed %d: %s: %s%n  again: %s"
-        .formatted(
-            failed.seed(),
-            failed.failed() ? failed.anomaly() : "unknown",
-            TerminalText.line(failed.reason()),
-            replay(failed.seed()));
+    return code;
   }
 
   private String replay(long failed) {
-    return PastedCommand.of("simulate", "--seed")
-        + " "
-        + failed
-        + (workload.isEmpty() ? "" : " --workload " + workload)
+    return PastedCommand.of("simulate", "--seed") + " " + failed + common();
+  }
+
+  private String common() {
+    return (workload.isEmpty() ? "" : " --workload " + workload)
         + (bug.isEmpty() ? "" : " --bug " + bug)
         + set();
   }

@@ -5,6 +5,8 @@ import dev.assay.cli.output.Durations;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.results.ResultsIndex;
+import dev.assay.cli.shard.PartFile;
+import dev.assay.cli.shard.Shard;
 import dev.assay.cli.suite.SuiteFiles.SuiteJson;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
@@ -15,6 +17,7 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
@@ -32,6 +35,7 @@ import dev.assay.lab.suite.SuiteSummary;
 import dev.assay.lab.suite.SuiteSummary.NotRunText;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.lab.suite.Waivers.Waiver;
+import dev.assay.report.suite.Part;
 import dev.assay.report.suite.SuiteMarkdown;
 import dev.assay.report.suite.SuiteTable;
 import dev.assay.report.text.TerminalText;
@@ -95,6 +99,16 @@ public final class SuiteCommand implements Callable<Integer> {
   @Option(names = "--json", description = "One JSON object for each run on stdout.")
   private boolean json;
 
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      converter = Shard.Converter.class,
+      description = Shard.HELP)
+  private @Nullable Shard shard;
+
+  private @Nullable PartFile part;
+  private final List<SuiteRun> ended = new ArrayList<>();
+
   private final Stopwatch watch = new Stopwatch();
   private final GitHubActions gitHub = new GitHubActions(System.getenv());
 
@@ -103,16 +117,17 @@ public final class SuiteCommand implements Callable<Integer> {
     checkKept("--keep-runs", keepRuns);
     checkKept("--keep-days", keepDays);
     int _ = options.parallel();
+    Shard.requireSeed(shard, seed);
     long from = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     SuiteRequest request = options.request(from);
     List<String> leftOut = options.notAvailable(request);
     leftOut.forEach(System.err::println);
     Waivers waivers = waivers();
     waivers.expired().forEach(waiver -> System.err.println(expired(waiver)));
+    List<PlannedRun> share = share(UsageException.unlessGiven(() -> SuitePlan.of(request)), from);
     Path memory = out.resolve(FailedSeeds.FILE);
     FailedSeeds failed = failed(memory);
-    List<PlannedRun> planned =
-        failed.first(request, UsageException.unlessGiven(() -> SuitePlan.of(request)));
+    List<PlannedRun> planned = shard == null ? failed.first(request, share) : share;
     SuiteFiles files = SuiteFiles.create(out, watch.began(), from);
     System.err.printf("suite %s: %d runs, seed %d%n", files.folder(), planned.size(), from);
     try (Interruption interruption = Interruption.watch()) {
@@ -122,8 +137,40 @@ public final class SuiteCommand implements Callable<Integer> {
       finish(summary, request, files, leftOut);
       prune(summary);
       ResultsIndex.refresh(out);
+      keep(summary.runs(), code(summary));
       return code(summary);
     }
+  }
+
+  /** All runs, or those of this part, whose files then go to its own folder. */
+  private List<PlannedRun> share(List<PlannedRun> all, long from) {
+    if (shard == null) {
+      return all;
+    }
+    String plan = all.stream().map(run -> name(run) + run.spec().faults()).toList().toString();
+    part = new PartFile(out, shard, again(from), plan, all.size(), "run");
+    out = part.folder();
+    return shard.dealt(all);
+  }
+
+  private static String name(PlannedRun run) {
+    return run.spec().workload() + " on " + run.spec().system() + ", seed " + run.spec().seed();
+  }
+
+  private void keep(List<SuiteRun> runs, int exitCode) {
+    if (part == null) {
+      return;
+    }
+    List<Part.Case> cases = new ArrayList<>();
+    for (SuiteRun run : runs) {
+      String page =
+          run.ended() instanceof RunResult.Judged judged
+              ? part.link(judged.folder().resolve("report.html"))
+              : "";
+      String again = RepeatCommand.of(run.planned().spec(), run.planned().faultWords());
+      cases.add(new Part.Case(name(run.planned()), SuiteFiles.status(run), why(run), again, page));
+    }
+    part.write(runs.stream().filter(run -> run.judgement().isPresent()).count(), cases, exitCode);
   }
 
   private static void checkKept(String option, @Nullable Integer value) {
@@ -182,7 +229,9 @@ public final class SuiteCommand implements Callable<Integer> {
     return runner.run();
   }
 
-  private void told(SuiteRun run, int done, int all) {
+  private synchronized void told(SuiteRun run, int done, int all) {
+    ended.add(run);
+    keep(ended, Part.UNFINISHED);
     System.err.printf(
         "%4d/%d %-8s %-16s %s: %s%n",
         done,

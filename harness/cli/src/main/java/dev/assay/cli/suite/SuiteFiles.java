@@ -122,7 +122,7 @@ record SuiteFiles(Path folder) {
     return relative.toString().replace("%", "%25").replace("#", "%23").replace("?", "%3F");
   }
 
-  private static SuiteTable.Status status(SuiteRun run) {
+  static SuiteTable.Status status(SuiteRun run) {
     return switch (run.status()) {
       case INVALID -> SuiteTable.Status.INVALID;
       case BROKEN -> SuiteTable.Status.ERROR;

@@ -45,7 +45,8 @@ record ContainerLayout(
     Map<String, Integer> published,
     List<NodePlan> plans,
     LinkProxy proxy,
-    RunRecord run) {
+    RunRecord run)
+    implements NodeContainers {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerLayout.class);
 
   /** In a namespace of its own each node can listen on the usual ports. */
@@ -117,7 +118,9 @@ record ContainerLayout(
     return plans;
   }
 
-  ContainerNode node(NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events) {
+  @Override
+  public ContainerNode node(
+      NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events) {
     int port = published.getOrDefault(plan.name(), 0);
     return new ContainerNode(
         engine, plan, first, port, ports, (made, at) -> make(made, at, clocks), events);
@@ -166,7 +169,8 @@ record ContainerLayout(
   }
 
   /** Removes all that the run has of the engine; what cannot be removed is left to the reaper. */
-  void close(Collection<ContainerNode> nodes) {
+  @Override
+  public void close(Collection<ContainerNode> nodes) {
     try {
       ContainerEngine.each(
           nodes.stream().flatMap(node -> node.container().stream()).toList(),

@@ -78,6 +78,7 @@ public final class ContainerReaper {
       }
       for (Network network : networks(engine)) {
         if (ownerIsDead(network.getLabels())) {
+          release(engine, network.getId());
           removeNetwork(engine, network.getId());
           done.add("removed network " + network.getName() + " of a dead run");
         }
@@ -124,5 +125,27 @@ public final class ContainerReaper {
 
   static void removeNetwork(ContainerEngine engine, String network) throws IOException {
     var _ = engine.ask(client -> client.removeNetworkCmd(network).exec());
+  }
+
+  /** Containers that a run had borrowed are not its to remove. */
+  private static void release(ContainerEngine engine, String network) throws IOException {
+    Network seen = engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec());
+    for (String container : seen.getContainers().keySet()) {
+      disconnect(engine, container, network);
+    }
+  }
+
+  static void disconnect(ContainerEngine engine, String container, String network)
+      throws IOException {
+    // Of a stopped container the engine knows the networks by name only.
+    String name =
+        engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec().getName());
+    var _ =
+        engine.ask(client ->
+            client
+                .disconnectFromNetworkCmd()
+                .withContainerId(container)
+                .withNetworkId(name)
+                .exec());
   }
 }

@@ -58,7 +58,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
           ActionKind.UPGRADE);
   private static final Set<ActionKind> NETWORK = Set.of(ActionKind.CUT, ActionKind.RESET);
 
-  private final ContainerLayout layout;
+  private final NodeContainers layout;
   private final NodeNetworks network;
   private final FaultDispatcher dispatcher;
   private final NodeDisks disks;
@@ -66,7 +66,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
 
   private DockerCluster(
       SystemUnderTest system,
-      ContainerLayout layout,
+      NodeContainers layout,
       NodeDisks disks,
       NodeClocks clocks,
       NodeVersions versions,
@@ -153,6 +153,25 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     } catch (IOException e) {
       engine.close();
       throw e;
+    }
+  }
+
+  /**
+   * Takes the user's containers until it is closed; they are stopped now.
+   *
+   * @throws IllegalArgumentException if faults could not work on them; says why
+   */
+  public static DockerCluster borrow(SystemUnderTest system, UsersContainers users, Path runFolder)
+      throws IOException, InterruptedException {
+    NodeVersions versions = NodeVersions.of(Map.of(), system);
+    NodeDisks disks = NodeDisks.open(Set.of(), List.of(), "", true);
+    NodeClocks clocks = NodeClocks.open(Set.of(), List.of());
+    BorrowedContainers borrowed = new BorrowedContainers(users, runFolder.toAbsolutePath());
+    try {
+      return new DockerCluster(system, borrowed, disks, clocks, versions, Set.of());
+    } catch (IOException | RuntimeException failed) {
+      borrowed.close(List.of());
+      throw failed;
     }
   }
 

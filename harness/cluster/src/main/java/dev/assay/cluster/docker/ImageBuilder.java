@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Images of this machine's own making: no registry is asked. */
-final class ImageBuilder {
+public final class ImageBuilder {
   /** Changes when {@link RootFileSystem} writes something else from the same parts. */
   private static final String FORM = "3";
 
@@ -54,7 +54,7 @@ final class ImageBuilder {
    * @throws EnvironmentException when it should be there and is not
    * @param parent where the folder of the build is, which is deleted again
    */
-  static String ensure(ContainerEngine engine, Image image, Path parent)
+  public static String ensure(ContainerEngine engine, Image image, Path parent)
       throws IOException, InterruptedException {
     if (image.there()) {
       if (!exists(engine, image.name())) {
@@ -211,8 +211,12 @@ final class ImageBuilder {
      */
     static Path write(Image image, Path folder) throws IOException, InterruptedException {
       Path runtime = Files.createDirectories(folder.resolve("runtime")).resolve("java");
-      if (!image.modules().isEmpty()) {
+      Path own = Path.of(System.getProperty("java.home"));
+      if (!image.modules().isEmpty() && Files.exists(own.resolve("bin", "jlink"))) {
         link(image, runtime);
+      } else if (!image.modules().isEmpty()) {
+        // The runtime of a release cannot make a smaller one.
+        runtime = own;
       }
       Path tar = folder.resolve("image.tar");
       try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(tar));

@@ -34,7 +34,9 @@ public enum Signal {
   }
 
   private boolean send(List<Long> targets) throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>(List.of("kill", "-s", name(), "--"));
+    // The shell's own kill: small images have no program of that name.
+    List<String> words =
+        new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", name(), "--"));
     for (long target : targets) {
       if (Math.abs(target) <= 1) {
         throw new IllegalArgumentException("not a process of ours: " + target);

@@ -144,7 +144,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       throw new EnvironmentException(missing);
     }
     requireProgram("setsid", "util-linux");
-    requireProgram("kill", "procps or util-linux");
+
     NodeVersions versions = NodeVersions.of(settings, system);
     Path folder = runFolder.toAbsolutePath().normalize();
     Files.createDirectories(folder);

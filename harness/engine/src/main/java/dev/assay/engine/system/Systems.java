@@ -76,6 +76,16 @@ public final class Systems {
     }
   }
 
+  /** A system of which no node is started: the class path will do, without a distribution. */
+  public static SystemUnderTest client(String name) throws IOException {
+    for (SystemUnderTest system : ServiceLoader.load(SystemUnderTest.class)) {
+      if (system.name().equals(name)) {
+        return system;
+      }
+    }
+    return named(name);
+  }
+
   /** The system of a run. */
   public static SystemUnderTest of(ChosenRun chosen) throws IOException {
     SystemUnderTest system =
@@ -238,7 +248,7 @@ public final class Systems {
           "Assay's own systems need its distribution, "
               + why
               + ": let ASSAY_HOME (or -Dassay.home) name a checkout of Assay in which ./assay was"
-              + " run once, or its target/dist");
+              + " run once, or an unpacked release");
     }
   }
 

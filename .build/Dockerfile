@@ -1,0 +1,9 @@
+# The harness as an image, built in an unpacked release that has its runtime: see docs/install.md.
+ARG BASE=debian:stable-slim
+FROM $BASE
+RUN apt-get update \
+  && apt-get install -y --no-install-recommends iptables iproute2 fuse3 libfaketime \
+  && rm -rf /var/lib/apt/lists/*
+COPY . /opt/assay
+ENV PATH=/opt/assay/bin:$PATH ASSAY_HOME=/opt/assay
+CMD ["assay", "--help"]

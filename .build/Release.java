@@ -1,0 +1,93 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Packs target/dist with a Java runtime and without. In the project's root: {@code Release.java
+ * VERSION FOLDER}.
+ */
+final class Release {
+  /** All of Java SE, since plugins may use any of it, and the compiler that builds them. */
+  private static final String MODULES =
+      "java.se,jdk.compiler,jdk.httpserver,jdk.jartool,jdk.jfr,jdk.management,"
+          + "jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
+
+  private static final long MOST_BYTES = 130_000_000;
+
+  void main(String[] arguments) throws IOException, InterruptedException {
+    String name = "assay-" + arguments[0];
+    Path out = Path.of(arguments[1]).toAbsolutePath();
+    Path stage = Files.createTempDirectory(out, "release");
+    try {
+      Path home = stage.resolve(name);
+      run("cp", "assay", Files.createDirectories(home.resolve("bin")));
+      run("cp", "-R", "README.md", "LICENSE", "docs", ".build/Dockerfile", home);
+      Files.writeString(home.resolve("VERSION"), arguments[0] + "\n");
+      copyJars(Path.of("target", "dist"), home);
+      pack(stage, name, out.resolve(name + ".tar.gz"));
+      run(
+          Path.of(System.getProperty("java.home"), "bin", "jlink"),
+          "-J-XX:TieredStopAtLevel=1",
+          "--add-modules=" + MODULES,
+          "--output=" + home.resolve("runtime"),
+          "--no-header-files",
+          "--no-man-pages",
+          "--strip-java-debug-attributes");
+      run(home.resolve("runtime", "bin", "java"), "-Xshare:dump", "-Xlog:disable");
+      String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+      pack(stage, name, out.resolve(name + "-linux-" + machine + ".tar.gz"));
+    } finally {
+      run("rm", "-rf", stage);
+    }
+  }
+
+  /** A jar that several class paths have is stored once. */
+  private static void copyJars(Path dist, Path home) throws IOException {
+    Map<Path, Path> copied = new HashMap<>();
+    try (Stream<Path> files = Files.walk(dist)) {
+      for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).sorted().toList()) {
+        Path copy = home.resolve(dist.relativize(jar));
+        Files.createDirectories(copy.getParent());
+        Path twin = copied.putIfAbsent(jar.getFileName(), copy);
+        if (twin != null && Files.mismatch(twin, jar) < 0) {
+          Files.createLink(copy, twin);
+        } else {
+          Files.copy(jar, copy);
+        }
+      }
+    }
+  }
+
+  private static void pack(Path stage, String name, Path archive)
+      throws IOException, InterruptedException {
+    run(
+        "tar",
+        "-czf",
+        archive,
+        "--sort=name",
+        "--owner=0",
+        "--group=0",
+        "--mode=a+rX",
+        "-C",
+        stage,
+        name);
+    IO.println(archive + ": " + Files.size(archive) / 1_000_000 + " MB");
+    if (Files.size(archive) >= MOST_BYTES) {
+      throw new IOException(archive + " must stay below 130 MB");
+    }
+  }
+
+  private static void run(Object... command) throws IOException, InterruptedException {
+    List<String> words = Stream.of(command).map(Object::toString).toList();
+    Process process = new ProcessBuilder(words).inheritIO().start();
+    if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
+      process.destroyForcibly();
+      throw new IOException("failed: " + String.join(" ", words));
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.assay.cli.shard;
+
+import dev.assay.checker.history.EntryJson;
+import dev.assay.cli.output.ExitCode;
+import dev.assay.core.run.OutputException;
+import dev.assay.engine.NoInputException;
+import dev.assay.report.suite.MergedFiles;
+import dev.assay.report.suite.MergedParts;
+import dev.assay.report.suite.Part;
+import dev.assay.report.text.TerminalText;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Joins the parts of a sharded command. */
+@Command(
+    name = "merge",
+    description = "Makes one page, one JUnit file and one exit code of the parts of --shard.",
+    mixinStandardHelpOptions = true)
+public final class MergeCommand implements Callable<Integer> {
+  private static final int DEPTH = 4;
+  private static final int MOST_PRINTED = 50;
+
+  @Parameters(paramLabel = "DIR", description = "The folders in which the parts lie (results).")
+  private List<Path> folders = List.of(Path.of("results"));
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Where the files go (the first folder).")
+  private @Nullable Path out;
+
+  @Option(names = "--json", description = "JSON alone on stdout.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException {
+    Map<Path, Part> found = found();
+    Path folder = out == null ? folders.getFirst() : out;
+    OutputException.unlessWritten(folder, () -> Files.createDirectories(folder));
+    MergedParts merged = merged(found, folder.toRealPath());
+    OutputException.unlessWritten(folder, () -> MergedFiles.write(merged, folder));
+    print(merged, folder.resolve(MergedFiles.PAGE));
+    List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(merged.verdict())));
+    found.values().forEach(part -> codes.add(part.exitCode()));
+    return ExitCode.gravest(codes);
+  }
+
+  private Map<Path, Part> found() {
+    Map<Path, Part> found = new TreeMap<>();
+    for (Path folder : folders) {
+      try (Stream<Path> files =
+          Files.find(folder.toRealPath(), DEPTH, (file, _) -> file.endsWith(Part.FILE))) {
+        files.forEach(file -> found.put(file.resolveSibling(""), PartFile.read(file)));
+      } catch (IOException | UncheckedIOException unreadable) {
+        throw NoInputException.of(folder, unreadable);
+      }
+    }
+    if (found.isEmpty()) {
+      throw new NoInputException(
+          "no " + Part.FILE + " lies in " + folders + ": name the folders that --shard wrote",
+          null);
+    }
+    return found;
+  }
+
+  private static MergedParts merged(Map<Path, Part> found, Path from) {
+    List<Map.Entry<Path, Part>> ordered = new ArrayList<>(found.entrySet());
+    ordered.sort(Comparator.comparingInt(each -> each.getValue().index()));
+    Map<Path, Part> parts = new LinkedHashMap<>();
+    for (int at = 0; at < ordered.size(); at++) {
+      Map.Entry<Path, Part> each = ordered.get(at);
+      String wrong = at == 0 ? "" : conflict(ordered.get(at - 1).getValue(), each.getValue());
+      if (!wrong.isEmpty()) {
+        throw new NoInputException(
+            ordered.get(at - 1).getKey() + " and " + each.getKey() + " " + wrong, null);
+      }
+      parts.put(from.relativize(each.getKey()), each.getValue());
+    }
+    return new MergedParts(ordered.getFirst().getValue().whole(), parts);
+  }
+
+  private static String conflict(Part one, Part other) {
+    if (one.whole().equals(other.whole())) {
+      return one.index() == other.index() ? "are the same part: leave one out" : "";
+    }
+    return one.whole().command().equals(other.whole().command())
+            && one.whole().parts() == other.whole().parts()
+        ? "planned different work: use one version of Assay, on machines that allow the same faults"
+        : "are parts of different commands: give each command an --out of its own";
+  }
+
+  private void print(MergedParts merged, Path page) {
+    if (json) {
+      Map<String, Object> all = new LinkedHashMap<>();
+      all.put("verdict", merged.verdict().word());
+      all.put("reason", merged.reason());
+      all.put("parts", (long) merged.whole().parts());
+      all.put("missing", merged.missing().stream().map(Long::valueOf).toList());
+      all.put("planned", merged.whole().size());
+      all.put("done", merged.done());
+      all.put("report", page.toString());
+      System.out.println(EntryJson.valueText(all));
+    }
+    PrintStream text = json ? System.err : System.out;
+    merged.cases().stream()
+        .filter(one -> !MergedParts.passed(one))
+        .limit(MOST_PRINTED)
+        .forEach(one -> {
+          text.println(
+              TerminalText.line(one.status().word() + " " + one.name() + ": " + one.reason()));
+          text.println("  again: " + TerminalText.line(one.again()));
+        });
+    text.println(merged.verdict() + ": " + TerminalText.line(merged.reason()));
+    text.println("report: " + page);
+  }
+}

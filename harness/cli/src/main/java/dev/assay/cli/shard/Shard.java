@@ -1,0 +1,125 @@
+package dev.assay.cli.shard;
+
+import dev.assay.engine.UsageException;
+import dev.assay.report.suite.Part;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * One of several parts of a command's work.
+ *
+ * @param index from 1
+ */
+public record Shard(int index, int parts) {
+  public static final String HELP =
+      "Does part I of N only, for assay merge. auto asks GitLab or Slurm; auto/N Kubernetes too.";
+  private static final Pattern FORM = Pattern.compile("(auto|\\d{1,9})/(\\d{1,9})");
+  private static final String GITLAB = "CI_NODE_INDEX";
+  private static final String SLURM = "SLURM_ARRAY_TASK_";
+  private static final String KUBERNETES = "JOB_COMPLETION_INDEX";
+
+  public Shard {
+    if (index < 1 || index > parts || parts > Part.MOST) {
+      throw new TypeConversionException(
+          "there is no part "
+              + index
+              + " of "
+              + parts
+              + ": they count from 1, to "
+              + Part.MOST
+              + " at most");
+    }
+  }
+
+  /** Reads {@code --shard}. */
+  public static final class Converter implements ITypeConverter<Shard> {
+    @Override
+    public Shard convert(String text) {
+      return of(text, System.getenv());
+    }
+  }
+
+  /**
+   * A job of Slurm or Kubernetes may inherit the variables of the CI job that started it, so they
+   * come first.
+   */
+  static Shard of(String text, Map<String, String> environment) {
+    boolean slurm = environment.containsKey(SLURM + "ID");
+    boolean kubernetes = environment.containsKey(KUBERNETES);
+    if (text.equals("auto")) {
+      if (kubernetes) {
+        throw new TypeConversionException(
+            "Kubernetes does not tell how many parts there are: say auto/N");
+      }
+      return slurm
+          ? ofArray(environment)
+          : new Shard(number(environment, GITLAB), number(environment, "CI_NODE_TOTAL"));
+    }
+    Matcher form = FORM.matcher(text);
+    if (!form.matches()) {
+      throw new TypeConversionException("'" + text + "' is none of I/N, auto and auto/N");
+    }
+    int parts = Integer.parseInt(form.group(2));
+    if (!form.group(1).equals("auto")) {
+      return new Shard(Integer.parseInt(form.group(1)), parts);
+    }
+    return new Shard(
+        kubernetes
+            ? number(environment, KUBERNETES) + 1
+            : number(environment, slurm ? SLURM + "ID" : GITLAB),
+        parts);
+  }
+
+  private static Shard ofArray(Map<String, String> environment) {
+    int first = number(environment, SLURM + "MIN");
+    int count = number(environment, SLURM + "COUNT");
+    if (first > 1 || number(environment, SLURM + "MAX") - first + 1 != count) {
+      throw new TypeConversionException(
+          "this array of Slurm has only some of the parts: say auto/N");
+    }
+    return new Shard(number(environment, SLURM + "ID") - first + 1, count);
+  }
+
+  private static int number(Map<String, String> environment, String name) {
+    String text = environment.getOrDefault(name, "");
+    if (!text.matches("\\d{1,9}")) {
+      throw new TypeConversionException(
+          "this is no parallel job of GitLab, Slurm or Kubernetes ("
+              + name
+              + " holds no number): say I/N");
+    }
+    return Integer.parseInt(text);
+  }
+
+  /** Parts that drew their own seeds would not make a whole. */
+  public static void requireSeed(@Nullable Shard shard, @Nullable Long seed) {
+    if (shard != null && seed == null) {
+      throw new UsageException(
+          "--shard needs --seed, the same for all parts: the number of the pipeline will do");
+    }
+  }
+
+  /** How many of so many are this part's. */
+  public long share(long size) {
+    return size / parts + (index <= size % parts ? 1 : 0);
+  }
+
+  /** How many of so many belong to the parts before this one. */
+  public long before(long size) {
+    return size / parts * (index - 1) + Math.min(index - 1L, size % parts);
+  }
+
+  /** Every so-manyth, since neighbours tend to be equally slow. */
+  public <T> List<T> dealt(List<T> all) {
+    return IntStream.range(0, all.size())
+        .filter(at -> at % parts == index - 1)
+        .mapToObj(all::get)
+        .toList();
+  }
+}

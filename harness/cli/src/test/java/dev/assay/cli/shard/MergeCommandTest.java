@@ -1,0 +1,91 @@
+package dev.assay.cli.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.cli.Main;
+import dev.assay.cli.output.ExitCode;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.report.suite.Part;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MergeCommandTest {
+  @TempDir Path folder;
+
+  private int assay(String command) {
+    return Main.execute(
+        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--out", folder.toString()))
+            .toArray(String[]::new));
+  }
+
+  private int merge() {
+    return Main.execute("merge", folder.toString());
+  }
+
+  private PartFile part(int index, String plan) {
+    return new PartFile(
+        folder, new Shard(index, 2), PastedCommand.of("simulate"), plan, 10, "seed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "simulate --seeds 2 --set faultMillis=2000",
+        "bugs hunt watch-missed quorum-short --base-seeds 1 --seed 25",
+        "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 2 --seed 1"
+      })
+  void theWholeIsValidOnlyWhenAllPartsAreThere(String command) {
+    assertThat(assay(command + " --shard 2/2")).isZero();
+    assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(folder.resolve("merged.html")).content().contains("missing: part 1.");
+    assertThat(folder.resolve("junit.xml")).content().contains("errors=\"1\"", "--shard 1/2");
+    assertThat(assay(command + " --shard 1/2")).isZero();
+    assertThat(merge()).isZero();
+    assertThat(folder.resolve("junit.xml")).content().contains("tests=\"2\"", "errors=\"0\"");
+    assertThat(assay(command + " --shard 1/3")).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void whatAKilledPartHasFoundCountsAndStaysText() {
+    part(1, "")
+        .write(
+            3,
+            List.of(new Part.Case("seed 3", Status.INVALID, "<script>", "", "")),
+            Part.UNFINISHED);
+    assertThat(merge()).isEqualTo(ExitCode.INVALID);
+    assertThat(folder.resolve("merged.html"))
+        .content()
+        .contains("3 of 5 seeds", "missing: part 1, 2.")
+        .doesNotContain("<script>");
+  }
+
+  @Test
+  void aPartThatBeginsAgainNoLongerCountsAsDone() {
+    part(1, "").write(5, List.of(), ExitCode.VALID);
+    part(2, "").write(5, List.of(), ExitCode.ENVIRONMENT);
+    assertThat(merge()).isEqualTo(ExitCode.ENVIRONMENT);
+    PartFile _ = part(2, "");
+    assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  @Test
+  void partsThatMakeNoWholeAreRefused() throws IOException {
+    assertThat(merge()).isEqualTo(ExitCode.NO_INPUT);
+    assertThat(assay("suite --shard 1/2")).isEqualTo(ExitCode.USAGE);
+    String first = Files.readString(part(1, "").folder().resolve(Part.FILE));
+    Path second = part(2, "other faults").folder().resolve(Part.FILE);
+    for (String text :
+        List.of(Files.readString(second), first, first.substring(0, 50), "", "{\"format\":1}")) {
+      Files.writeString(second, text);
+      assertThat(merge()).as(text).isEqualTo(ExitCode.NO_INPUT);
+    }
+  }
+}

@@ -1,0 +1,268 @@
+package dev.assay.cluster.docker;
+
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.Network;
+import dev.assay.cluster.Ports;
+import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.docker.ContainerLayout.RunNetwork;
+import dev.assay.cluster.node.RealCluster;
+import dev.assay.cluster.proxy.LinkProxy;
+import dev.assay.cluster.proxy.Route;
+import dev.assay.cluster.reaper.RunRecord;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The user's containers for the time of a run. The engine may give a container another address at
+ * each start, and a peer that remembers the old one would look broken. So nodes without fixed
+ * addresses move to a network of the run, under their names, and back at its end.
+ */
+final class BorrowedContainers implements NodeContainers {
+  private static final Logger LOG = LoggerFactory.getLogger(BorrowedContainers.class);
+  private static final int STOP_SECONDS = 10;
+
+  private final ContainerEngine engine;
+  private final UsersContainers users;
+  private final List<NodePlan> plans = new ArrayList<>();
+  private final Ports ports = Ports.anywhere();
+
+  /** What undoes each step, the latest first. */
+  private final Deque<Undo> undo = new ArrayDeque<>();
+
+  private final LinkProxy proxy;
+
+  /** No fault touches it: nodes are asked how they are on 127.0.0.1. */
+  private final LinkProxy direct;
+
+  private interface Undo {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Leaves the containers stopped, or as they were if it fails. */
+  BorrowedContainers(UsersContainers users, Path folder) throws IOException, InterruptedException {
+    this.users = users;
+    engine = ContainerEngine.open();
+    undo.push(engine::close);
+    undo.push(ports::close);
+    try {
+      RunRecord run = RunRecord.open(folder);
+      undo.push(run::close);
+      List<Route> routes = plan(stopped(run.mark()), folder);
+      proxy = LinkProxy.open(routes);
+      undo.push(proxy::close);
+      direct = LinkProxy.open(routes);
+      undo.push(direct::close);
+      undo.push(this::stop);
+    } catch (IOException | InterruptedException | RuntimeException failed) {
+      close(List.of());
+      throw failed;
+    }
+  }
+
+  private List<Route> plan(List<String> addresses, Path folder) throws IOException {
+    List<Route> routes = new ArrayList<>();
+    for (String address : addresses) {
+      int number = plans.size() + 1;
+      String name = "n" + number;
+      Path own = Files.createDirectories(folder.resolve("nodes", name));
+      plans.add(
+          new NodePlan(
+              name,
+              number,
+              own,
+              users.clientPort(),
+              Map.of(),
+              Map.of(),
+              Map.of(name, number),
+              Map.of(name, address),
+              0,
+              Map.of()));
+      routes.add(
+          new Route(
+              new Link(FaultAction.CLIENTS, name),
+              RealCluster.CLIENT_PORT,
+              address,
+              users.clientPort()));
+    }
+    return routes;
+  }
+
+  /** Stops the nodes, and answers the addresses that they will have from now on. */
+  private List<String> stopped(String mark) throws IOException, InterruptedException {
+    List<ContainerNetwork> places = new ArrayList<>();
+    for (String id : users.ids()) {
+      places.add(place(id));
+    }
+    if (places.stream().map(ContainerNetwork::getNetworkID).distinct().count() > 1) {
+      throw new IllegalArgumentException(
+          "the containers are on different networks: put them on one");
+    }
+    undo.push(() -> ContainerEngine.each(users.ids(), this::start));
+    stop();
+    if (places.stream().allMatch(BorrowedContainers::fixed)) {
+      return places.stream().map(ContainerNetwork::getIpAddress).toList();
+    }
+    String theirs = Objects.requireNonNull(places.getFirst().getNetworkID());
+    RunNetwork own = RunNetwork.create(engine, "assay-" + mark, ContainerReaper.labels(mark));
+    undo.push(() -> ContainerReaper.removeNetwork(engine, own.network()));
+    for (int at = 0; at < places.size(); at++) {
+      String id = users.ids().get(at);
+      ContainerNetwork place = places.get(at);
+      ContainerReaper.disconnect(engine, id, theirs);
+      undo.push(() -> connect(id, theirs, named(place).withIpamConfig(place.getIpamConfig())));
+      join(id, own, at + 1, place);
+    }
+    bringNeighbours(theirs, own);
+    return IntStream.rangeClosed(1, places.size()).mapToObj(own::of).toList();
+  }
+
+  private ContainerNetwork place(String id) throws IOException {
+    InspectContainerResponse seen = inspect(id);
+    Map<String, ContainerNetwork> networks = seen.getNetworkSettings().getNetworks();
+    String policy = seen.getHostConfig().getRestartPolicy().getName();
+    if (networks.size() != 1 || networks.containsKey("host") || networks.containsKey("none")) {
+      throw new IllegalArgumentException(
+          seen.getName() + " must be on one bridge network, so that its links can be cut");
+    }
+    if (Boolean.TRUE.equals(seen.getHostConfig().getAutoRemove())
+        || !Set.of("", "no").contains(policy)) {
+      throw new IllegalArgumentException(
+          seen.getName() + " must stay down when killed: no restart policy, no automatic removal");
+    }
+    return networks.values().iterator().next();
+  }
+
+  private static boolean fixed(ContainerNetwork place) {
+    return place.getIpamConfig() != null
+        && Objects.equals(place.getIpamConfig().getIpv4Address(), place.getIpAddress());
+  }
+
+  /**
+   * Nodes still reach the other containers of a network that the user has made, such as a database.
+   */
+  private void bringNeighbours(String network, RunNetwork own) throws IOException {
+    Network theirs = engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec());
+    if (theirs.getName().equals("bridge")) {
+      return;
+    }
+    int number = users.ids().size();
+    for (String id : theirs.getContainers().keySet()) {
+      join(
+          id,
+          own,
+          ++number,
+          inspect(id)
+              .getNetworkSettings()
+              .getNetworks()
+              .getOrDefault(theirs.getName(), new ContainerNetwork()));
+    }
+  }
+
+  private void join(String id, RunNetwork own, int number, ContainerNetwork before)
+      throws IOException {
+    connect(
+        id,
+        own.network(),
+        named(before).withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(own.of(number))));
+    undo.push(() -> ContainerReaper.disconnect(engine, id, own.network()));
+  }
+
+  private static ContainerNetwork named(ContainerNetwork before) {
+    return new ContainerNetwork().withAliases(before.getAliases());
+  }
+
+  private void connect(String id, String network, ContainerNetwork place) throws IOException {
+    var _ =
+        engine.ask(client ->
+            client
+                .connectToNetworkCmd()
+                .withContainerId(id)
+                .withNetworkId(network)
+                .withContainerNetwork(place)
+                .exec());
+  }
+
+  private InspectContainerResponse inspect(String id) throws IOException {
+    return engine.ask(client -> client.inspectContainerCmd(id).exec());
+  }
+
+  private boolean runs(String id) throws IOException {
+    return Boolean.TRUE.equals(inspect(id).getState().getRunning());
+  }
+
+  private void start(String id) throws IOException {
+    if (!runs(id)) {
+      var _ = engine.ask(client -> client.startContainerCmd(id).exec());
+    }
+  }
+
+  private void stop() throws IOException, InterruptedException {
+    ContainerEngine.each(
+        users.ids(),
+        id -> {
+          if (runs(id)) {
+            var _ =
+                engine.ask(client -> client.stopContainerCmd(id).withTimeout(STOP_SECONDS).exec());
+          }
+        });
+  }
+
+  @Override
+  public ContainerEngine engine() {
+    return engine;
+  }
+
+  @Override
+  public LinkProxy proxy() {
+    return proxy;
+  }
+
+  @Override
+  public List<NodePlan> plans() {
+    return plans;
+  }
+
+  @Override
+  public ContainerNode node(
+      NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events) {
+    int port = direct.port(new Link(FaultAction.CLIENTS, plan.name()), RealCluster.CLIENT_PORT);
+    return new ContainerNode(
+        engine, plan, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);
+  }
+
+  /** Gives the containers back: running, on their own network. */
+  @Override
+  public void close(Collection<ContainerNode> nodes) {
+    boolean interrupted = Thread.interrupted();
+    while (!undo.isEmpty()) {
+      try {
+        undo.pop().run();
+      } catch (IOException failed) {
+        LOG.warn("a container is not as it was before the run: {}", failed.toString());
+      } catch (InterruptedException _) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

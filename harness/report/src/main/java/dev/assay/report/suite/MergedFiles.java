@@ -1,0 +1,124 @@
+package dev.assay.report.suite;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.page.Page;
+import dev.assay.report.page.VerdictBadge;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.Html;
+import dev.assay.report.text.Wording;
+import dev.assay.report.text.XmlWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.xml.sax.SAXException;
+
+/** Writes the page and the {@code junit.xml} of a sharded command. */
+public final class MergedFiles {
+  public static final String PAGE = "merged.html";
+  private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
+
+  private final MergedParts merged;
+  private final List<Part.Case> cases;
+  private final Html html = new Html();
+
+  private MergedFiles(MergedParts merged) {
+    this.merged = merged;
+    cases = merged.cases();
+  }
+
+  public static void write(MergedParts merged, Path folder) throws IOException {
+    MergedFiles files = new MergedFiles(merged);
+    String title = "Merged parts · " + Wording.title(merged.verdict());
+    Page.write("hunt.html", Page.parts(title, STYLES, files::body), folder.resolve(PAGE));
+    XmlWriter.write(folder.resolve("junit.xml"), files::junit);
+  }
+
+  private String body() {
+    Verdict verdict = merged.verdict();
+    html.masthead("merged parts")
+        .leaf("a", "Results", "href", "#results")
+        .leaf("a", "Parts", "href", "#parts")
+        .close(2);
+    html.open("main")
+        .open("section", "id", "verdict")
+        .open("div", "class", "verdict " + verdict.word());
+    VerdictBadge.large(html, verdict);
+    html.open("div", "class", "verdict-words")
+        .open("h1")
+        .leaf("strong", Wording.title(verdict))
+        .close();
+    html.leaf("p", merged.reason(), "class", "reason").close(2);
+    html.open("div", "class", "repeat")
+        .leaf("span", "Again", "class", "repeat-title")
+        .command(merged.command())
+        .close(2);
+    html.open("section", "id", "results").leaf("h2", "Results").open("table", "class", "runs");
+    html.headings("Outcome", "What", "What was found", "More");
+    cases.forEach(this::row);
+    html.close(3).open("section", "id", "parts").leaf("h2", "Parts").open("table");
+    html.headings("Part", "Done", "Began", "Took", "Exit code");
+    merged.parts().values().forEach(this::row);
+    return html.close(4).finished();
+  }
+
+  private void row(Part.Case one) {
+    html.open("tr")
+        .open("td")
+        .badge(one.status().tone, one.status().mark, one.status().word())
+        .close();
+    html.leaf("th", one.name(), "scope", "row")
+        .open("td", "class", "found")
+        .leaf("p", one.reason());
+    if (!MergedParts.passed(one) && !one.again().isEmpty()) {
+      html.command(one.again());
+    }
+    html.close().open("td", "class", "links");
+    if (!one.report().isEmpty()) {
+      html.leaf(
+          "a",
+          "report",
+          "href",
+          one.report().replace("%", "%25").replace("#", "%23").replace("?", "%3F"));
+    }
+    html.close(2);
+  }
+
+  private void row(Part part) {
+    html.open("tr").leaf("th", Integer.toString(part.index()), "scope", "row");
+    html.leaf("td", Wording.count(part.done()) + " of " + Wording.count(part.planned()));
+    html.leaf("td", part.began()).leaf("td", Wording.lasting(part.millis() * 1_000_000));
+    html.leaf("td", part.finished() ? Integer.toString(part.exitCode()) : "has not ended").close();
+  }
+
+  /** What is not known is an error, since a skipped test shows as green. */
+  private static String element(Part.Case one) {
+    return switch (one.status()) {
+      case VALID -> "";
+      case WAIVED -> "skipped";
+      case INVALID -> "failure";
+      case ERROR, UNKNOWN, NOT_RUN -> "error";
+    };
+  }
+
+  private String count(String element) {
+    return Long.toString(cases.stream().filter(one -> element(one).equals(element)).count());
+  }
+
+  private void junit(XmlWriter xml) throws SAXException {
+    xml.begin("testsuite", "name", "assay " + merged.whole().command());
+    xml.attribute("tests", Integer.toString(cases.size()));
+    xml.attribute("failures", count("failure"));
+    xml.attribute("errors", count("error"));
+    xml.attribute("skipped", count("skipped"));
+    for (Part.Case one : cases) {
+      xml.begin("testcase", "classname", "assay." + merged.whole().unit(), "name", one.name());
+      if (one.status() != Status.VALID) {
+        xml.begin(element(one), "message", one.reason());
+        xml.text("repeat: " + one.again());
+        xml.end();
+      }
+      xml.end();
+    }
+    xml.end();
+  }
+}

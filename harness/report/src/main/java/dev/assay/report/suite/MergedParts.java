@@ -1,0 +1,118 @@
+package dev.assay.report.suite;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.Wording;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The parts of one sharded command that were found.
+ *
+ * @param parts by the path of their folders from that of the merged page
+ */
+public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
+  private static final int MOST_NAMED = 20;
+
+  /** The numbers of the parts that were not found, or have not ended. */
+  public List<Integer> missing() {
+    Set<Integer> ended =
+        parts.values().stream().filter(Part::finished).map(Part::index).collect(Collectors.toSet());
+    return IntStream.rangeClosed(1, whole.parts())
+        .filter(index -> !ended.contains(index))
+        .boxed()
+        .toList();
+  }
+
+  public long done() {
+    return parts.values().stream().mapToLong(Part::done).sum();
+  }
+
+  /** Those of all parts, and one for each part that is missing; the gravest first. */
+  public List<Part.Case> cases() {
+    List<Part.Case> cases = new ArrayList<>();
+    Map<Integer, Part> found = new TreeMap<>();
+    parts.forEach((folder, part) -> {
+      found.put(part.index(), part);
+      part.cases().forEach(one -> cases.add(seenFrom(folder, one)));
+      if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
+        cases.add(lacking(part.index(), "It ended with exit code " + part.exitCode() + "."));
+      }
+    });
+    for (int index : missing()) {
+      Part part = found.get(index);
+      cases.add(
+          lacking(
+              index,
+              part == null
+                  ? "No result of it was found."
+                  : "It began at "
+                      + part.began()
+                      + " and has not ended: "
+                      + part.done()
+                      + " of "
+                      + Wording.count(part.planned(), whole.unit())
+                      + " are done."));
+    }
+    cases.sort(Comparator.comparing(Part.Case::status));
+    return cases;
+  }
+
+  /** Whether it leaves the verdict valid. */
+  public static boolean passed(Part.Case one) {
+    return one.status() == Status.VALID || one.status() == Status.WAIVED;
+  }
+
+  private static Part.Case seenFrom(Path folder, Part.Case one) {
+    String link = one.report().isEmpty() ? "" : "./" + folder + "/" + one.report();
+    return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
+  }
+
+  private Part.Case lacking(int index, String why) {
+    return new Part.Case(
+        "part " + index + " of " + whole.parts(),
+        Status.UNKNOWN,
+        why,
+        command() + " --shard " + index + "/" + whole.parts(),
+        "");
+  }
+
+  /** What repeats all of it on one machine. */
+  public String command() {
+    return PastedCommand.assay() + " " + whole.command();
+  }
+
+  /** A violation counts also in a part that has not ended. */
+  public Verdict verdict() {
+    return Verdict.merge(
+        cases().stream()
+            .map(one ->
+                passed(one)
+                    ? Verdict.VALID
+                    : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
+            .toList());
+  }
+
+  /** One sentence: how much was done, and which parts are missing. */
+  public String reason() {
+    List<Integer> missing = missing();
+    String named =
+        missing.stream().limit(MOST_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
+    return Wording.count(done())
+        + " of "
+        + Wording.count(whole.size(), whole.unit())
+        + " in "
+        + Wording.count(whole.parts(), "part")
+        + (missing.isEmpty()
+            ? "; no part is missing."
+            : "; missing: part " + named + (missing.size() > MOST_NAMED ? ", and more." : "."));
+  }
+}

@@ -1,0 +1,19 @@
+package dev.assay.testcontainers;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Marks a static field with a container, or a collection of them, as nodes of every {@link
+ * dev.assay.junit.AssayTest} of its class. Clients use the first exposed port. Containers that do
+ * not run yet are started before the tests, and stopped after them.
+ */
+@Documented
+@Target(ElementType.FIELD)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(NodesExtension.class)
+public @interface AssayNodes {}

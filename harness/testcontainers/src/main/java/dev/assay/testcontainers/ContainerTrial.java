@@ -1,0 +1,152 @@
+package dev.assay.testcontainers;
+
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.engine.ChosenRun;
+import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunRequest;
+import dev.assay.engine.UserSystem;
+import dev.assay.plugin.OwnServer;
+import dev.assay.plugin.OwnSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.testcontainers.containers.GenericContainer;
+
+/** A run on your containers, by code. What is left out is as {@code assay run} has it. */
+public final class ContainerTrial {
+  private static final Logger LOG = LoggerFactory.getLogger(ContainerTrial.class);
+  private static final String AGAIN = "the same ContainerTrial with the seed ";
+
+  private final List<GenericContainer<?>> nodes;
+  private @Nullable String system;
+  private @Nullable OwnServer server;
+  private String workload = "register";
+  private List<String> faults = List.of();
+  private @Nullable Integer concurrency;
+  private @Nullable Duration timeLimit;
+  private @Nullable Long seed;
+  private Map<String, String> settings = Map.of();
+  private Path out = Path.of("target", "assay");
+
+  private ContainerTrial(List<GenericContainer<?>> nodes) {
+    this.nodes = nodes;
+  }
+
+  /**
+   * Clients use the first exposed port. Containers that do not run yet are started for the run, and
+   * stopped after it.
+   */
+  public static ContainerTrial of(Collection<? extends GenericContainer<?>> nodes) {
+    return new ContainerTrial(List.copyOf(nodes));
+  }
+
+  /** What the nodes are: {@code reference}, {@code zookeeper} or {@code etcd}. */
+  public ContainerTrial system(String system) {
+    this.system = system;
+    return this;
+  }
+
+  /** In place of a system: a server of your own. */
+  public ContainerTrial server(OwnServer server) {
+    this.server = server;
+    return this;
+  }
+
+  /** What clients do. */
+  public ContainerTrial workload(String workload) {
+    this.workload = workload;
+    return this;
+  }
+
+  /** Kinds and groups of faults, or {@code none}. */
+  public ContainerTrial faults(String... faults) {
+    this.faults = List.of(faults);
+    return this;
+  }
+
+  /** How many clients. */
+  public ContainerTrial concurrency(int concurrency) {
+    this.concurrency = concurrency;
+    return this;
+  }
+
+  /** How long clients work. */
+  public ContainerTrial timeLimit(Duration timeLimit) {
+    this.timeLimit = timeLimit;
+    return this;
+  }
+
+  /** Repeats the plan of an earlier run. */
+  public ContainerTrial seed(long seed) {
+    this.seed = seed;
+    return this;
+  }
+
+  /** How the servers are configured, where what they promise depends on it. */
+  public ContainerTrial settings(Map<String, String> settings) {
+    this.settings = Map.copyOf(settings);
+    return this;
+  }
+
+  /** The folder of the runs. */
+  public ContainerTrial out(Path out) {
+    this.out = out;
+    return this;
+  }
+
+  /** What came of a run. */
+  public record Outcome(Judgement judgement, long seed, Path report) {
+    /** Throws an {@link AssertionError} if the verdict is invalid or unknown. */
+    public void requireValid() {
+      if (judgement.verdict() != Verdict.VALID) {
+        throw new AssertionError(
+            judgement.verdict()
+                + ": "
+                + judgement.reason()
+                + " Seed "
+                + seed
+                + ", report "
+                + report);
+      }
+    }
+  }
+
+  /** Breaks the nodes while clients work, and judges the history. */
+  public Outcome run() throws IOException, InterruptedException {
+    if (system != null && server != null) {
+      throw new IllegalArgumentException("server and system both say what is tested");
+    }
+    UserSystem own =
+        new UserSystem(
+            null,
+            null,
+            null,
+            server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));
+    RunRequest request =
+        new RunRequest(
+            system,
+            null,
+            null,
+            List.of(workload),
+            faults,
+            concurrency,
+            null,
+            timeLimit,
+            seed,
+            null,
+            settings,
+            own,
+            null);
+    try (StartedNodes started = new StartedNodes(nodes)) {
+      JudgedRun judged = request.on(started.start(), AGAIN).chosen().getFirst().run(out, LOG::info);
+      return new Outcome(judged.judgement(), judged.spec().seed(), judged.files().report());
+    }
+  }
+}
