@@ -28,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dassay.kinds=kill,pause} picks a pair, and {@code -Dassay.stories=true} tells what happened.
  */
 class NodeMeetingsTest {
-  /** All that any cluster may be asked to do. */
-  private static final List<ActionKind> KINDS = List.copyOf(FaultKinds.actions());
+  /** All that a cluster does to nodes and links; a change of the ring is the work of a client. */
+  private static final List<ActionKind> KINDS =
+      FaultKinds.actions().stream().filter(kind -> kind != ActionKind.RING_CHANGE).toList();
 
   private static final int AT_ONCE = 64;
 
