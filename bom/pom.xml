@@ -10,6 +10,12 @@
   <description>The versions of Assay's libraries</description>
   <dependencyManagement>
     <dependencies>
+      <!-- Testcontainers brings an older one, with which Jackson 3 does not start. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>2.22</version>
+      </dependency>
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-history</artifactId>

@@ -15,6 +15,12 @@
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
+    <!-- Testcontainers brings an older one, with which Jackson 3 does not start. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>2.22</version>
+    </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-junit</artifactId>
