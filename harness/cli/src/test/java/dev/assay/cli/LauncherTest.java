@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
-  /** A run of it goes on until somebody opens the pipe {@code end} to write. */
+  /** A run of it goes on until the file {@code end} exists, for a minute at most. */
   private static final String JAVA =
       """
       #!/bin/sh
@@ -49,7 +49,11 @@ class LauncherTest {
           exit 1 ;;
         *"Main run"*)
           touch "$HERE/running-$$"
-          cat "$HERE/end" ;;
+          for _ in $(seq 1200); do
+            [ -e "$HERE/end" ] && exit 0
+            sleep 0.05
+          done
+          exit 99 ;;
       esac
       """;
 
@@ -66,7 +70,7 @@ class LauncherTest {
   private final List<Process> started = new ArrayList<>();
 
   @BeforeEach
-  void aProjectToLaunch() throws IOException, InterruptedException {
+  void aProjectToLaunch() throws IOException {
     home = Files.createDirectory(folder.resolve("project"));
     Path launcher = SourceTree.ofProject().root().resolve("assay");
     script(home.resolve("assay"), Files.readString(launcher));
@@ -79,8 +83,6 @@ class LauncherTest {
     script(folder.resolve("jdk/bin/javac"), "#!/bin/sh\n");
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     script(folder.resolve("bin/mvn"), MAVEN);
-    Process pipe = new ProcessBuilder("mkfifo", folder.resolve("end").toString()).start();
-    assertThat(exit(pipe)).isZero();
   }
 
   @AfterEach
@@ -146,9 +148,10 @@ class LauncherTest {
   void whoEndsTheLauncherEndsJavaThereToo() throws IOException, InterruptedException {
     Process run = begin(List.of("bash", "-c", "ulimit -v 8000000; exec project/assay run"));
     await("the run goes on", () -> running() == 1);
+    long java = Long.parseLong(list("running-").getFirst().substring("running-".length()));
     run.destroy();
     assertThat(exit(run)).isEqualTo(143);
-    Files.writeString(folder.resolve("end"), "");
+    assertThat(ProcessHandle.of(java)).isEmpty();
   }
 
   @Test
