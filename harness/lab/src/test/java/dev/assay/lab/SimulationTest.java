@@ -106,4 +106,13 @@ class SimulationTest {
                 "timersFirst", "true"));
     assertThat(SimulationBatch.seeded(Simulation.run(spec)).anomaly()).isEmpty();
   }
+
+  /** Two of three nodes are upgraded, and one of them leads under its very first number. */
+  @Test
+  void aPaxosLeaderWritesNothingThatAnUnheardOldNodeCannotRead() {
+    Simulation.Result result =
+        Simulation.run(RandomSimulation.draw(4003, "", "", Map.of("broadcast", "paxos")));
+    assertThat(result.spec().faults()).contains("upgrade");
+    assertThat(result.invariants()).isEmpty();
+  }
 }

@@ -232,10 +232,11 @@ class Leading implements Role {
 
   /**
    * The newest level that every node understands. One that has not been heard of may not have been
-   * upgraded; but under the first numbers there is nothing yet that could have been.
+   * upgraded; but an ensemble is new under its first numbers, as long as nothing was inherited.
    */
   private int commonLevel() {
-    int unheard = number <= settings.voters().size() ? paxos.application().level() : 1;
+    boolean first = number <= settings.voters().size() && inherited == 0;
+    int unheard = first ? paxos.application().level() : 1;
     int common = Integer.MAX_VALUE;
     for (List<Integer> nodes : List.of(settings.voters(), settings.observers())) {
       for (int node : nodes) {
