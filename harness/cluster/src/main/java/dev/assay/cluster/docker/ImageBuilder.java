@@ -152,11 +152,12 @@ public final class ImageBuilder {
     });
   }
 
-  /** The same for the same jars, programs, modules and Java. */
+  /** The same for the same jars, modules and Java, and the same programs in the same places. */
   static String tag(Image image, String java) throws IOException {
     MessageDigest digest = sha256();
     String modules = String.join(",", image.modules());
-    for (String part : List.of(FORM, java, modules, image.rehearsal().toString())) {
+    for (String part :
+        List.of(FORM, java, modules, image.rehearsal().toString(), image.programs().toString())) {
       digest.update((part + "\n").getBytes(StandardCharsets.UTF_8));
     }
     for (List<Path> parts : List.of(image.jars(), image.programs())) {
