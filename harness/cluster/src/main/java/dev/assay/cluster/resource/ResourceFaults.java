@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -34,6 +34,9 @@ public final class ResourceFaults implements FaultFamily {
 
   /** How long a limit may wait until the node feels it. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** A node that is content with its processor time for so long gets half as much each second. */
+  private static final Duration CONTENT = Duration.ofSeconds(2);
 
   /** So long a node that is no longer limited is looked at. */
   private static final Duration CALM = Duration.ofMillis(250);
@@ -96,6 +99,11 @@ public final class ResourceFaults implements FaultFamily {
     long of(Cgroup group) throws IOException;
   }
 
+  /** Lowers the limit of a node that has not felt it yet. */
+  private interface Tightening {
+    void tighten(String name, Cgroup group) throws IOException;
+  }
+
   private Optional<Cgroup> group(String name) {
     return processes.node(name).running().flatMap(groups);
   }
@@ -140,15 +148,29 @@ public final class ResourceFaults implements FaultFamily {
 
   private Evidence starve(FaultAction action, Map<String, Cgroup> groups)
       throws IOException, InterruptedException {
-    long percent = action.figure("cpuPercent");
+    long asked = action.figure("cpuPercent");
+    Map<String, Long> percents = new TreeMap<>();
     Map<String, Long> before = counts(groups, Cgroup::throttled);
     for (String name : action.nodes()) {
-      cpu.set(action.id(), name, percent);
+      cpu.set(action.id(), name, asked);
+      percents.put(name, asked);
     }
-    Felt felt = felt(groups, before, Cgroup::throttled, (_, _) -> {});
+    Deadline end = Deadline.in(PATIENCE);
+    Felt felt =
+        felt(
+            groups,
+            before,
+            Cgroup::throttled,
+            (name, _) -> {
+              long halvings = Math.max(0, PATIENCE.minus(end.left()).minus(CONTENT).toSeconds());
+              long percent = Math.max(1, asked >> halvings);
+              if (!Objects.equals(percents.put(name, percent), percent)) {
+                cpu.set(action.id(), name, percent);
+              }
+            });
     return felt.evidence((name, times) ->
         "%s has %d %% of one core, and wanted more in %d periods of 100 ms"
-            .formatted(name, percent, times));
+            .formatted(name, percents.get(name), times));
   }
 
   private Evidence squeeze(FaultAction action, Map<String, Cgroup> groups)
@@ -245,10 +267,7 @@ public final class ResourceFaults implements FaultFamily {
 
   /** Waits until each node has felt its limit, or has ended. */
   private Felt felt(
-      Map<String, Cgroup> groups,
-      Map<String, Long> before,
-      Counter counter,
-      BiConsumer<String, Cgroup> insist)
+      Map<String, Cgroup> groups, Map<String, Long> before, Counter counter, Tightening insist)
       throws IOException, InterruptedException {
     Map<String, Long> times = new TreeMap<>();
     var _ =
@@ -258,7 +277,7 @@ public final class ResourceFaults implements FaultFamily {
                 String name = each.getKey();
                 times.put(name, felt(name, each.getValue(), before, counter));
                 if (times.getOrDefault(name, 0L) == 0) {
-                  insist.accept(name, each.getValue());
+                  insist.tighten(name, each.getValue());
                 }
               }
               return times.values().stream().noneMatch(count -> count == 0);
