@@ -46,8 +46,8 @@ public final class MergedFiles {
     html.open("div", "class", "verdict-words")
         .open("h1")
         .leaf("strong", Wording.title(verdict))
-        .close();
-    html.leaf("p", merged.reason(), "class", "reason").close(2);
+        .text(" " + merged.reason())
+        .close(3);
     html.open("div", "class", "repeat")
         .leaf("span", "Again", "class", "repeat-title")
         .command(merged.command())
