@@ -14,6 +14,7 @@
     <assay.module>dev.assay.checker</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <test.forks>2</test.forks>
+    <test.compiler />
   </properties>
   <dependencies>
     <dependency>

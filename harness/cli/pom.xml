@@ -112,6 +112,32 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-system-nats</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-system-redis</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
   <build>
     <resources>
@@ -123,6 +149,14 @@
         <targetPath>dev/assay/cli/run/skeleton</targetPath>
         <excludes>
           <exclude>target/**</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>${project.basedir}/../../examples/store</directory>
+        <targetPath>dev/assay/cli/run/store</targetPath>
+        <excludes>
+          <exclude>*/target/**</exclude>
+          <exclude>*/results/**</exclude>
         </excludes>
       </resource>
     </resources>

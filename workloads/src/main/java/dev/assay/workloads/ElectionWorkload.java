@@ -249,7 +249,9 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
         next.put(slot, now);
       }
       ClientPauses later =
-          WAITS.equals(entry.error()) ? rests.until(slot, context.nowNanos() + PAUSE_NANOS) : rests;
+          WAITS.equals(entry.error()) || LockWorkload.HELD.equals(entry.error())
+              ? rests.until(slot, context.nowNanos() + PAUSE_NANOS)
+              : rests;
       return new ElectionGenerator(dice, elections, nextItem, next, later);
     }
 
@@ -269,9 +271,16 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
               candidate.session(),
               candidate.election(),
               candidate.number(),
-              candidate.epoch(),
+              epoch(entry),
               true)
           : candidate;
+    }
+
+    /** Some servers tell a candidate its epoch only once it leads. */
+    private static long epoch(Entry entry) {
+      return entry.value() instanceof Map<?, ?> value && value.get(EPOCH) instanceof Long epoch
+          ? epoch
+          : -1;
     }
 
     private static @Nullable Candidate stands(int process, Entry entry) {
@@ -281,8 +290,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
               && election != null
               && entry.value() instanceof Map<?, ?> value
               && value.get(CANDIDATE) instanceof Long number
-              && value.get(EPOCH) instanceof Long epoch
-          ? new Candidate(process, session, election, number, epoch, false)
+          ? new Candidate(process, session, election, number, epoch(entry), false)
           : null;
     }
 

@@ -3,6 +3,7 @@ package dev.assay.workloads;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
@@ -180,9 +181,10 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
     /**
      * Who takes itself for a holder.
      *
+     * @param token a number; nil of a lock without tokens
      * @param item what the lock was acquired with
      */
-    record Holder(int process, String session, String lock, long token, long item) {}
+    record Holder(int process, String session, String lock, Object token, long item) {}
 
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
@@ -231,9 +233,13 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
               && session != null
               && lock != null
               && entry.value() instanceof Map<?, ?> value
-              && value.get(TOKEN) instanceof Long token
               && value.get(ITEM) instanceof Long item
-          ? new Holder(process, session, lock, token, item)
+          ? new Holder(
+              process,
+              session,
+              lock,
+              value.get(TOKEN) instanceof Long token ? token : Nil.NIL,
+              item)
           : null;
     }
 

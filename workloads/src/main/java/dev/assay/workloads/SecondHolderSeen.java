@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Work was done under one number, and under another one, for one lock or election: with less there
- * is nothing to compare.
+ * is nothing to compare. Without numbers, sessions tell holders apart.
  */
 final class SecondHolderSeen implements RequiredCoverage {
   private final String work;
@@ -33,7 +33,9 @@ final class SecondHolderSeen implements RequiredCoverage {
         && entry.f().equals(work)
         && entry.key() != null
         && entry.value() instanceof Map<?, ?> value
-        && value.get(number) instanceof Long under) {
+        && value.containsKey(number)) {
+      Object under =
+          value.get(number) instanceof Long token ? token : String.valueOf(entry.session());
       seen |= !first.computeIfAbsent(entry.key(), _ -> under).equals(under);
     }
   }

@@ -6,11 +6,12 @@ import dev.assay.workloads.LockWorkload.Work;
 import dev.assay.workloads.RegisterWorkload.Reads;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The workloads by the names of the command line. */
 public final class Workloads {
-  /** Each workload by its name; sorted, as the help lists them. */
-  private static final List<Named> ALL =
+  /** Each workload on a tree by its name; sorted, as the help lists them. */
+  private static final List<Named> ON_TREES =
       List.of(
           new Named("access", AccessWorkload::new),
           new Named("append", AppendWorkload::new),
@@ -34,6 +35,14 @@ public final class Workloads {
           new Named("set", SetWorkload::new),
           new Named("watch", WatchWorkload::new));
 
+  private static final List<Named> TRANSACTIONAL =
+      List.of(
+          new Named("list-append", (name, _) -> new TransactionWorkload(name, "append")),
+          new Named("rw-register", (name, _) -> new TransactionWorkload(name, "w")));
+
+  private static final List<Named> ALL =
+      Stream.concat(ON_TREES.stream(), TRANSACTIONAL.stream()).toList();
+
   /** Those whose nodes have nothing to do with each other, and may have different owners. */
   private static final List<String> SPREAD =
       List.of("append", "counter", "register", "register-local", "session");
@@ -42,8 +51,26 @@ public final class Workloads {
 
   private Workloads() {}
 
-  /** The names that {@link #named} knows. */
+  /** The workloads that run on a tree of nodes, and so on the reference server. */
   public static List<String> names() {
+    return ON_TREES.stream().map(Named::name).toList();
+  }
+
+  /** The workloads that need a client with transactions. */
+  public static List<String> transactional() {
+    return TRANSACTIONAL.stream().map(Named::name).toList();
+  }
+
+  /** Throws {@link IllegalArgumentException} unless it is one of {@link #names}. */
+  public static String simulated(String name) {
+    if (transactional().contains(name)) {
+      throw new IllegalArgumentException("the reference server has no transactions for " + name);
+    }
+    return named(name).name();
+  }
+
+  /** The names that {@link #named} knows. */
+  public static List<String> all() {
     return ALL.stream().map(Named::name).toList();
   }
 
@@ -71,7 +98,7 @@ public final class Workloads {
         .filter(known -> known.name.equals(name))
         .findFirst()
         .orElseThrow(
-            () -> new IllegalArgumentException(KnownNames.unknown("workload", name, names())))
+            () -> new IllegalArgumentException(KnownNames.unknown("workload", name, all())))
         .workload
         .apply(name, paths);
   }

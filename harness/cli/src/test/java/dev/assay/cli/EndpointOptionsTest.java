@@ -68,6 +68,17 @@ class EndpointOptionsTest {
           --endpoints a:1,a:1               | names a node twice
           --endpoints a:1,,b:2              | not nothing
           --cluster endpoints               | which endpoints
+          --fault-set docker                | go with --endpoints
+          --endpoints a:1 --fault-set ssh   | docker, kubectl or ssh:PROGRAM
+          --endpoints a:1 --fault-command kill=x | needs --fault-command kill.heal=
+          --endpoints a:1 --fault-command kil=x | kill
+          --endpoints a:1,a:2 --fault-set docker | give --node-names
+          --endpoints a:1 --fault-set docker --node-names a;b | not 'a;b'
+          --server x                        | --server goes with --client
+          --server x --client y --endpoints a:1 | --server says how to start
+          --client=                         | --client is empty
+          --cluster sim --workload list-append | no transactions
+          --endpoints a:1 --consistency nice | unknown consistency
           """)
   void wrongUsageIsSaidInOneLine(String arguments, String message) {
     assertThatThrownBy(() -> spec(arguments.strip().split(" +")))
@@ -75,5 +86,26 @@ class EndpointOptionsTest {
         .hasMessageContaining(message)
         .message()
         .doesNotContain("\n");
+  }
+
+  @Test
+  void faultCommandsAreRepeatedOnTheSameClusterOnly() throws IOException {
+    RunSpec spec =
+        spec(
+            "--endpoints",
+            "a:1",
+            "--client",
+            "true",
+            "--fault-set",
+            "kubectl",
+            "--node-names",
+            "pod-0");
+    assertThat(spec.faults()).contains("kill").doesNotContain("pause", "kill-leader");
+    assertThat(spec(spec.own().options().toArray(String[]::new)).own()).isEqualTo(spec.own());
+    Path file = folder.resolve("run.json");
+    RunSpecJson.write(file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of()));
+    assertThat(spec("--from", file.toString())).isEqualTo(spec);
+    assertThat(spec("--from", file.toString(), "--endpoints", "c:3").own().faultCommands())
+        .isEmpty();
   }
 }

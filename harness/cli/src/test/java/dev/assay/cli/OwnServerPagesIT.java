@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/clients.md, and of what {@code assay init} writes, as they stand there. */
-@Tag("runs")
+@Tag("outside")
 class OwnServerPagesIT {
   @TempDir Path folder;
   private Checkout checkout = new Checkout(Path.of(""));

@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.docker.DockerCluster;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.fault.NodeVersions;
@@ -30,12 +31,19 @@ public final class AvailableFaults {
    * @throws UsageException if there is no such kind of cluster
    */
   public static FaultKinds.Means means(
-      String cluster, @Nullable SystemUnderTest tested, Map<String, String> settings) {
+      String cluster,
+      @Nullable SystemUnderTest tested,
+      Map<String, String> settings,
+      RunSpec.Own own) {
     boolean outside = cluster.equals(RealRun.ENDPOINTS);
     boolean peers = !outside && (tested == null || !tested.peerPorts().isEmpty());
-    boolean leader = !outside && (tested == null || tested.saysWhoLeads());
+    Capabilities here =
+        outside
+            ? of(cluster).and(new FaultCommands(own.faultCommands()).capabilities())
+            : of(cluster);
+    boolean leader = (tested == null || tested.saysWhoLeads());
     Capabilities can =
-        UsageException.unlessGiven(() -> RingRuns.capabilities(of(cluster), settings))
+        UsageException.unlessGiven(() -> RingRuns.capabilities(here, settings))
             .without(tested == null ? Map.of() : NodeVersions.unsupportedActions(settings, tested));
     return new FaultKinds.Means(can.actions(), can.lacking(), peers, leader);
   }
@@ -43,7 +51,7 @@ public final class AvailableFaults {
   /** The kinds of the groups among a run's faults that it does not have, and why not. */
   static SortedMap<String, String> leftOut(ChosenRun chosen, @Nullable SystemUnderTest tested) {
     RunSpec spec = chosen.spec();
-    FaultKinds.Means means = means(spec.cluster(), tested, spec.settings());
+    FaultKinds.Means means = means(spec.cluster(), tested, spec.settings(), spec.own());
     if (spec.cluster().equals("sim")) {
       return FaultKinds.leftOut(chosen.faultWords(), spec.nodes(), means);
     }

@@ -8,6 +8,7 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.docker.DockerCluster;
 import dev.assay.cluster.docker.UsersContainers;
@@ -47,6 +48,7 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.report.history.RunProgress;
+import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,6 +108,7 @@ public final class RealRun {
     SystemUnderTest system = Systems.of(chosen);
     List<Endpoint> endpoints = UserSystem.parsed(spec.own().endpoints());
     Map<String, String> versions = Versions.with(spec.system(), version(system));
+    var _ = claimed(system);
     requireReachable(endpoints);
     List<PlannedFault> drawn = FaultPlans.drawn(spec);
     List<PlannedFault> plan = chosen.plan() == null ? drawn : chosen.plan();
@@ -202,7 +205,9 @@ public final class RealRun {
     EndpointCluster.require(endpoints);
     String client = spec.own().client();
     String wrong =
-        client.isEmpty() ? "" : OwnSystem.tryClient(client, endpoints.getFirst().toString());
+        client.isEmpty() || endpoints.isEmpty()
+            ? ""
+            : OwnSystem.tryClient(client, endpoints.getFirst().toString());
     if (!wrong.isEmpty()) {
       throw new EnvironmentException("--client " + client + ": " + wrong);
     }
@@ -226,7 +231,7 @@ public final class RealRun {
       Runner runner =
           new Runner(
               new RunParts(
-                  spec,
+                  claimed(system),
                   plan,
                   driver,
                   faulty,
@@ -244,6 +249,15 @@ public final class RealRun {
         stayUp(cluster, interruption);
       }
     }
+  }
+
+  /** The run, with the consistency that its transactions are held to if it has any. */
+  private RunSpec claimed(SystemUnderTest system) {
+    if (!Workloads.transactional().contains(spec.workload())) {
+      return spec.withConsistency("");
+    }
+    String asked = spec.own().consistency();
+    return spec.withConsistency(UserSystem.known(asked.isEmpty() ? system.consistency() : asked));
   }
 
   private void requireRun(RunCompletion end, RunFiles files) throws NotStartedException {
@@ -298,7 +312,7 @@ public final class RealRun {
   private static Client.Factory clients(
       SystemUnderTest system, Workload workload, RealCluster cluster, String scope) {
     return system
-        .clients(cluster::address, scope, SESSION_MILLIS)
+        .clients(workload.name(), cluster::address, scope, SESSION_MILLIS)
         .orElseGet(() -> {
           Coordination.Factory sessions = system.sessions(cluster::address, SESSION_MILLIS);
           return (_, node) -> workload.client(sessions.open(node));
@@ -317,7 +331,11 @@ public final class RealRun {
     }
     if (spec.cluster().equals(ENDPOINTS)) {
       return EndpointCluster.open(
-          system, UserSystem.parsed(spec.own().endpoints()), files.folder());
+          system,
+          UserSystem.parsed(spec.own().endpoints()),
+          files.folder(),
+          new FaultCommands(spec.own().faultCommands()),
+          spec.own().nodeNames());
     }
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
     if (spec.cluster().equals(DOCKER)) {

@@ -15,14 +15,13 @@ public final class RepeatCommand {
    */
   public static String of(RunSpec spec, List<String> faultWords) {
     StringBuilder command = new StringBuilder(PastedCommand.of("run"));
-    option(command, "plugin", spec.own().plugin(), "");
-    option(command, "client", spec.own().client(), "");
+    spec.own().options().forEach(word -> command.append(' ').append(PastedCommand.quoted(word)));
     option(command, "system", spec.own().client().isEmpty() ? spec.system() : "", "reference");
     if (spec.own().endpoints().isEmpty()) {
       option(command, "cluster", spec.cluster(), "process");
       option(command, "nodes", Integer.toString(spec.nodes()), "3");
     }
-    option(command, "endpoints", String.join(",", spec.own().endpoints()), "");
+
     option(command, "workload", spec.workload(), "");
     option(command, "faults", faultWords.isEmpty() ? "none" : String.join(",", faultWords), "");
     option(command, "concurrency", Integer.toString(spec.concurrency()), "10");

@@ -86,10 +86,28 @@ public record RunRequest(
     for (String workload : workloads.isEmpty() ? List.of(base.workload()) : workloads) {
       RunSpec spec = inTime(spec(base, workload, asked, drawn), asked);
       requireRingPossible(spec);
+      requireServed(spec);
       boolean same = from != null && spec.equals(base);
       all.add(new ChosenRun(spec, words, same ? plan : null, own.brought()));
     }
     return all;
+  }
+
+  /** Where runs are done, and on what; whichever workloads the system serves. */
+  public RunSpec place() throws IOException {
+    RunSpec spec = spec(DEFAULTS, DEFAULTS.workload(), faults, 0);
+    requireRingPossible(spec);
+    return spec;
+  }
+
+  private void requireServed(RunSpec spec) throws IOException {
+    SystemUnderTest brought =
+        own.brought() == null ? Systems.brought(spec.own(), spec.system()) : own.brought().system();
+    if (brought != null) {
+      Systems.requireServed(brought, spec.workload());
+    } else if (spec.cluster().equals("sim")) {
+      var _ = UsageException.unlessGiven(() -> Workloads.simulated(spec.workload()));
+    }
   }
 
   /** On a ring, changes of the ring belong to the groups that mix faults. */
@@ -172,11 +190,10 @@ public record RunRequest(
       hunt(seeded);
     }
     @Nullable SystemUnderTest brought = brought(base, mine, where, seeded);
-    if (brought != null) {
-      Systems.requireServed(brought, known(workload));
-    }
+
     String name = brought == null ? system(base, where, seeded) : brought.name();
-    FaultKinds.Means means = AvailableFaults.means(where, tested(name, where, brought), all);
+    FaultKinds.Means means =
+        AvailableFaults.means(where, tested(name, where, brought, mine), all, mine);
     return new RunSpec(
         name,
         where,
@@ -253,11 +270,14 @@ public record RunRequest(
     return brought;
   }
 
-  /** Null when nothing of Assay's is started. */
+  /** Null when nothing of Assay's is started or broken. */
   private static @Nullable SystemUnderTest tested(
-      String name, String where, @Nullable SystemUnderTest brought) throws IOException {
+      String name, String where, @Nullable SystemUnderTest brought, RunSpec.Own mine)
+      throws IOException {
     boolean started = !where.equals("sim") && !where.equals(RealRun.ENDPOINTS);
-    return brought == null && started ? Systems.named(name) : brought;
+    return brought == null && (started || !mine.faultCommands().isEmpty())
+        ? Systems.named(name)
+        : brought;
   }
 
   /** What is simulated, and what has seeded bugs, is the reference server and no other. */
@@ -346,8 +366,7 @@ public record RunRequest(
       // The short ticks of the harness's own nodes would demand too quick a failover.
       all.putIfAbsent("tickTime", "2000");
     }
-    UserSystem theirs =
-        new UserSystem(null, null, null, new ChosenRun.Brought(tested, again, containers));
+    UserSystem theirs = new UserSystem(new ChosenRun.Brought(tested, again, containers));
     return new RunRequest(
         null,
         null,

@@ -1,28 +1,30 @@
 package dev.assay.engine;
 
+import dev.assay.checker.txn.Consistency;
+import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.node.Endpoint;
 import dev.assay.core.run.RunSpec;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user brings along for a run; null for what he does not.
+ * What the user brings along for a run.
  *
- * @param endpoints a cluster that runs already, by its nodes' addresses for clients
- * @param client with endpoints: the command line of the program that is the client
- * @param plugin the jar file that holds a system
+ * @param given what options say; what they leave empty comes from an earlier run
  * @param brought a system as an object
  */
-public record UserSystem(
-    @Nullable List<String> endpoints,
-    @Nullable String client,
-    @Nullable Path plugin,
-    ChosenRun.@Nullable Brought brought) {
+public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought) {
+  public UserSystem(ChosenRun.@Nullable Brought brought) {
+    this(RunSpec.Own.NONE, brought);
+  }
+
   /** Whether nothing is brought along. */
   boolean none() {
-    return endpoints == null && client == null && plugin == null && brought == null;
+    return given.equals(RunSpec.Own.NONE) && brought == null;
   }
 
   /**
@@ -31,28 +33,79 @@ public record UserSystem(
    * @throws UsageException for an endpoint that is none, and for what does not go together
    */
   RunSpec.Own chosen(RunSpec.Own base) {
-    List<String> where = endpoints == null ? base.endpoints() : texts(parsed(endpoints));
-    if (client != null && plugin != null) {
-      throw new UsageException("--client and --plugin both say how to speak to the servers");
+    RunSpec.Own speaker = given.client().isEmpty() && given.plugin().isEmpty() ? base : given;
+    // Commands are meant for one cluster: they do not come along to another.
+    RunSpec.Own place = given.endpoints().isEmpty() && given.server().isEmpty() ? base : given;
+    Map<String, String> commands = new TreeMap<>(place.faultCommands());
+    commands.putAll(given.faultCommands());
+    RunSpec.Own own =
+        new RunSpec.Own(
+            texts(parsed(place.endpoints())),
+            speaker.client(),
+            speaker.plugin().isEmpty()
+                ? ""
+                : Path.of(speaker.plugin()).toAbsolutePath().normalize().toString(),
+            place.server(),
+            given.consistency().isEmpty() ? base.consistency() : known(given.consistency()),
+            commands,
+            given.nodeNames().isEmpty() ? place.nodeNames() : given.nodeNames());
+    boolean client = !own.client().isEmpty();
+    boolean server = !own.server().isEmpty();
+    boolean endpoints = !own.endpoints().isEmpty();
+    refuse(
+        client && !own.plugin().isEmpty(),
+        "--client and --plugin both say how to speak to the servers");
+    refuse(
+        client && !endpoints && !server,
+        "--client goes with --endpoints or --server, which say whom it speaks to");
+    refuse(
+        server && endpoints, "--server says how to start servers, and with --endpoints they run");
+    refuse(server && !client, "--server goes with --client, which speaks to it");
+    requireCommands(own);
+    return own;
+  }
+
+  private static void requireCommands(RunSpec.Own own) {
+    if (own.faultCommands().isEmpty()) {
+      refuse(!own.nodeNames().isEmpty(), "--node-names goes with --fault-command or --fault-set");
+      return;
     }
-    if (client != null) {
-      if (where.isEmpty()) {
-        throw new UsageException("--client goes with --endpoints, which say whom it speaks to");
-      }
-      return new RunSpec.Own(where, client, "");
+    refuse(own.endpoints().isEmpty(), "--fault-command and --fault-set go with --endpoints");
+    var _ = UsageException.unlessGiven(() -> new FaultCommands(own.faultCommands()));
+    List<String> names =
+        own.nodeNames().isEmpty()
+            ? parsed(own.endpoints()).stream().map(Endpoint::host).toList()
+            : own.nodeNames();
+    refuse(
+        names.size() != own.endpoints().size() || Set.copyOf(names).size() < names.size(),
+        "commands must tell the nodes apart: give --node-names, another one for each endpoint");
+    // Then a name is one word and no option, inside a command's quotes too.
+    names.forEach(name ->
+        refuse(
+            !name.matches("[\\w:/][\\w.:/@-]*"),
+            "a node's name is of letters, digits and .:/@-_, not '" + name + "'"));
+  }
+
+  /** Throws {@link UsageException} if there is no such consistency model. */
+  static String known(String consistency) {
+    return Consistency.of(consistency)
+        .orElseThrow(() -> UsageException.unknown("consistency", consistency, Consistency.names()))
+        .word();
+  }
+
+  private static void refuse(boolean wrong, String why) {
+    if (wrong) {
+      throw new UsageException(why);
     }
-    return plugin == null
-        ? new RunSpec.Own(where, base.client(), base.plugin())
-        : new RunSpec.Own(where, "", plugin.toAbsolutePath().normalize().toString());
   }
 
   /** The endpoints of a run. */
   static List<Endpoint> parsed(List<String> texts) {
     List<Endpoint> parsed =
         UsageException.unlessGiven(() -> texts.stream().map(Endpoint::parse).toList());
-    if (new TreeSet<>(texts(parsed)).size() < parsed.size()) {
-      throw new UsageException("--endpoints names a node twice: " + String.join(",", texts));
-    }
+    refuse(
+        Set.copyOf(parsed).size() < parsed.size(),
+        "--endpoints names a node twice: " + String.join(",", texts));
     return parsed;
   }
 

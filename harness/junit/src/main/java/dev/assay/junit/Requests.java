@@ -58,7 +58,7 @@ record Requests(
         seed,
         given(test.bug()),
         settings(test.settings()),
-        new UserSystem(null, null, null, brought),
+        new UserSystem(brought),
         null);
   }
 

@@ -46,9 +46,11 @@ final class ClientSelfTest {
       throws InterruptedException {
     try {
       client.awaitReady(millis);
-      var _ = client.read(key);
-      client.write(key, 1);
-      var _ = client.cas(key, 1, 2);
+      if (client.knowsRegisters()) {
+        var _ = client.read(key);
+        client.write(key, 1);
+        var _ = client.cas(key, 1, 2);
+      }
     } catch (IOException _) {
       // After such an answer a program is not used again; whether it is broken, it says itself.
     }

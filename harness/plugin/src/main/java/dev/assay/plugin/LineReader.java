@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lines of a stream, none of them longer than a bound. */
 final class LineReader implements AutoCloseable {
-  static final int LONGEST = 64 << 10;
+  static final int LONGEST = 16 << 20;
 
   private final InputStream in;
 

@@ -1,52 +1,52 @@
 package dev.assay.plugin;
 
-import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.Events;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
-import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client of one process: each operation of a workload of registers is one call of the user's
- * blocking client, on a virtual thread. The set-up, which is also how the runner sees that a node
- * serves again, is the read of a register that is never written.
+ * The client of one process: calls the user's blocking client on a virtual thread.
  *
  * <p>What came to nothing is told after a pause: else a node that is down would be asked thousands
  * of times a second, and each time with an unknown outcome.
  */
 final class OwnCalls implements Client {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
-  private static final String SET_UP = "set-up";
-
-  /** The error by which a checker knows that the value was another. */
-  private static final String MISMATCH = "mismatch";
 
   private static final long PAUSE_MILLIS = 200;
 
   /** An operation waits so long for its client, and then was not begun. */
   private static final long OPEN_MILLIS = 3_000;
 
-  private final OwnServer server;
-  private final String address;
-  private final String scope;
+  private final Supplier<String> notReady;
+  private final Callable<OwnClient> opener;
+  private final WorkloadCalls workload;
   private @Nullable OwnClient client;
   private @Nullable Opening opening;
   private @Nullable Thread calling;
   private boolean closed;
 
-  OwnCalls(OwnServer server, String address, String scope) {
-    this.server = server;
-    this.address = address;
-    this.scope = scope;
+  /**
+   * A client that is opened at its first operation.
+   *
+   * @param notReady says why the node cannot be asked now, or nothing
+   */
+  OwnCalls(Supplier<String> notReady, Callable<OwnClient> opener, WorkloadCalls workload) {
+    this.notReady = notReady;
+    this.opener = opener;
+    this.workload = workload;
   }
 
   @Override
@@ -61,9 +61,9 @@ final class OwnCalls implements Client {
     try {
       outcome = outcome(opened(), operation);
     } catch (NotDoneException surely) {
-      outcome = new Outcome.Fail(String.valueOf(surely.getMessage()));
+      outcome = new Outcome.Fail((surely.isRefusal() ? "" : Events.NOT_DONE) + surely.getMessage());
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      LOG.debug("{} at {}", operation, address, e);
+      LOG.debug("{}", operation, e);
       outcome = new Outcome.Info(BoundedCalls.words(e));
     }
     Outcome told = outcome;
@@ -78,7 +78,7 @@ final class OwnCalls implements Client {
   private static boolean nothingCameOf(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Ok _ -> false;
-      case Outcome.Fail(String error) -> !error.equals(MISMATCH);
+      case Outcome.Fail(String error) -> error.startsWith(Events.NOT_DONE);
       case Outcome.Info _ -> true;
     };
   }
@@ -123,7 +123,7 @@ final class OwnCalls implements Client {
         return opening;
       }
     }
-    String wrong = OwnSystem.notReady(server, address);
+    String wrong = notReady.get();
     if (!wrong.isEmpty()) {
       throw new NotDoneException(wrong);
     }
@@ -142,53 +142,51 @@ final class OwnCalls implements Client {
   @SuppressWarnings("CatchingUnchecked")
   private void open(CompletableFuture<OwnClient> opened) {
     try {
-      opened.complete(server.open(address));
+      opened.complete(opener.call());
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       opened.completeExceptionally(e);
     }
   }
 
   private Outcome outcome(OwnClient opened, Operation operation) throws Exception {
-    String key = scope + "-" + (operation.key() == null ? SET_UP : operation.key());
-    return switch (operation.f()) {
-      case SET_UP -> {
-        opened.read(key);
-        yield new Outcome.Ok(null, null);
+    OperationClient asked =
+        opened instanceof OperationClient all
+            ? all
+            : (f, key, value) -> register(opened, f, key, value);
+    if (!operation.f().equals(WorkloadCalls.SET_UP)) {
+      return new Outcome.Ok(workload.carryOut(asked, operation), null);
+    }
+    try {
+      workload.setUp(asked);
+    } catch (NotDoneException failed) {
+      // A lock that an earlier probe has left is held; a node that says so serves.
+      if (!failed.is(NotDoneException.HELD)) {
+        throw failed;
       }
-      case "read" -> {
-        Long value = opened.read(key);
-        yield new Outcome.Ok(value == null ? Nil.NIL : value, null);
-      }
-      case "write" -> {
-        opened.write(key, number(operation.value()));
-        yield new Outcome.Ok(null, null);
-      }
-      case "cas" -> {
-        boolean done = compareAndSet(opened, key, operation);
-        yield done ? new Outcome.Ok(null, null) : new Outcome.Fail(MISMATCH);
-      }
-      default -> throw new NotDoneException("a register cannot do " + operation.f());
-    };
+    }
+    return new Outcome.Ok(null, null);
   }
 
-  private static boolean compareAndSet(OwnClient opened, String key, Operation operation)
-      throws Exception {
-    if (operation.value() instanceof List<?> pair && pair.size() == 2) {
-      return opened.cas(key, number(pair.getFirst()), number(pair.getLast()));
+  private static @Nullable Object register(
+      OwnClient client, String f, String key, @Nullable Object value) throws Exception {
+    if (f.equals("read")) {
+      return client.read(key);
     }
-    throw new NotDoneException("a cas has two values: " + operation);
-  }
-
-  private static long number(@Nullable Object value) throws IOException {
-    if (value instanceof Long number) {
-      return number;
+    if (f.equals("write") && value instanceof Long number) {
+      client.write(key, number);
+    } else if (f.equals("cas") && value instanceof List<?> pair) {
+      if (!client.cas(key, (Long) pair.getFirst(), (Long) pair.getLast())) {
+        throw new NotDoneException(NotDoneException.MISMATCH);
+      }
+    } else {
+      throw new NotDoneException("only an OperationClient can " + f);
     }
-    throw new NotDoneException("a register holds a number, not " + value);
+    return null;
   }
 
   @Override
   public String session() {
-    return "";
+    return workload.session();
   }
 
   @Override

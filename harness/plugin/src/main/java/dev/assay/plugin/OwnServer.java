@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Your server, as Assay starts and uses it. Found by {@link java.util.ServiceLoader} in the jar
@@ -84,10 +85,64 @@ public interface OwnServer {
   }
 
   /**
-   * The workloads that the server promises to pass: {@code register} for linearizable registers,
-   * {@code register-local} for weaker ones, where all clients see the writes in one order.
+   * The operations that clients know (docs/operations.md); the server gets the workloads that need
+   * no others. For more than registers {@link #open} returns an {@link OperationClient}.
+   */
+  default Set<String> operations() {
+    return WorkloadCalls.REGISTERS;
+  }
+
+  /**
+   * The workloads that the server promises to pass; by default all that its {@link #operations}
+   * allow. A server whose reads may be stale leaves out {@code register} and keeps {@code
+   * register-local}.
    */
   default Set<String> workloads() {
-    return OwnSystem.SERVED;
+    Set<String> possible = new TreeSet<>(WorkloadCalls.NEEDS.keySet());
+    possible.removeAll(WorkloadCalls.unsupported(operations()).keySet());
+    return possible;
+  }
+
+  /** The consistency model that the server claims for its transactions. */
+  default String consistency() {
+    return "strict-serializable";
+  }
+
+  /** With it, faults can aim at the leader, and the server has recovered once exactly one leads. */
+  default Optional<Leadership> leadership() {
+    return Optional.empty();
+  }
+
+  /** Asks a node that is ready; a call is abandoned after one second. */
+  interface Leadership {
+    boolean leads(String address) throws Exception;
+  }
+
+  /** With it comes the fault {@code membership}. */
+  default Optional<Members> members() {
+    return Optional.empty();
+  }
+
+  /**
+   * Each call asks the node at an address, may be repeated, and is abandoned after five seconds.
+   */
+  interface Members {
+    /** The names of the members, as in {@link Node#name}. */
+    List<String> list(String address) throws Exception;
+
+    /** Removes a member, which is then killed and loses its data. */
+    void leave(String address, String member) throws Exception;
+
+    /** Adds a member, which is then started without data. */
+    void join(String address, String member) throws Exception;
+  }
+
+  /**
+   * A glob for the files below {@code data} that hold the log, such as {@code wal/*.log}; shorter
+   * and lower names are older. With it come the faults {@code bit-flip} and {@code truncate}, which
+   * the server must notice.
+   */
+  default String logFiles() {
+    return "";
   }
 }

@@ -7,6 +7,10 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +22,10 @@ import java.util.function.Function;
 
 /** A server of the user's own, as a system under test. */
 public final class OwnSystem implements SystemUnderTest {
-  /** What a client of three methods can serve. */
-  static final Set<String> SERVED = Set.of("register", "register-local");
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final long READY_MILLIS = 1_000;
+  private static final long MEMBERS_MILLIS = 5_000;
 
   private final OwnServer server;
   private final String name;
@@ -43,7 +46,16 @@ public final class OwnSystem implements SystemUnderTest {
 
   /** The system of a cluster that runs already, and is known by a client's command line alone. */
   public static OwnSystem ofClient(String command) {
-    return new OwnSystem(new ClientAlone(command));
+    return ofPrograms("", command);
+  }
+
+  /**
+   * The system that two command lines make.
+   *
+   * @param server starts a node; empty if the nodes run already
+   */
+  public static OwnSystem ofPrograms(String server, String client) {
+    return new OwnSystem(new ProgramServer(server, client));
   }
 
   /**
@@ -53,34 +65,7 @@ public final class OwnSystem implements SystemUnderTest {
    */
   public static String tryClient(String command, String address)
       throws IOException, InterruptedException {
-    return ClientSelfTest.of(address, ClientAlone.words(command));
-  }
-
-  /** A server of which only the client is known. */
-  private record ClientAlone(String command) implements OwnServer {
-    @Override
-    public String name() {
-      return "own";
-    }
-
-    @Override
-    public List<String> command(Node node) {
-      throw new UnsupportedOperationException("it is not known how a node is started");
-    }
-
-    @Override
-    public boolean ready(String address) {
-      return true;
-    }
-
-    @Override
-    public OwnClient open(String address) throws IOException {
-      return ProgramClient.start(address, words(command));
-    }
-
-    private static List<String> words(String command) {
-      return List.of("sh", "-c", command);
-    }
+    return ClientSelfTest.of(address, ProgramServer.words(command));
   }
 
   @Override
@@ -154,12 +139,74 @@ public final class OwnSystem implements SystemUnderTest {
     if (!server.olderVersion().isEmpty()) {
       unsupported.remove(ActionKind.UPGRADE.word());
     }
+    if (server.members().isPresent()) {
+      unsupported.remove(ActionKind.MEMBERSHIP.word());
+    }
+    if (!server.logFiles().isEmpty()) {
+      unsupported.remove(ActionKind.BIT_FLIP.word());
+      unsupported.remove(ActionKind.TRUNCATE.word());
+    }
     return unsupported;
   }
 
   @Override
   public boolean saysWhoLeads() {
-    return false;
+    return server.leadership().isPresent();
+  }
+
+  @Override
+  public String consistency() {
+    return server.consistency();
+  }
+
+  @Override
+  public DurableFiles durableFiles(List<String> names) {
+    PathMatcher log = FileSystems.getDefault().getPathMatcher("glob:" + server.logFiles());
+    return new DurableFiles(
+        names.stream()
+            .filter(file -> log.matches(Path.of(file)))
+            .sorted(
+                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+            .toList(),
+        List.of());
+  }
+
+  @Override
+  public Optional<Membership> membership() {
+    return server.members().map(BoundedMembers::new);
+  }
+
+  private record BoundedMembers(OwnServer.Members own) implements Membership {
+    @Override
+    public List<String> members(NodePlan asked) throws IOException, InterruptedException {
+      return BoundedCalls.call(() -> own.list(address(asked)), MEMBERS_MILLIS);
+    }
+
+    @Override
+    public void leave(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
+      var _ =
+          BoundedCalls.call(
+              () -> {
+                own.leave(address(asked), member.name());
+                return true;
+              },
+              MEMBERS_MILLIS);
+    }
+
+    @Override
+    public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
+      var _ =
+          BoundedCalls.call(
+              () -> {
+                own.join(address(asked), member.name());
+                return true;
+              },
+              MEMBERS_MILLIS);
+    }
+
+    private static String address(NodePlan node) {
+      return LOOPBACK + ":" + node.clientPort();
+    }
   }
 
   @Override
@@ -171,13 +218,29 @@ public final class OwnSystem implements SystemUnderTest {
   public NodeStatus statusOf(String host, int port) {
     String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     String wrong = notReady(server, address);
-    return wrong.isEmpty()
-        ? new NodeStatus(true, "serving", -1, "ready")
-        : new NodeStatus(false, "", -1, wrong);
+    if (!wrong.isEmpty()) {
+      return new NodeStatus(false, "", -1, wrong);
+    }
+    return server
+        .leadership()
+        .map(asked -> role(asked, address))
+        .orElse(new NodeStatus(true, "serving", -1, "ready"));
+  }
+
+  private static NodeStatus role(OwnServer.Leadership asked, String address) {
+    try {
+      boolean leads = BoundedCalls.call(() -> asked.leads(address), READY_MILLIS);
+      return new NodeStatus(true, leads ? "leader" : "follower", -1, "ready");
+    } catch (IOException e) {
+      return new NodeStatus(true, "looking", -1, "does not say who leads: " + e.getMessage());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new NodeStatus(false, "", -1, "interrupted");
+    }
   }
 
   /** Empty, or why a node is not ready. */
-  static String notReady(OwnServer server, String address) {
+  private static String notReady(OwnServer server, String address) {
     try {
       return BoundedCalls.call(() -> server.ready(address), READY_MILLIS) ? "" : "not ready";
     } catch (IOException e) {
@@ -191,12 +254,10 @@ public final class OwnSystem implements SystemUnderTest {
   @Override
   public Map<String, String> unsupportedWorkloads() {
     Set<String> declared = new TreeSet<>(server.workloads());
-    Map<String, String> unsupported = new TreeMap<>();
+    Map<String, String> unsupported = WorkloadCalls.unsupported(server.operations());
     for (String workload : WorkloadCheckers.names()) {
-      if (!SERVED.contains(workload)) {
-        unsupported.put(workload, "its client can read, write and cas registers, and no more");
-      } else if (!declared.contains(workload)) {
-        unsupported.put(workload, "it does not promise that");
+      if (!declared.contains(workload)) {
+        unsupported.putIfAbsent(workload, "it does not promise that");
       }
     }
     return unsupported;
@@ -205,7 +266,19 @@ public final class OwnSystem implements SystemUnderTest {
   @Override
   public Optional<Client.Factory> clients(
       Function<String, String> address, String scope, long timeoutMillis) {
-    return Optional.of((_, node) -> new OwnCalls(server, address.apply(node), scope));
+    return clients("register", address, scope, timeoutMillis);
+  }
+
+  @Override
+  public Optional<Client.Factory> clients(
+      String workload, Function<String, String> address, String scope, long timeoutMillis) {
+    return Optional.of((process, node) -> {
+      String at = address.apply(node);
+      return new OwnCalls(
+          () -> notReady(server, at),
+          () -> server.open(at),
+          WorkloadCalls.of(workload, scope, process));
+    });
   }
 
   @Override

@@ -3,10 +3,13 @@ package dev.assay.plugin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * what is no completion of the operation that is open is killed, and the outcome is unknown of that
  * operation: what it says can no longer be trusted.
  */
-public final class ProgramClient implements OwnClient {
+public final class ProgramClient implements OwnClient, OperationClient {
   /** The environment variable that holds {@code host:port} of the node. */
   public static final String ADDRESS_VARIABLE = "ASSAY_ADDRESS";
 
@@ -45,10 +48,15 @@ public final class ProgramClient implements OwnClient {
   /** What a program has kept back comes within this time of the end of its input. */
   private static final long FLUSH_MILLIS = 500;
 
+  /** The operations whose completion must have a value, if only null. */
+  private static final Set<String> WITH_VALUE =
+      Set.of("read", "elements", "count", "list", "dequeue", "members");
+
   private final Process process;
   private final long timeoutMillis;
   private final ErrorLines errors;
   private @Nullable Open open;
+  private volatile Greeting greeting = Greeting.NONE;
   private long lastId;
   private boolean answered;
   private boolean late;
@@ -105,21 +113,35 @@ public final class ProgramClient implements OwnClient {
    */
   static ProgramClient start(String address, List<String> words, long timeoutMillis, boolean log)
       throws IOException {
-    ProgramClient client = new ProgramClient(launch(address, words), timeoutMillis, log);
+    ProgramClient client = new ProgramClient(builder(address, words).start(), timeoutMillis, log);
     Thread.ofVirtual().name("client-program").start(client::listen);
     return client;
   }
 
-  private static Process launch(String address, List<String> words) throws IOException {
+  /** The operations that a program says it knows, for {@link OwnServer#operations}. */
+  public static Set<String> operations(List<String> words) {
+    return Greeting.of(words).operations();
+  }
+
+  boolean knowsRegisters() {
+    return greeting.operations().containsAll(WorkloadCalls.REGISTERS);
+  }
+
+  static ProcessBuilder builder(String address, List<String> words) {
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put(ADDRESS_VARIABLE, address);
-    return builder.start();
+    return builder;
   }
 
   private void listen() {
     String why;
     try (LineReader lines = new LineReader(process.getInputStream())) {
       String line = lines.next();
+      Optional<Greeting> first = Optional.ofNullable(line).flatMap(Greeting::parse);
+      if (first.isPresent()) {
+        greeting = first.get();
+        line = lines.next();
+      }
       while (line != null) {
         accept(Completion.parse(line));
         line = lines.next();
@@ -188,7 +210,7 @@ public final class ProgramClient implements OwnClient {
     line.put("id", asked.id());
     line.put("f", f);
     line.put("key", key);
-    line.put("value", value);
+    line.put("value", greeting.text() ? text(value) : value);
     line.put("timeoutMillis", timeoutMillis);
     byte[] bytes = (MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
     try {
@@ -207,6 +229,15 @@ public final class ProgramClient implements OwnClient {
     } catch (ExecutionException failed) {
       throw new IOException(why(), failed);
     }
+  }
+
+  private static @Nullable Object text(@Nullable Object value) {
+    if (!(value instanceof List<?> elements)) {
+      return value == null ? null : value.toString();
+    }
+    List<@Nullable Object> texts = new ArrayList<>();
+    elements.forEach(element -> texts.add(text(element)));
+    return texts;
   }
 
   /** What to say of a program that is late; one that never answered may do so at its end. */
@@ -255,9 +286,15 @@ public final class ProgramClient implements OwnClient {
 
   @Override
   public @Nullable Long read(String key) throws IOException, InterruptedException {
-    Completion completion = done(ask("read", key, null));
-    if (!completion.hasValue()) {
-      String why = "the client program completed a read without a value";
+    return Answers.number(call("read", key, null));
+  }
+
+  @Override
+  public @Nullable Object call(String f, String key, @Nullable Object value)
+      throws IOException, InterruptedException {
+    Completion completion = done(ask(f, key, value));
+    if (!completion.hasValue() && WITH_VALUE.contains(f)) {
+      String why = "the client program completed a " + f + " without a value";
       fail(why);
       throw new IOException(why);
     }
@@ -283,7 +320,10 @@ public final class ProgramClient implements OwnClient {
   private static Completion done(Completion completion) throws IOException {
     return switch (completion.type()) {
       case OK -> completion;
-      case FAIL -> throw new NotDoneException("the client says: " + completion.error());
+      case FAIL ->
+          throw new NotDoneException(
+              (NotDoneException.REFUSALS.contains(completion.error()) ? "" : "the client says: ")
+                  + completion.error());
       case INFO -> throw new IOException("the client says: " + completion.error());
     };
   }
@@ -309,7 +349,7 @@ public final class ProgramClient implements OwnClient {
    * @param hasValue whether it said a value; {@code null} is one
    * @param error why it was not done, or is not known to be; empty when it said nothing
    */
-  record Completion(long id, Type type, boolean hasValue, @Nullable Long value, String error) {
+  record Completion(long id, Type type, boolean hasValue, @Nullable Object value, String error) {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final int SHOWN = 200;
 
@@ -337,14 +377,15 @@ public final class ProgramClient implements OwnClient {
       if (!json.isObject()
           || !id.isIntegralNumber()
           || !id.canConvertToLong()
-          || !(value.isMissingNode() || value.isNull() || number || value.isArray())) {
+          || value.isObject()
+          || (value.isNumber() && !number)) {
         throw new IllegalArgumentException("what is no completion: " + shown(line));
       }
       return new Completion(
           id.longValue(),
           type(json.path("type").asString(""), line),
-          value.isNull() || number,
-          number ? value.longValue() : null,
+          !value.isMissingNode(),
+          value.isMissingNode() ? null : MAPPER.treeToValue(value, Object.class),
           shown(json.path("error").asString("")));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Nil;
+import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import java.io.IOException;
@@ -103,7 +104,11 @@ class OwnCallsTest {
     }
   }
 
-  private static Outcome outcome(OwnCalls calls, Operation operation) throws Exception {
+  private static Client calls(Fake fake) {
+    return new OwnSystem(fake).clients(_ -> "h:1", "run", 0).orElseThrow().open(0, "n1");
+  }
+
+  private static Outcome outcome(Client calls, Operation operation) throws Exception {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     calls.invoke(operation, outcome::complete);
     return outcome.get(10, TimeUnit.SECONDS);
@@ -112,7 +117,7 @@ class OwnCallsTest {
   @Test
   void eachOperationIsOneCallOfTheUsersClient() throws Exception {
     Fake fake = new Fake();
-    OwnCalls calls = new OwnCalls(fake, "h:1", "run");
+    Client calls = calls(fake);
     assertThat(outcome(calls, new Operation("set-up", null, null)))
         .isEqualTo(new Outcome.Ok(null, null));
     assertThat(outcome(calls, READ)).isEqualTo(new Outcome.Ok(Nil.NIL, null));
@@ -127,9 +132,9 @@ class OwnCallsTest {
   @Test
   void onlyTheUserSaysThatNothingWasDone() throws Exception {
     Fake fake = new Fake();
-    OwnCalls calls = new OwnCalls(fake, "h:1", "run");
+    Client calls = calls(fake);
     fake.thrown = new NotDoneException("full");
-    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Fail("full"));
+    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Fail("not done: full"));
     fake.thrown = new IOException("broken\n pipe");
     assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Info("IOException: broken pipe"));
     assertThat(outcome(calls, READ)).isInstanceOf(Outcome.Info.class);
@@ -141,15 +146,14 @@ class OwnCallsTest {
   void nothingIsAskedOfANodeThatIsNotReady() throws Exception {
     Fake fake = new Fake();
     fake.ready = false;
-    assertThat(outcome(new OwnCalls(fake, "h:1", "run"), WRITE))
-        .isEqualTo(new Outcome.Fail("not ready"));
+    assertThat(outcome(calls(fake), WRITE)).isEqualTo(new Outcome.Fail("not done: not ready"));
     assertThat(fake.calls).isEmpty();
   }
 
   @Test
   void aCallThatHangsIsInterruptedWhenTheClientIsClosed() throws Exception {
     Fake fake = new Fake();
-    OwnCalls calls = new OwnCalls(fake, "h:1", "run");
+    Client calls = calls(fake);
     assertThat(outcome(calls, READ)).isInstanceOf(Outcome.Ok.class);
     fake.hangs = true;
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -164,9 +168,9 @@ class OwnCallsTest {
   void aClientThatTakesLongToOpenIsWaitedForByTheNextOperation() throws Exception {
     Fake fake = new Fake();
     fake.openMillis = 4_500;
-    OwnCalls calls = new OwnCalls(fake, "h:1", "run");
+    Client calls = calls(fake);
     assertThat(outcome(calls, WRITE))
-        .isEqualTo(new Outcome.Fail("the client is still being opened"));
+        .isEqualTo(new Outcome.Fail("not done: the client is still being opened"));
     assertThat(outcome(calls, WRITE)).isInstanceOf(Outcome.Ok.class);
     assertThat(fake.calls).containsExactly("open h:1", "write run-r1 5");
   }
@@ -175,7 +179,7 @@ class OwnCallsTest {
   void aClientThatIsOpenedTooLateIsClosed() throws Exception {
     Fake fake = new Fake();
     fake.openMillis = 60_000;
-    OwnCalls calls = new OwnCalls(fake, "h:1", "run");
+    Client calls = calls(fake);
     assertThat(outcome(calls, WRITE)).isInstanceOf(Outcome.Fail.class);
     calls.close();
     assertThat(fake.closed.await(10, TimeUnit.SECONDS)).isTrue();

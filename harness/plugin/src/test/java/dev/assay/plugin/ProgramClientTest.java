@@ -84,7 +84,7 @@ class ProgramClientTest {
           {"id":99,"type":"ok","value":1}       | the operation 99, which is not open
           {"id":$id,"type":"done"}              | what is no completion
           {"id":"$id","type":"ok","value":1}    | what is no completion
-          {"id":$id,"type":"ok","value":"1"}    | what is no completion
+          {"id":$id,"type":"ok","value":{}}     | what is no completion
           {"id":$id,"type":"ok","value":1.5}    | what is no completion
           {"id":$id,"type":"ok","value":1} x    | what is no JSON
           {"id":$id,"type":"ok"}                | completed a read without a value
@@ -111,7 +111,8 @@ class ProgramClientTest {
       assertThatThrownBy(() -> client.write("k", 1)).hasMessageContaining("within 300 ms");
     }
     try (ProgramClient client = client("exec tr '\\0' x < /dev/zero", MILLIS)) {
-      assertThatThrownBy(() -> client.write("k", 1)).hasMessageContaining("more than 65536 bytes");
+      assertThatThrownBy(() -> client.write("k", 1))
+          .hasMessageContaining("more than 16777216 bytes");
     }
   }
 
@@ -125,5 +126,24 @@ class ProgramClientTest {
     client.close();
     sleeper.get().onExit().get(10, TimeUnit.SECONDS);
     assertThatThrownBy(() -> client.write("k", 1)).hasMessage("the client was closed");
+  }
+
+  @Test
+  void aProgramSaysWhatItKnowsAndMayWantText() throws Exception {
+    String script =
+        """
+        echo '{"operations":["enqueue","dequeue"],"text":true}'
+        read -r line; echo '{"id":1,"type":"fail","error":"unknown"}'
+        read -r line; value=${line#*'"value":'}
+        echo '{"id":2,"type":"ok","value":'"${value%%,*}}"
+        """;
+    List<String> words = List.of("sh", "-c", script);
+    assertThat(ProgramClient.operations(words)).containsExactly("dequeue", "enqueue");
+    assertThat(OwnSystem.ofClient(script).unsupportedWorkloads())
+        .doesNotContainKey("queue")
+        .containsEntry("set", "its client does not say that it knows elements, add");
+    try (ProgramClient client = ProgramClient.start("127.0.0.1:0", words)) {
+      assertThat(client.call("enqueue", "q", 5L)).isEqualTo("5");
+    }
   }
 }

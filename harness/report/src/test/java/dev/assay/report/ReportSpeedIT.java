@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are those of a machine that does other things as well.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("runs")
+@Tag("outside")
 final class ReportSpeedIT {
   private static final int ROUNDS = Integer.getInteger("assay.rounds", 1);
 

@@ -124,11 +124,7 @@ public final class ContainerTrial {
       throw new IllegalArgumentException("server and system both say what is tested");
     }
     UserSystem own =
-        new UserSystem(
-            null,
-            null,
-            null,
-            server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));
+        new UserSystem(server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));
     RunRequest request =
         new RunRequest(
             system,

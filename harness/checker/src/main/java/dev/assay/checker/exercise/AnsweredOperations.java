@@ -28,6 +28,7 @@ record AnsweredOperations(
   private static final Set<String> REFUSALS = Set.of(FailedOps.MISMATCH, "contended");
   private static final List<String> NOT_CONNECTED =
       List.of(
+          Events.NOT_DONE,
           "not connected",
           "no client",
           "there is no session",

@@ -24,6 +24,7 @@ import dev.assay.checker.replica.ReplicaChecker;
 import dev.assay.checker.sequence.SequenceChecker;
 import dev.assay.checker.session.SessionOrderChecker;
 import dev.assay.checker.set.SetChecker;
+import dev.assay.checker.txn.TxnChecker;
 import dev.assay.checker.watch.WatchChecker;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,6 +71,8 @@ public final class WorkloadCheckers {
     DATA.put("append", List.of(new AppendChecker()));
     DATA.put("access", List.of(new AccessChecker()));
     DATA.put("replicas", List.of(new ReplicaChecker()));
+    DATA.put("list-append", List.of(new ClaimedConsistency(TxnChecker::ofLists)));
+    DATA.put("rw-register", List.of(new ClaimedConsistency(TxnChecker::ofRegisters)));
   }
 
   private WorkloadCheckers() {}

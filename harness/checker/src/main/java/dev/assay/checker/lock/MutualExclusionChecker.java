@@ -5,6 +5,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
@@ -23,15 +24,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Guarantee {@code mutual-exclusion}, of locks that end with their holder's session: {@code
- * acquire} (result: a map with the number {@code token}), {@code release}, and {@code work}, which
- * says no more than that a session is alive. Locks under different keys are judged one by one. The
- * anomalies:
+ * acquire} (result: a map with the number {@code token}, which is nil if the lock has none), {@code
+ * release}, and {@code work}, which says no more than that a session is alive. Locks under
+ * different keys are judged one by one. The anomalies:
  *
  * <ul>
  *   <li>{@code two-holders}: the lock was given to a client while another one surely held it;
@@ -129,8 +131,9 @@ public final class MutualExclusionChecker implements Checker {
   }
 
   private void auditTokens(String key, List<Hold> holds, Findings findings) {
-    List<Numbered> tokens =
-        holds.stream().map(hold -> new Numbered(hold.acquire(), hold.token())).toList();
+    List<Numbered> tokens = new ArrayList<>();
+    holds.forEach(
+        hold -> hold.token().ifPresent(token -> tokens.add(new Numbered(hold.acquire(), token))));
     Map<Long, Numbered> first = new HashMap<>();
     for (Numbered token : tokens) {
       Numbered before = first.putIfAbsent(token.number(), token);
@@ -180,7 +183,13 @@ public final class MutualExclusionChecker implements Checker {
 
   /** "holder: process 3 (token 5)". */
   private String holder(Hold hold) {
-    return "%s: %s (%s %d)".formatted(terms.holder(), who(hold), terms.number(), hold.token());
+    return terms.holder() + ": " + who(hold) + token(hold, " (", ")");
+  }
+
+  private String token(Hold hold, String before, String after) {
+    return hold.token().isEmpty()
+        ? ""
+        : before + terms.number() + " " + hold.token().getAsLong() + after;
   }
 
   private static String who(Hold hold) {
@@ -199,14 +208,13 @@ public final class MutualExclusionChecker implements Checker {
   }
 
   private String acquires(String key, Hold hold, String verb) {
-    return "%s %s%s, %s, with %s %d in session %s"
+    return "%s %s%s, %s, %sin session %s"
         .formatted(
             Words.who(hold.acquire()),
             verb,
             Words.of(key),
             Words.when(hold.acquire()),
-            terms.number(),
-            hold.token(),
+            token(hold, "with ", " "),
             hold.acquire().session());
   }
 
@@ -304,7 +312,11 @@ public final class MutualExclusionChecker implements Checker {
 
     private Hold hold(
         OperationRecord acquire, Map<Object, NavigableMap<Long, OperationRecord>> releases) {
-      long token = Values.number(Values.completion(acquire), terms.number());
+      Entry completion = Values.completion(acquire);
+      OptionalLong token =
+          Values.map(completion).get(terms.number()) == Nil.NIL
+              ? OptionalLong.empty()
+              : OptionalLong.of(Values.number(completion, terms.number()));
       String session = ownSession(acquire);
       boolean candidate =
           terms.candidacy() == null
@@ -357,7 +369,7 @@ public final class MutualExclusionChecker implements Checker {
    */
   record Hold(
       OperationRecord acquire,
-      long token,
+      OptionalLong token,
       long until,
       NavigableMap<Long, OperationRecord> signsOfLife) {
     /** The index from which on it surely held: that of the acknowledgement. */

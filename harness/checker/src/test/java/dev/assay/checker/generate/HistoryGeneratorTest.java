@@ -91,13 +91,14 @@ class HistoryGeneratorTest {
         });
   }
 
-  /** The registers promise what the models of that name do. */
+  /** Registers and transactions promise what the models of that name do. */
   @Test
   void everyWorkloadThatPromisesMoreThanAModelCanBeMade() {
     List<String> left = new ArrayList<>(WorkloadCheckers.names());
     assertThat(left).containsAll(GeneratedWorkload.names());
     left.removeAll(GeneratedWorkload.names());
-    assertThat(left).containsExactlyInAnyOrder("register", "register-local");
+    assertThat(left)
+        .containsExactlyInAnyOrder("register", "register-local", "list-append", "rw-register");
     assertThat(GeneratedWorkload.names())
         .allSatisfy(name -> {
           GeneratedWorkload workload = GeneratedWorkload.of(name).orElseThrow();
@@ -182,7 +183,7 @@ class HistoryGeneratorTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
-  @Tag("judges")
+  @Tag("outside")
   void aLargeHistoryIsDecidedToo(Subject model) {
     HistorySettings any = HistorySettings.of(1, 100_000, 5, 20).withKeys(large(model));
     // One object of several keys is too large for a search.

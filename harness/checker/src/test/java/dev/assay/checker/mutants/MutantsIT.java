@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each listed bug makes the test fail that is named for it, and without a bug none fails. Only bugs
  * are tried whose code or test has changed since they were found ({@link FoundBefore}); {@code
- * -Dassay.record=true} tries all, and writes down that they were found.
+ * -Dassay.record=true} writes down that they were found.
  */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 @Tag("judges")
@@ -39,7 +39,7 @@ class MutantsIT {
   private static final List<Mutant> FOUND = new ArrayList<>();
 
   static List<Mutant> mutants() throws IOException {
-    return RECORD ? Mutant.all() : BEFORE.left(Mutant.all());
+    return BEFORE.left(Mutant.all());
   }
 
   static Stream<String> tests() throws IOException {
@@ -49,7 +49,10 @@ class MutantsIT {
   @AfterAll
   static void record() throws IOException {
     if (RECORD) {
-      BEFORE.record(FOUND);
+      List<Mutant> found = new ArrayList<>(Mutant.all());
+      found.removeAll(mutants());
+      found.addAll(FOUND);
+      BEFORE.record(found);
     }
   }
 

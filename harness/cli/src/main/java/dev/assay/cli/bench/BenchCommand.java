@@ -347,8 +347,8 @@ public final class BenchCommand implements Runnable {
     }
 
     private SimulatorBench.Settings settings() {
-      return UsageException.unlessGiven(() ->
-          new SimulatorBench.Settings(Workloads.named(workload).name(), runs, rounds, warmUp));
+      return UsageException.unlessGiven(
+          () -> new SimulatorBench.Settings(Workloads.simulated(workload), runs, rounds, warmUp));
     }
 
     private void progress(Round round) {

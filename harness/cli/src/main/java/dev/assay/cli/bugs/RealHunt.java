@@ -94,7 +94,9 @@ final class RealHunt {
     /** Throws {@link IllegalArgumentException} when a fault is not possible here; says why. */
     List<String> kinds(Hunt hunt) {
       return FaultKinds.expand(
-          hunt.realFaults(), NODES, AvailableFaults.means(cluster, null, Map.of()));
+          hunt.realFaults(),
+          NODES,
+          AvailableFaults.means(cluster, null, Map.of(), RunSpec.Own.NONE));
     }
 
     /** One run, with the bug of this name, or with none where it is empty. */

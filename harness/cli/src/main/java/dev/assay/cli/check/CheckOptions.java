@@ -18,6 +18,7 @@ import dev.assay.checker.recorded.RecordedChecks;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.cli.output.Durations;
 import dev.assay.engine.UsageException;
+import dev.assay.workloads.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ final class CheckOptions {
       names = "--consistency",
       paramLabel = "MODEL",
       description = "For transactions (strict-serializable).")
-  private String consistency = Consistency.STRICT_SERIALIZABLE.word();
+  private @Nullable String consistency;
 
   @Option(names = "--timeout", converter = Durations.class, description = "For each check (60s).")
   private Duration timeout = Duration.ofSeconds(60);
@@ -116,9 +117,15 @@ final class CheckOptions {
               + " or --model "
               + String.join("|", ModelCheckers.names()));
     }
-    if (initial != null && !ModelCheckers.beginningAnywhere().contains(subject())) {
+    if (initial != null
+        && (!ModelCheckers.beginningAnywhere().contains(subject())
+            || "rw-register".equals(workload))) {
       throw new UsageException(
           "--initial is for --model " + String.join("|", ModelCheckers.beginningAnywhere()));
+    }
+    if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
+      throw new UsageException(
+          "a run's history names its consistency; for another one say --model " + workload);
     }
     if (total != null && !"bank".equals(workload)) {
       throw new UsageException("--total is for --workload bank");
@@ -163,7 +170,7 @@ final class CheckOptions {
   /** How the model is taken, with the recorder's meaning where the user says nothing. */
   ModelSettings settings(Meaning meaning) {
     Consistency asked =
-        Consistency.of(consistency)
+        Consistency.of(consistency == null ? Consistency.STRICT_SERIALIZABLE.word() : consistency)
             .orElseThrow(() ->
                 new UsageException(
                     "--consistency must be one of %s, not %s"

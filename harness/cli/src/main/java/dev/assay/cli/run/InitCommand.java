@@ -3,17 +3,23 @@ package dev.assay.cli.run;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
+import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the example of a system of one's own, as a beginning of the user's. */
@@ -37,20 +43,86 @@ public final class InitCommand implements Callable<Integer> {
           "src/main/java/own/package-info.java",
           "src/main/resources/META-INF/services/dev.assay.plugin.OwnServer");
 
+  /** The files of examples/store, by language. */
+  private static final Map<String, List<String>> STORE =
+      Map.of(
+          "python",
+          List.of("test.sh", "server.py", "client.py"),
+          "go",
+          List.of("test.sh", "server/main.go", "client/main.go"),
+          "java",
+          List.of(
+              "test.sh",
+              "src/main/java/store/StorePlugin.java",
+              "src/main/java/store/StoreServer.java",
+              "src/main/java/store/package-info.java",
+              "src/main/resources/META-INF/services/dev.assay.plugin.OwnServer"));
+
+  private static final List<String> KINDS = List.of("registers", "kv", "queue", "lock");
+
+  /** Lines between the comments {@code for KIND…} and {@code end}. */
+  private static final Pattern PART =
+      Pattern.compile("(?ms)^\\h*(?:#|//) for ([a-z ]+)\\n(.*?)^\\h*(?:#|//) end\\n");
+
   private static final Pattern LINK = Pattern.compile("]\\(\\.\\./\\.\\./([^)]*)\\)");
 
   @Parameters(paramLabel = "DIR", description = "The folder, which is new or empty.")
   private Path folder = Path.of("");
 
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      split = ",",
+      description = "What the server is: registers (default), kv, queue, lock, or several.")
+  private List<String> kinds = List.of();
+
+  @Option(names = "--language", paramLabel = "NAME", description = "java (default), python or go.")
+  private @Nullable String language;
+
   @Override
   public Integer call() throws IOException {
+    Map<String, String> files = files();
     requireEmpty();
     Path home = Path.of(System.getProperty("assay.home", "")).toAbsolutePath().normalize();
-    for (String file : FILES) {
-      write(folder.resolve(file), located(text(file), home));
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      write(folder.resolve(file.getKey()), located(ofKinds(text(file.getValue())), home));
     }
     System.out.printf("written to %s; %s there says how to go on%n", folder, README);
     return ExitCode.VALID;
+  }
+
+  /** What is written, each file with the resource that it is made of. */
+  private Map<String, String> files() {
+    Map<String, String> files = new TreeMap<>();
+    if (kinds.isEmpty() && language == null) {
+      FILES.forEach(file -> files.put(file, SKELETON + file));
+      return files;
+    }
+    for (String kind : kinds) {
+      if (!KINDS.contains(kind)) {
+        throw UsageException.unknown("kind", kind, KINDS);
+      }
+    }
+    String chosen = language == null ? "java" : language;
+    List<String> names = STORE.get(chosen);
+    if (names == null) {
+      throw UsageException.unknown("language", chosen, STORE.keySet().stream().sorted().toList());
+    }
+    names.forEach(file -> files.put(file, "store/" + chosen + "/" + file));
+    files.put(README, "store/" + README);
+    if (chosen.equals("java")) {
+      files.put("build.sh", SKELETON + "build.sh");
+    }
+    return files;
+  }
+
+  private String ofKinds(String text) {
+    List<String> wanted = kinds.isEmpty() ? List.of(KINDS.getFirst()) : kinds;
+    return PART.matcher(text)
+        .replaceAll(part ->
+            Collections.disjoint(wanted, List.of(part.group(1).split(" ")))
+                ? ""
+                : Matcher.quoteReplacement(part.group(2)));
   }
 
   private void requireEmpty() {
@@ -68,7 +140,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private static String text(String file) throws IOException {
-    try (InputStream in = InitCommand.class.getResourceAsStream(SKELETON + file)) {
+    try (InputStream in = InitCommand.class.getResourceAsStream(file)) {
       if (in == null) {
         throw new IOException("the file " + file + " is missing in Assay's own jar");
       }
@@ -89,6 +161,7 @@ public final class InitCommand implements Callable<Integer> {
         .replace(
             "${project.basedir}/../..", home.toString().replace("&", "&amp;").replace("<", "&lt;"))
         .replace("${ASSAY:-../..}", "${ASSAY:-" + PastedCommand.quoted(home.toString()) + "}")
+        .replace("../../../assay", "../../assay")
         .replace("../../assay", tool)
         .replace(
             "${assay.home}/target/dist", release ? "${assay.home}" : "${assay.home}/target/dist")

@@ -11,7 +11,6 @@ import dev.assay.engine.EarlyStop;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.UserSystem;
 import dev.assay.engine.system.Systems;
 import dev.assay.lab.RingRuns;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -170,44 +168,6 @@ public final class RunCommand implements Callable<Integer> {
               own.request(),
               from)
           .chosen();
-    }
-  }
-
-  /** What the user brings along for a run: a cluster that runs already, a client, a system. */
-  public static final class OwnOptions {
-    @Option(
-        names = "--endpoints",
-        paramLabel = "HOST:PORT",
-        split = ",",
-        description = "A cluster that runs already, by its nodes' addresses for clients.")
-    private @Nullable List<String> endpoints;
-
-    @Option(
-        names = "--client",
-        paramLabel = "COMMAND",
-        description = "With --endpoints: the program that is the client (docs/clients.md).")
-    private @Nullable String client;
-
-    @Option(names = "--plugin", paramLabel = "JAR", description = "Holds a system of your own.")
-    private @Nullable Path plugin;
-
-    /** What is given, by the names of the options. */
-    public Map<String, String> words() {
-      Map<String, String> words = new LinkedHashMap<>();
-      if (endpoints != null) {
-        words.put("--endpoints", String.join(",", endpoints));
-      }
-      if (client != null) {
-        words.put("--client", client);
-      }
-      if (plugin != null) {
-        words.put("--plugin", plugin.toString());
-      }
-      return words;
-    }
-
-    public UserSystem request() {
-      return new UserSystem(endpoints, client, plugin, null);
     }
   }
 }

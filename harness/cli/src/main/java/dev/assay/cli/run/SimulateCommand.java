@@ -88,7 +88,7 @@ public final class SimulateCommand implements Callable<Integer> {
       settings = UsageException.unlessGiven(() -> Hunts.of(Hunts.bug(bug)).enabling(settings));
     }
     if (!workload.isEmpty()) {
-      var _ = UsageException.unlessGiven(() -> Workloads.named(workload));
+      var _ = UsageException.unlessGiven(() -> Workloads.simulated(workload));
     }
     var _ = UsageException.unlessGiven(() -> spec(from));
     if (seeds < 1) {

@@ -196,7 +196,7 @@ public final class SuiteCommand implements Callable<Integer> {
     try {
       return Waivers.parse(
           Files.readAllLines(waiverFile),
-          Workloads.names(),
+          Workloads.all(),
           watch.began().atZone(ZoneOffset.UTC).toLocalDate());
     } catch (IOException | IllegalArgumentException unreadable) {
       throw NoInputException.of(waiverFile, unreadable);

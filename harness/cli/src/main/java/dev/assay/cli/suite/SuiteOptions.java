@@ -1,7 +1,7 @@
 package dev.assay.cli.suite;
 
 import dev.assay.cli.output.Durations;
-import dev.assay.cli.run.RunCommand.OwnOptions;
+import dev.assay.cli.run.OwnOptions;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
@@ -35,9 +35,6 @@ final class SuiteOptions {
   private static final int CORES_OF_A_RUN = 4;
 
   private static final String REFERENCE = "reference";
-
-  /** Every system serves it. */
-  private static final String ANY_WORKLOAD = "register";
 
   @Option(
       names = "--cluster",
@@ -133,15 +130,20 @@ final class SuiteOptions {
     if (!bug.isEmpty()) {
       var _ = UsageException.unlessGiven(() -> Hunts.bug(bug));
     }
-    List<String> chosen = workloads.isEmpty() ? Workloads.names() : workloads;
-    chosen.forEach(workload -> UsageException.unlessGiven(() -> Workloads.named(workload)));
+    workloads.forEach(workload -> UsageException.unlessGiven(() -> Workloads.named(workload)));
     RunSpec first = bases().getFirst();
+    List<SuiteRequest.Tested> tested = tested();
+    boolean transactions =
+        tested.stream()
+            .anyMatch(system -> !system.unserved().keySet().containsAll(Workloads.transactional()));
+    List<String> chosen =
+        !workloads.isEmpty() ? workloads : transactions ? Workloads.all() : Workloads.names();
     return new SuiteRequest(
         known,
         first.cluster(),
         simulated(),
         first.nodes(),
-        tested(),
+        tested,
         chosen.stream().distinct().toList(),
         faults,
         timeLimit == null ? known.timeLimitMillis(simulated()) : timeLimit.toMillis(),
@@ -165,7 +167,7 @@ final class SuiteOptions {
                   system,
                   cluster,
                   nodes,
-                  List.of(ANY_WORKLOAD),
+                  List.of(),
                   List.of("none"),
                   null,
                   null,
@@ -175,9 +177,7 @@ final class SuiteOptions {
                   settings,
                   own.request(),
                   null)
-              .chosen()
-              .getFirst()
-              .spec();
+              .place();
       if (!bug.isEmpty() && !base.system().equals(REFERENCE)) {
         throw new UsageException("the system " + base.system() + " has no seeded bugs: " + bug);
       }
@@ -198,8 +198,8 @@ final class SuiteOptions {
       all.add(
           new SuiteRequest.Tested(
               base.system(),
-              AvailableFaults.means(base.cluster(), tested, settings),
-              tested == null ? Map.of() : tested.unsupportedWorkloads()));
+              AvailableFaults.means(base.cluster(), tested, settings, base.own()),
+              Systems.unserved(tested)));
     }
     return all;
   }
@@ -235,7 +235,7 @@ final class SuiteOptions {
     List<String> words = new ArrayList<>(List.of(PastedCommand.of("suite")));
     add(words, "--cluster", cluster == null ? "" : cluster, "process");
     add(words, "--system", String.join(",", systems), REFERENCE);
-    own.words().forEach((name, value) -> add(words, name, value, ""));
+    own.request().given().options().forEach(word -> words.add(PastedCommand.quoted(word)));
     add(words, "--nodes", nodes == null ? "" : nodes.toString(), "3");
     add(words, "--profile", profile, "");
     add(words, "--workload", String.join(",", workloads), "");

@@ -281,7 +281,7 @@ public final class LinkFaults implements FaultFamily {
     }
 
     private Set<Pair> seen() throws IOException {
-      Set<Pair> past = SocketTable.established();
+      Set<Pair> past = SocketTable.establishedOutside(LinkProxy.ANNOUNCED_NETWORK);
       Set<Pair> known =
           proxy.ends().stream()
               .map(ends -> new Pair(ends.targetPort(), ends.proxyPort()))

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The kernel's table of TCP sockets. */
@@ -37,17 +38,24 @@ public final class SocketTable {
 
   /** All ends of established connections, on any address. */
   public static Set<Pair> established() throws IOException {
-    return established("self", "");
+    return pairs("self", _ -> true);
+  }
+
+  /** Those whose own address does not begin with these three numbers. */
+  public static Set<Pair> establishedOutside(String network) throws IOException {
+    String suffix = hexadecimal(network);
+    return pairs("self", row -> !host(row[LOCAL]).endsWith(suffix));
   }
 
   /** Those in the network namespace of a process, to an IPv4 address; none once it has ended. */
   public static Set<Pair> established(long pid, String remote) throws IOException {
-    return established(Long.toString(pid), hexadecimal(remote));
+    String suffix = hexadecimal(remote);
+    return pairs(Long.toString(pid), row -> host(row[REMOTE]).endsWith(suffix));
   }
 
-  private static Set<Pair> established(String process, String remote) throws IOException {
+  private static Set<Pair> pairs(String process, Predicate<String[]> wanted) throws IOException {
     return rows(process, ESTABLISHED).stream()
-        .filter(row -> host(row[REMOTE]).endsWith(remote))
+        .filter(wanted)
         .map(row -> new Pair(port(row[LOCAL]), port(row[REMOTE])))
         .collect(Collectors.toSet());
   }

@@ -2,6 +2,8 @@ package dev.assay.cluster.node;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.command.CommandFaults;
+import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,18 +41,27 @@ public final class EndpointCluster extends RealCluster {
   private static final int CONNECT_MILLIS = 3_000;
   private static final Duration LOOK_LIMIT = Duration.ofSeconds(8);
 
+  /** Below the time that the runner gives a fault to begin or to end. */
+  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(25);
+
   private final SystemUnderTest system;
+  private final CommandFaults commands;
   private final Map<String, Endpoint> nodes;
   private final RunRecord run;
   private final FaultDispatcher dispatcher;
 
   private EndpointCluster(
-      SystemUnderTest system, Map<String, Endpoint> nodes, LinkProxy proxy, RunRecord run) {
+      SystemUnderTest system,
+      Map<String, Endpoint> nodes,
+      LinkProxy proxy,
+      RunRecord run,
+      CommandFaults commands) {
     super(proxy);
     this.system = system;
     this.nodes = nodes;
     this.run = run;
-    this.dispatcher = new FaultDispatcher(List.of(new LinkFaults(proxy)));
+    this.commands = commands;
+    this.dispatcher = new FaultDispatcher(List.of(new LinkFaults(proxy), commands));
   }
 
   /**
@@ -57,20 +69,33 @@ public final class EndpointCluster extends RealCluster {
    * yet.
    *
    * @param folder of the run
+   * @param names what the commands call the nodes; empty for their hosts
    */
-  public static EndpointCluster open(SystemUnderTest system, List<Endpoint> endpoints, Path folder)
+  public static EndpointCluster open(
+      SystemUnderTest system,
+      List<Endpoint> endpoints,
+      Path folder,
+      FaultCommands commands,
+      List<String> names)
       throws IOException {
     Map<String, Endpoint> nodes = new LinkedHashMap<>();
+    Map<String, String> called = new TreeMap<>();
     List<Route> routes = new ArrayList<>();
     for (Endpoint endpoint : endpoints) {
       String name = "n" + (nodes.size() + 1);
+      called.put(name, names.isEmpty() ? endpoint.host() : names.get(nodes.size()));
       nodes.put(name, endpoint);
       Link link = new Link(FaultAction.CLIENTS, name);
       routes.add(new Route(link, CLIENT_PORT, endpoint.host(), endpoint.port()));
     }
     LinkProxy proxy = LinkProxy.open(routes);
     try {
-      return new EndpointCluster(system, nodes, proxy, RunRecord.open(folder));
+      return new EndpointCluster(
+          system,
+          nodes,
+          proxy,
+          RunRecord.open(folder),
+          new CommandFaults(commands, called, COMMAND_LIMIT));
     } catch (IOException e) {
       proxy.close();
       throw e;
@@ -165,6 +190,7 @@ public final class EndpointCluster extends RealCluster {
   @Override
   public void close() {
     dispatcher.close();
+    commands.close();
     proxy().close();
     run.close();
   }

@@ -18,8 +18,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** The ports of all nodes, and the routes of the proxy between them. */
-record ProcessLayout(
-    List<Node> nodes, List<String> peerPorts, boolean announced, Map<String, String> settings) {
+record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings) {
+  /** How the proxy learns which node a connection comes from. */
+  enum Reach {
+    /** Each node knows each other one by a port of its own. */
+    BY_PORT,
+    /** Each node has a SOCKS5 gateway. */
+    BY_GATEWAY,
+    /** Each node connects from an address of its own. */
+    BY_SOURCE
+  }
+
   /** A node's folder and its own ports. */
   record Node(String name, int number, Path folder, int clientPort, Map<String, Integer> listen) {
     int port(String name) {
@@ -30,6 +39,10 @@ record ProcessLayout(
   static ProcessLayout of(
       SystemUnderTest system, int count, Path parent, Map<String, String> settings, Ports ports)
       throws IOException {
+    Reach reach =
+        system.announcesAddresses()
+            ? Reach.BY_GATEWAY
+            : system.connectsFromOwnAddress() ? Reach.BY_SOURCE : Reach.BY_PORT;
     List<Node> nodes = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
       String name = "n" + number;
@@ -39,9 +52,12 @@ record ProcessLayout(
       for (String port : system.peerPorts()) {
         listen.put(port, ports.take());
       }
+      if (reach == Reach.BY_SOURCE) {
+        listen.put(RealCluster.CLIENT_PORT, clientPort);
+      }
       nodes.add(new Node(name, number, folder, clientPort, listen));
     }
-    return new ProcessLayout(nodes, system.peerPorts(), system.announcesAddresses(), settings);
+    return new ProcessLayout(nodes, reach, settings);
   }
 
   /** A route for each peer port of each ordered pair of nodes, and one to each for clients. */
@@ -62,11 +78,25 @@ record ProcessLayout(
   }
 
   /**
-   * An unused address, that no packet leaves this machine for unless a node passes its gateway by:
-   * those of RFC 5737 are kept for documents.
+   * Behind gateways an unused address, that no packet leaves this machine for unless a node passes
+   * its gateway by: those of RFC 5737 are kept for documents.
    */
-  private static String announced(Node node) {
-    return "192.0.2." + node.number();
+  private String host(Node node) {
+    return switch (reach) {
+      case BY_PORT -> "127.0.0.1";
+      case BY_GATEWAY -> "192.0.2." + node.number();
+      case BY_SOURCE -> LinkProxy.ANNOUNCED_NETWORK + "." + node.number();
+    };
+  }
+
+  private void announce(Node to, LinkProxy proxy) throws IOException {
+    for (String port : to.listen().keySet()) {
+      Map<String, Route> routes = new TreeMap<>();
+      nodes.forEach(from ->
+          routes.put(host(from), new Route(new Link(from.name(), to.name()), port, to.port(port))));
+      Route own = Objects.requireNonNull(routes.remove(host(to)));
+      proxy.announce(host(to), own, routes);
+    }
   }
 
   /**
@@ -75,7 +105,7 @@ record ProcessLayout(
    * @return the port; 0 when they do not
    */
   private int gateway(Node from, LinkProxy proxy) throws IOException {
-    if (!announced) {
+    if (reach != Reach.BY_GATEWAY) {
       return 0;
     }
     Map<String, Route> routes = new TreeMap<>();
@@ -84,7 +114,7 @@ record ProcessLayout(
         to.listen()
             .forEach((port, target) ->
                 routes.put(
-                    announced(to) + ":" + target,
+                    host(to) + ":" + target,
                     new Route(new Link(from.name(), to.name()), port, target)));
       }
     }
@@ -96,7 +126,10 @@ record ProcessLayout(
     Map<String, String> hosts = new TreeMap<>();
     for (Node node : nodes) {
       numbers.put(node.name(), node.number());
-      hosts.put(node.name(), announced ? announced(node) : "127.0.0.1");
+      hosts.put(node.name(), host(node));
+      if (reach == Reach.BY_SOURCE) {
+        announce(node, proxy);
+      }
     }
     List<NodePlan> plans = new ArrayList<>();
     for (Node node : nodes) {
@@ -122,8 +155,9 @@ record ProcessLayout(
       if (!peer.equals(node)) {
         Map<String, Integer> byPort = new TreeMap<>();
         Link link = new Link(node.name(), peer.name());
-        peerPorts.forEach(
-            port -> byPort.put(port, announced ? peer.port(port) : proxy.port(link, port)));
+        peer.listen()
+            .forEach((port, own) ->
+                byPort.put(port, reach == Reach.BY_PORT ? proxy.port(link, port) : own));
         peers.put(peer.name(), byPort);
       }
     }

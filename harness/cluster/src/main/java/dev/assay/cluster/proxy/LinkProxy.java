@@ -2,6 +2,8 @@ package dev.assay.cluster.proxy;
 
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,15 +22,24 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All links of a cluster. Faults take effect at once, on live connections too. Every method may be
  * called from any thread and none blocks.
  */
 public final class LinkProxy implements AutoCloseable {
+  /** The first three numbers of the addresses for {@link #announce}. */
+  public static final String ANNOUNCED_NETWORK = "127.0.9";
+
   private final Map<Link, LinkGate> gates = new HashMap<>();
   private final Map<Route, RouteListener> entrances = new LinkedHashMap<>();
   private final List<SocksGateway> gateways = new ArrayList<>();
+  private final List<LocalPort> announced = new ArrayList<>();
+
+  /** From nodes to themselves; no fault reaches them. */
+  private final List<RouteListener> loops = new ArrayList<>();
+
   private final ProbeEcho echo = new ProbeEcho();
   private final ConnectionLifetimes lives = new ConnectionLifetimes();
 
@@ -90,6 +101,34 @@ public final class LinkProxy implements AutoCloseable {
     SocksGateway gateway = new SocksGateway(byAddress);
     gateways.add(gateway);
     return gateway.port();
+  }
+
+  /**
+   * Listens where a node says that it does, and tells the other nodes apart by the addresses that
+   * they connect from. Not thread-safe.
+   *
+   * @param own from the node to itself
+   * @param others the routes of the other nodes to that port, by their addresses
+   */
+  public void announce(String host, Route own, Map<String, Route> others) throws IOException {
+    RouteListener loop =
+        new RouteListener(
+            own, socket -> new Connection(socket, new LinkGate(), new LinkGate(), own, false));
+    loops.add(loop);
+    Map<String, RouteListener> bySource = new HashMap<>(Map.of(host, loop));
+    others.forEach((source, route) -> bySource.put(source, entrance(route)));
+    LocalPort.Service sort =
+        socket -> {
+          RouteListener entrance = bySource.get(socket.getInetAddress().getHostAddress());
+          if (entrance == null) {
+            socket.close();
+            throw new IOException(socket.getInetAddress() + " is no node's address");
+          }
+          entrance.serve(socket);
+        };
+    announced.add(
+        new LocalPort(
+            host, new InetSocketAddress(InetAddress.ofLiteral(host), own.target()), sort));
   }
 
   private RouteListener entrance(Route route) {
@@ -172,7 +211,7 @@ public final class LinkProxy implements AutoCloseable {
 
   /** The connections of nodes and clients that have reached their targets. */
   public Set<Ends> ends() {
-    return entrances.values().stream()
+    return Stream.concat(entrances.values().stream(), loops.stream())
         .flatMap(entrance -> entrance.connections().stream())
         .filter(connection -> !connection.isProbe())
         .map(Connection::ends)
@@ -214,6 +253,8 @@ public final class LinkProxy implements AutoCloseable {
   @Override
   public void close() {
     gateways.forEach(SocksGateway::close);
+    announced.forEach(LocalPort::close);
+    loops.forEach(RouteListener::close);
     entrances.values().forEach(RouteListener::close);
     echo.close();
     lives.close();

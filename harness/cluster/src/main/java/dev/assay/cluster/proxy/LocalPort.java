@@ -2,19 +2,19 @@ package dev.assay.cluster.proxy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A port on 127.0.0.1 that serves whatever connects there. */
+/** A port of the loopback network that serves whatever connects there. */
 final class LocalPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalPort.class);
   private static final int BACKLOG = 256;
 
   private final String name;
-  private final ServerSocket listener =
-      new ServerSocket(0, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
+  private final ServerSocket listener;
 
   /** Serves a connection; the next one waits until it returns. */
   interface Service {
@@ -22,7 +22,12 @@ final class LocalPort implements AutoCloseable {
   }
 
   LocalPort(String name, Service service) throws IOException {
+    this(name, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), service);
+  }
+
+  LocalPort(String name, InetSocketAddress address, Service service) throws IOException {
     this.name = name;
+    this.listener = new ServerSocket(address.getPort(), BACKLOG, address.getAddress());
     Thread.ofVirtual().name(name).start(() -> accept(service));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.process.FakeSystem;
 import dev.assay.cluster.reaper.Reaper;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +24,9 @@ class EndpointTest {
   @Test
   void aRunOfEndpointsIsKnownToLiveUntilItIsClosed(@TempDir Path run) throws IOException {
     List<Endpoint> nodes = List.of(new Endpoint("127.0.0.1", 1));
-    try (EndpointCluster _ = EndpointCluster.open(new FakeSystem(), nodes, run)) {
+    try (EndpointCluster _ =
+        EndpointCluster.open(
+            new FakeSystem(), nodes, run, new FaultCommands(Map.of()), List.of())) {
       assertThat(Reaper.lives(run)).isTrue();
     }
     assertThat(Reaper.lives(run)).isFalse();

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * A run as one value: everything that was chosen. Stored with the run, so that it can be repeated.
@@ -74,12 +75,45 @@ public record RunSpec(
    * @param endpoints where the nodes of a cluster listen that runs already, {@code host:port}
    * @param client the command line of a program that is the client
    * @param plugin the jar file that holds the system
+   * @param server the command line that starts a node
+   * @param consistency the model that transactions are held to, in place of the system's own claim
+   * @param faultCommands the commands that break and heal the endpoints' nodes, by what they do
+   * @param nodeNames what those commands call the nodes
    */
-  public record Own(List<String> endpoints, String client, String plugin) {
+  public record Own(
+      List<String> endpoints,
+      String client,
+      String plugin,
+      String server,
+      String consistency,
+      Map<String, String> faultCommands,
+      List<String> nodeNames) {
     public static final Own NONE = new Own(List.of(), "", "");
 
     public Own {
       endpoints = List.copyOf(endpoints);
+      faultCommands = new TreeMap<>(faultCommands);
+      nodeNames = List.copyOf(nodeNames);
+    }
+
+    public Own(List<String> endpoints, String client, String plugin) {
+      this(endpoints, client, plugin, "", "", Map.of(), List.of());
+    }
+
+    /** The options of the command line that say this, each word by itself. */
+    public List<String> options() {
+      List<String> words = new ArrayList<>();
+      BiConsumer<String, String> option =
+          (name, value) -> words.addAll(value.isEmpty() ? List.of() : List.of(name, value));
+      option.accept("--plugin", plugin);
+      option.accept("--server", server);
+      option.accept("--client", client);
+      option.accept("--endpoints", String.join(",", endpoints));
+      option.accept("--node-names", String.join(",", nodeNames));
+      faultCommands.forEach(
+          (name, command) -> option.accept("--fault-command", name + "=" + command));
+      option.accept("--consistency", consistency);
+      return words;
     }
   }
 
@@ -138,5 +172,19 @@ public record RunSpec(
   /** The same run with other settings of the server. */
   public RunSpec withSettings(Map<String, String> other) {
     return with("settings", other);
+  }
+
+  /** The same run, whose transactions are held to this model. */
+  public RunSpec withConsistency(String other) {
+    return with(
+        "own",
+        new Own(
+            own.endpoints,
+            own.client,
+            own.plugin,
+            own.server,
+            other,
+            own.faultCommands,
+            own.nodeNames));
   }
 }

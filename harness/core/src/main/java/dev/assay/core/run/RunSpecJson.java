@@ -52,15 +52,14 @@ public final class RunSpecJson {
   /** Only what there is: most runs bring nothing along. */
   private static Map<String, Object> own(RunSpec.Own own) {
     Map<String, Object> json = new LinkedHashMap<>();
-    if (!own.endpoints().isEmpty()) {
-      json.put("endpoints", own.endpoints());
-    }
-    if (!own.client().isEmpty()) {
-      json.put("client", own.client());
-    }
-    if (!own.plugin().isEmpty()) {
-      json.put("plugin", own.plugin());
-    }
+    json.put("endpoints", own.endpoints());
+    json.put("client", own.client());
+    json.put("plugin", own.plugin());
+    json.put("server", own.server());
+    json.put("consistency", own.consistency());
+    json.put("faultCommands", own.faultCommands());
+    json.put("nodeNames", own.nodeNames());
+    json.values().removeAll(List.of("", List.of(), Map.of()));
     return json;
   }
 
@@ -68,7 +67,11 @@ public final class RunSpecJson {
     return new RunSpec.Own(
         json.has("endpoints") ? texts(json, "endpoints") : List.of(),
         json.has("client") ? text(json, "client") : "",
-        json.has("plugin") ? text(json, "plugin") : "");
+        json.has("plugin") ? text(json, "plugin") : "",
+        json.has("server") ? text(json, "server") : "",
+        json.has("consistency") ? text(json, "consistency") : "",
+        json.has("faultCommands") ? textMap(json, "faultCommands") : Map.of(),
+        json.has("nodeNames") ? texts(json, "nodeNames") : List.of());
   }
 
   private static Map<String, Object> fault(PlannedFault fault) {

@@ -147,6 +147,9 @@ public final class Runner {
     value.put("system", spec.system());
     value.put("cluster", spec.cluster());
     value.put("bug", spec.bug());
+    if (!spec.own().consistency().isEmpty()) {
+      value.put(Events.CONSISTENCY, spec.own().consistency());
+    }
     if (!parts.cluster().ours()) {
       value.put(Events.OURS, false);
     } else if (settings.failoverMillis() >= 0) {

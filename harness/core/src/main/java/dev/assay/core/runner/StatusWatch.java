@@ -125,6 +125,9 @@ final class StatusWatch {
     asked.put(node, new Asked(question.atNanos(), status));
     if (status.leads()) {
       noteLeader(new Leader(node, status.epoch()));
+    } else {
+      // Without epochs, only this tells a node's second term from its first.
+      leaders.remove(new Leader(node, -1));
     }
     @Nullable Watching watching = keen;
     if (watching != null && healthySince(watching.sinceNanos())) {

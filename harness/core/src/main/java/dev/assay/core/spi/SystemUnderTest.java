@@ -218,6 +218,16 @@ public interface SystemUnderTest {
   }
 
   /**
+   * Whether each node announces a single address to all others, and opens its own connections from
+   * it. With local processes, {@link NodePlan#hosts} are then addresses of the loopback network at
+   * which the harness listens, and nodes listen on 127.0.0.1. They reach each other's {@link
+   * NodePlan#clientPort} too, which {@link NodePlan#peers} calls {@code client}.
+   */
+  default boolean connectsFromOwnAddress() {
+    return false;
+  }
+
+  /**
    * Clients that carry out a workload's operations themselves, for a system without sessions; empty
    * if workloads use {@link #sessions}.
    *
@@ -228,6 +238,17 @@ public interface SystemUnderTest {
   default Optional<Client.Factory> clients(
       Function<String, String> address, String scope, long timeoutMillis) {
     return Optional.empty();
+  }
+
+  /** Like {@link #clients(Function, String, long)}, for clients that must know the workload. */
+  default Optional<Client.Factory> clients(
+      String workload, Function<String, String> address, String scope, long timeoutMillis) {
+    return clients(address, scope, timeoutMillis);
+  }
+
+  /** The consistency model that it claims for transactions; empty if its clients know none. */
+  default String consistency() {
+    return "";
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,7 +114,7 @@ public final class Systems {
   public static @Nullable SystemUnderTest brought(RunSpec.Own own, @Nullable String name)
       throws IOException {
     if (!own.client().isEmpty()) {
-      return OwnSystem.ofClient(own.client());
+      return OwnSystem.ofPrograms(own.server(), own.client());
     }
     return own.plugin().isEmpty() ? null : Plugins.system(Path.of(own.plugin()), name);
   }
@@ -124,7 +125,7 @@ public final class Systems {
    * @throws UsageException when it cannot; says why, and which can
    */
   public static void requireServed(SystemUnderTest system, String workload) {
-    Map<String, String> unsupported = system.unsupportedWorkloads();
+    Map<String, String> unsupported = unserved(system);
     String why = unsupported.get(workload);
     if (why != null) {
       throw new UsageException(
@@ -133,10 +134,21 @@ public final class Systems {
                   system.name(),
                   workload,
                   why,
-                  Workloads.names().stream()
+                  Workloads.all().stream()
                       .filter(name -> !unsupported.containsKey(name))
                       .collect(Collectors.joining(", "))));
     }
+  }
+
+  /** The workloads that cannot be run on a system, each with the reason; null is the simulator. */
+  public static Map<String, String> unserved(@Nullable SystemUnderTest system) {
+    Map<String, String> unserved =
+        new TreeMap<>(system == null ? Map.of() : system.unsupportedWorkloads());
+    if (system == null || system.consistency().isEmpty()) {
+      Workloads.transactional()
+          .forEach(name -> unserved.put(name, "its clients know no transactions that read"));
+    }
+    return unserved;
   }
 
   /** What a system's nodes run: in a folder of its name, or else the reference server. */
@@ -187,6 +199,7 @@ public final class Systems {
         List.of(
             "dev.assay.core.",
             "dev.assay.checker.",
+            "dev.assay.plugin.",
             "tools.jackson.",
             "com.fasterxml.jackson.annotation.",
             "org.jspecify.",

@@ -81,6 +81,12 @@ public final class Events {
 
   private static final Set<String> OF_RUNNER = Set.of(RUN, PHASE, HEALED, SERVING, END);
 
+  /** The field of {@link #RUN} that names the consistency model which transactions are held to. */
+  public static final String CONSISTENCY = "consistency";
+
+  /** Begins the error of an operation that failed without being refused by a server that works. */
+  public static final String NOT_DONE = "not done: ";
+
   private Events() {}
 
   /** Whether the line is one by which a runner of ours says what it does. */

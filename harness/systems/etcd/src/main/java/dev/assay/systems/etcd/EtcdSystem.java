@@ -1,22 +1,17 @@
 package dev.assay.systems.etcd;
 
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.spi.CleanEnvironment;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.SettingNumber;
 import dev.assay.core.spi.SystemUnderTest;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +23,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * etcd's released server. Its members announce one address each, to which the others connect by
@@ -45,13 +39,7 @@ public final class EtcdSystem implements SystemUnderTest {
   /** So many elections may fail, or be late, before one has a leader. */
   private static final long ELECTIONS = 10;
 
-  private static final String PROGRAM = "etcd";
-
-  /** The setting that names an image that the engine has. */
-  private static final String IMAGE = "image";
-
-  /** The setting that names another program than that on the PATH. */
-  private static final String BINARY = "program";
+  private static final InstalledServer PROGRAM = new InstalledServer("etcd", "etcd-server");
 
   private static final String UNSUPPORTED = "ETCD_UNSUPPORTED_ARCH";
 
@@ -123,31 +111,13 @@ public final class EtcdSystem implements SystemUnderTest {
 
   @Override
   public String missing(Map<String, String> settings) {
-    return settings.containsKey(BINARY) || onPath().isPresent()
-        ? ""
-        : "the program etcd is not on the PATH (install the package etcd-server, or name one by"
-            + " --set program=PATH)";
+    return PROGRAM.missing(settings);
   }
 
   /** What the program says of itself. */
   @Override
   public String version(Map<String, String> settings) {
-    return program(settings).map(EtcdSystem::asked).map(EtcdSystem::version).orElse("");
-  }
-
-  private static String asked(Path program) {
-    ProcessBuilder ask = new ProcessBuilder(program.toString(), "--version");
-    CleanEnvironment.clean(ask.environment());
-    ask.environment().putAll(willing(System.getProperty("os.arch")));
-    try {
-      Process process = ask.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      process.getOutputStream().close();
-      try (BufferedReader said = process.inputReader(StandardCharsets.UTF_8)) {
-        return said.lines().collect(Collectors.joining("\n"));
-      }
-    } catch (IOException | UncheckedIOException silent) {
-      return "";
-    }
+    return version(PROGRAM.versionText(settings, willing(System.getProperty("os.arch"))));
   }
 
   /**
@@ -170,30 +140,6 @@ public final class EtcdSystem implements SystemUnderTest {
     return version.find() ? version.group(1) : "";
   }
 
-  /**
-   * The program that is set, or else that on the PATH.
-   *
-   * @throws IllegalArgumentException when what is set is no program
-   */
-  private static Optional<Path> program(Map<String, String> settings) {
-    String named = settings.get(BINARY);
-    if (named == null) {
-      return onPath();
-    }
-    Path program = Path.of(named).toAbsolutePath().normalize();
-    if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
-      throw new IllegalArgumentException("--set %s=%s names no program".formatted(BINARY, named));
-    }
-    return Optional.of(program);
-  }
-
-  private static Optional<Path> onPath() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-        .map(folder -> Path.of(folder, PROGRAM))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
   @Override
   public Map<String, String> unsupportedWorkloads() {
     return Map.of(
@@ -212,35 +158,21 @@ public final class EtcdSystem implements SystemUnderTest {
     return known.isEmpty() ? Map.of() : Map.of("linearizable", known);
   }
 
-  /**
-   * The one that the setting {@value #IMAGE} names, which has a program {@code etcd} on its path;
-   * else the program of this machine, in an image of its own.
-   */
   @Override
   public Optional<Image> image(Map<String, String> settings) {
-    String named = settings.get(IMAGE);
-    if (named != null) {
-      return Optional.of(Image.existing(named));
-    }
-    return program(settings).map(program -> Image.ofProgram("assay-etcd", program));
+    return PROGRAM.image(settings);
+  }
+
+  @Override
+  public Command command(NodePlan plan) {
+    InstalledServer.requireNoImage(plan.settings());
+    return commandInImage(plan);
   }
 
   /** In a network namespace of its own a node has its address, and needs no gateway. */
   @Override
   public Command commandInImage(NodePlan plan) {
-    Map<String, String> settings = new TreeMap<>(plan.settings());
-    boolean named = settings.remove(IMAGE) != null;
-    Command command = command(plan.withSettings(settings));
-    if (!named) {
-      return command;
-    }
-    List<String> words = new ArrayList<>(command.words());
-    words.set(0, PROGRAM);
-    return new Command(words, command.environment());
-  }
 
-  @Override
-  public Command command(NodePlan plan) {
     Map<String, String> flags = new LinkedHashMap<>();
     String own = plan.gateway() == 0 ? host(plan, plan.name()) : LOOPBACK;
     String clients = url(own, plan.clientPort());
@@ -254,11 +186,10 @@ public final class EtcdSystem implements SystemUnderTest {
     flags.put("initial-cluster", members(plan));
     flags.put("initial-cluster-state", Members.initialState(plan));
     Map<String, String> settings = new TreeMap<>(plan.settings());
-    settings.remove(BINARY);
+    settings.remove(InstalledServer.PROGRAM);
+    settings.remove(InstalledServer.IMAGE);
     for (String name : settings.keySet()) {
-      if (name.equals(IMAGE)) {
-        throw new IllegalArgumentException("the setting image is for containers");
-      }
+
       if (flags.containsKey(name) || !FLAG.matcher(name).matches()) {
         throw new IllegalArgumentException(
             "etcd's flag " + name + " cannot be set: it is the cluster's, or there is none such");
@@ -267,7 +198,7 @@ public final class EtcdSystem implements SystemUnderTest {
     USUAL.forEach(flags::put);
     flags.putAll(settings);
     List<String> words = new ArrayList<>();
-    words.add(program(plan.settings()).map(Path::toString).orElse(PROGRAM));
+    words.add(PROGRAM.word(plan.settings()));
     flags.forEach((flag, value) -> words.add("--" + flag + "=" + value));
     Map<String, String> environment = new TreeMap<>(willing(System.getProperty("os.arch")));
     if (plan.gateway() != 0) {
@@ -310,6 +241,11 @@ public final class EtcdSystem implements SystemUnderTest {
   @Override
   public NodeStatus status(NodePlan plan) {
     return MemberStatus.ask(url(LOOPBACK, plan.clientPort()));
+  }
+
+  @Override
+  public NodeStatus statusOf(String host, int port) {
+    return MemberStatus.ask(url(host.contains(":") ? "[" + host + "]" : host, port));
   }
 
   @Override

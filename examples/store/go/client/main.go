@@ -1,0 +1,85 @@
+// Assay's client: operations on standard input, completions on standard output.
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"net"
+	"os"
+	"strings"
+	"time"
+)
+
+var operations = []string{
+	// for registers kv
+	"read", "write", "cas",
+	// end
+	// for kv
+	"add", "elements", "increase", "count", "append", "list",
+	// end
+	// for queue
+	"enqueue", "dequeue",
+	// end
+	// for lock
+	"acquire", "alive", "release", "fence",
+	// end
+}
+
+type operation struct {
+	ID     int64
+	F, Key string
+	Value  any
+}
+
+var server net.Conn
+var answers *bufio.Reader
+
+func ask(words []any) (answer []string, err error) {
+	if server == nil {
+		if server, err = net.DialTimeout("tcp", os.Getenv("ASSAY_ADDRESS"), time.Second); err != nil {
+			return nil, err
+		}
+		answers = bufio.NewReader(server)
+	}
+	server.SetDeadline(time.Now().Add(3 * time.Second))
+	if _, err = fmt.Fprintln(server, words...); err != nil {
+		return nil, err
+	}
+	line, err := answers.ReadString('\n')
+	return strings.Fields(line), err
+}
+
+func carryOut(op operation) map[string]any {
+	words := []any{op.F, op.Key}
+	if values, several := op.Value.([]any); several {
+		words = append(words, values...)
+	} else if op.Value != nil {
+		words = append(words, op.Value)
+	}
+	answer, err := ask(words)
+	var value any
+	switch {
+	case err != nil: // The server may have done it, or may do it yet.
+		return map[string]any{"id": op.ID, "type": "info", "error": err.Error()}
+	case answer[0] == "no":
+		return map[string]any{"id": op.ID, "type": "fail", "error": answer[1]}
+	case op.F == "elements" || op.F == "list":
+		value = answer[1:]
+	case len(answer) > 1:
+		value = answer[1]
+	}
+	return map[string]any{"id": op.ID, "type": "ok", "value": value}
+}
+
+func main() {
+	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	out.Encode(map[string]any{"operations": operations, "text": true})
+	for {
+		var op operation
+		if in.Decode(&op) != nil {
+			return
+		}
+		out.Encode(carryOut(op))
+	}
+}

@@ -1,0 +1,5 @@
+/** A small server, and what Assay must know of it. */
+@NullMarked
+package store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,33 @@
+package dev.assay.checker.judge;
+
+import dev.assay.checker.Checker;
+import dev.assay.checker.Limits;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.txn.Consistency;
+import dev.assay.checker.verdict.Guarantee;
+import java.util.List;
+import java.util.function.Function;
+
+/** Judges the transactions of a run against the model that its history names, or the strictest. */
+record ClaimedConsistency(Function<Consistency, Checker> checker) implements Checker {
+  @Override
+  public Checker withWitness() {
+    return new ClaimedConsistency(checker.andThen(Checker::withWitness));
+  }
+
+  @Override
+  public List<Guarantee> check(List<Entry> history, Limits limits) {
+    String claimed =
+        Events.of(history, Events.RUN)
+            .findFirst()
+            .map(Events::fields)
+            .filter(run -> run.containsKey(Events.CONSISTENCY))
+            .map(run -> String.valueOf(run.get(Events.CONSISTENCY)))
+            .orElse(Consistency.STRICT_SERIALIZABLE.word());
+    return Consistency.of(claimed)
+        .map(model -> checker.apply(model).check(history, limits))
+        .orElseGet(
+            () -> List.of(Guarantee.unknown(claimed, "There is no such consistency model.")));
+  }
+}

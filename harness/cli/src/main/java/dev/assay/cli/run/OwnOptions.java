@@ -1,0 +1,95 @@
+package dev.assay.cli.run;
+
+import dev.assay.cluster.command.FaultCommands;
+import dev.assay.core.run.RunSpec;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.UserSystem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What the user brings along for a run: a cluster that runs already, a client, a system. */
+public final class OwnOptions {
+  @Option(
+      names = "--endpoints",
+      paramLabel = "HOST:PORT",
+      split = ",",
+      description = "A cluster that runs already, by its nodes' addresses for clients.")
+  private @Nullable List<String> endpoints;
+
+  @Option(
+      names = "--server",
+      paramLabel = "COMMAND",
+      description = "With --client: the command that starts a node (docs/clients.md).")
+  private @Nullable String server;
+
+  @Option(
+      names = "--client",
+      paramLabel = "COMMAND",
+      description = "With --endpoints or --server: the program that is the client.")
+  private @Nullable String client;
+
+  @Option(names = "--plugin", paramLabel = "JAR", description = "Holds a system of your own.")
+  private @Nullable Path plugin;
+
+  @Option(
+      names = "--consistency",
+      paramLabel = "MODEL",
+      description = "What transactions are held to (what the system claims).")
+  private @Nullable String consistency;
+
+  @Option(
+      names = "--fault-command",
+      paramLabel = "NAME=COMMAND",
+      description =
+          "With --endpoints: kill, stop or pause a {node}; NAME.heal undoes it, NAME.proof sees"
+              + " it.")
+  private Map<String, String> faultCommands = Map.of();
+
+  @Option(
+      names = "--fault-set",
+      paramLabel = "NAME",
+      description = "Ready fault commands: docker, kubectl or ssh:PROGRAM.")
+  private @Nullable String faultSet;
+
+  @Option(
+      names = "--node-names",
+      paramLabel = "NAME",
+      split = ",",
+      description = "What {node} stands for, one for each endpoint (their hosts).")
+  private List<String> nodeNames = List.of();
+
+  /** Throws {@link UsageException} for an option that says nothing. */
+  public UserSystem request() {
+    if (endpoints != null && endpoints.isEmpty()) {
+      throw new UsageException("--endpoints is empty");
+    }
+    String set = given("--fault-set", faultSet);
+    Map<String, String> commands = new TreeMap<>();
+    if (!set.isEmpty()) {
+      commands.putAll(UsageException.unlessGiven(() -> FaultCommands.readySet(set)));
+    }
+    commands.putAll(faultCommands);
+    return new UserSystem(
+        new RunSpec.Own(
+            endpoints == null ? List.of() : endpoints,
+            given("--client", client),
+            given("--plugin", plugin),
+            given("--server", server),
+            given("--consistency", consistency),
+            commands,
+            nodeNames),
+        null);
+  }
+
+  /** A variable that is not set must not make a script test the reference server instead. */
+  private static String given(String option, @Nullable Object value) {
+    if (value != null && value.toString().isBlank()) {
+      throw new UsageException(option + " is empty");
+    }
+    return value == null ? "" : value.toString();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cluster.linux.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Servers without a tree, and their users' commands. */
+class OtherServersIT {
+  private static final Path SCRIPTS = Path.of("src/test/resources/servers").toAbsolutePath();
+
+  @TempDir private Path folder;
+
+  /** What the commands say; {@code assay} is on their path. */
+  private String typed(int exitCode, String commands) throws IOException, InterruptedException {
+    Path checkout = folder.toRealPath().resolve("checkout");
+    if (!Files.exists(checkout)) {
+      var _ = Checkout.create(checkout);
+    }
+    Checkout.Said said =
+        Checkout.type(
+            folder,
+            commands,
+            Map.of(
+                "PATH",
+                checkout + ":/usr/bin:" + System.getenv("PATH"),
+                "SCRIPTS",
+                SCRIPTS.toString()));
+    assertThat(said.exitCode()).as(said.text()).isEqualTo(exitCode);
+    return said.text();
+  }
+
+  private static void need(String... programs) {
+    for (String program : programs) {
+      assumeTrue(Program.isThere(program), program + " is not installed");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"python, python3", "go, go", "java, sh"})
+  @Tag("outside")
+  void aSkeletonIsValidAndEachOfItsBugsIsFound(String language, String program) throws Exception {
+    need(program);
+    assertThat(
+            typed(
+                0,
+                "assay init all --kind kv,queue,lock --language "
+                    + language
+                    + " && sh all/test.sh --faults none --time-limit 1s"))
+        .contains("Of 8 runs 8 valid");
+    for (var kind :
+        Map.of(
+                "registers",
+                "stale-read",
+                "kv",
+                "is lost",
+                "queue",
+                "twice",
+                "lock",
+                "Two hold the lock")
+            .entrySet()) {
+      var _ = typed(0, "assay init %s --kind %<s --language %s".formatted(kind.getKey(), language));
+      String bug =
+          new DocPage(Files.readString(folder.resolve(kind.getKey(), "README.md")))
+              .block("", "bug=")
+              .lines()
+              .toList()
+              .getLast();
+      assertThat(typed(1, "cd " + kind.getKey() + " && " + bug))
+          .containsPattern("why: .*" + kind.getValue());
+    }
+  }
+
+  @Test
+  @Tag("runs")
+  void transactionsAreHeldToWhatTheServerClaimsOrTheUserSays() throws Exception {
+    need("python3");
+    String run = shared("--nodes 1 --workload list-append --faults none --time-limit 2s");
+    assertThat(typed(0, run)).containsPattern("\\bserializable +valid");
+    assertThat(typed(0, "assay check --workload list-append results/latest/history.jsonl"))
+        .doesNotContain("strict");
+    assertThat(typed(1, run + " --consistency strict-serializable"))
+        .contains("Not strict-serializable");
+  }
+
+  @Test
+  @Tag("runs")
+  void whatAServerSaysOfItselfBringsTheFaultsThatNeedIt() throws Exception {
+    need("python3");
+    assertThat(
+            typed(
+                0,
+                shared(
+                    "--workload list-append --faults kill-leader,membership,bit-flip --time-limit"
+                        + " 8s")))
+        .contains("faults of 3 kinds were proven");
+  }
+
+  private static String shared(String options) {
+    return "assay run --seed 1 --concurrency 3 --rate 200 --server 'exec python3"
+        + " \"$SCRIPTS/shared.py\" server' --client 'exec python3 \"$SCRIPTS/shared.py\"' "
+        + options;
+  }
+
+  @Test
+  @Tag("outside")
+  void oneRedisKeepsEveryPromise() throws Exception {
+    need("redis-server");
+    assertThat(typed(0, "assay suite --system redis --nodes 1 --faults none --time-limit 1s"))
+        .contains("Of 10 runs 10 valid");
+  }
+
+  @Test
+  @Tag("outside")
+  void aFailoverOfRedisLosesWhatWasNotWaitedFor() throws Exception {
+    need("redis-server");
+    assertThat(
+            typed(
+                1,
+                "assay run --system redis --workload set --faults partition-leader --set wait=0"
+                    + " --rate 200 --time-limit 15s --seed 1"))
+        .containsPattern("durable +invalid")
+        .containsPattern("exercised +valid")
+        .contains("Known of redis");
+  }
+
+  @Test
+  @Tag("outside")
+  void oneNatsKeepsEveryPromiseAndThreeCanBePartitioned() throws Exception {
+    need("nats-server");
+    assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
+        .contains("Of 5 runs 5 valid");
+    assertThat(
+            typed(
+                0,
+                "assay run --system nats --workload set --faults partition-one --rate 200"
+                    + " --time-limit 5s --seed 1"))
+        .contains("faults of 1 kinds were proven");
+  }
+
+  @Test
+  @Tag("outside")
+  void etcdOnThreeHostsIsKilledAndPausedOverSsh() throws Exception {
+    need("etcd", "sshd", "ssh", "ip", "unshare");
+    assumeTrue(System.getProperty("user.name").equals("root"), "namespaces need root");
+    assertThat(
+            typed(
+                0,
+                "unshare --net --pid --mount-proc --kill-child bash \"$SCRIPTS/three-hosts.sh\""))
+        .contains("faults of 4 kinds were proven");
+  }
+}

@@ -1,0 +1,62 @@
+package dev.assay.cluster.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * How a user's command has ended.
+ *
+ * @param status its exit status; -1 if it was killed for being late
+ * @param said the beginning of its output, in one line
+ */
+record ShellCommand(String line, int status, String said) {
+  private static final int SHOWN_BYTES = 200;
+
+  /** A server that it has started may keep the output open for ever. */
+  private static final Duration OUTPUT_LIMIT = Duration.ofMillis(200);
+
+  /** In a session of its own, so that Ctrl-C does not end a command that heals. */
+  static ShellCommand run(String line, Duration limit) throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder("setsid", "-w", "sh", "-c", line).redirectErrorStream(true).start();
+    try {
+      process.getOutputStream().close();
+      AtomicReference<String> said = new AtomicReference<>("");
+      Thread reader = Thread.ofPlatform().daemon().start(() -> read(process, said));
+      if (!process.waitFor(limit)) {
+        return new ShellCommand(line, -1, "");
+      }
+      var _ = reader.join(OUTPUT_LIMIT);
+      return new ShellCommand(line, process.exitValue(), String.valueOf(said.get()));
+    } finally {
+      if (process.isAlive()) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.toHandle().destroyForcibly();
+      }
+    }
+  }
+
+  private static void read(Process process, AtomicReference<String> said) {
+    try (InputStream in = process.getInputStream()) {
+      said.set(
+          new String(in.readNBytes(SHOWN_BYTES), StandardCharsets.UTF_8)
+              .strip()
+              .replaceAll("\\s+", " "));
+      in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException _) {
+      // The exit status says what counts.
+    }
+  }
+
+  String told() {
+    return "`%s` %s%s"
+        .formatted(
+            line,
+            status < 0 ? "did not end in time" : "ended with " + status,
+            said.isEmpty() ? "" : " (" + said + ")");
+  }
+}

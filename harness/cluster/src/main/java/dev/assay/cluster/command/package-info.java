@@ -1,0 +1,9 @@
+/**
+ * Faults of a cluster that runs already, by commands that its user names: {@link
+ * dev.assay.cluster.command.FaultCommands} holds them, and {@link
+ * dev.assay.cluster.command.CommandFaults} runs and proves them.
+ */
+@NullMarked
+package dev.assay.cluster.command;
+
+import org.jspecify.annotations.NullMarked;

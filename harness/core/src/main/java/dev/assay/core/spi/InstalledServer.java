@@ -1,0 +1,140 @@
+package dev.assay.core.spi;
+
+import dev.assay.core.spi.SystemUnderTest.Image;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The program of a server that is installed on this machine, or that the settings {@value #PROGRAM}
+ * and {@value #IMAGE} name.
+ *
+ * @param name of its file
+ * @param from the package that has it
+ */
+public record InstalledServer(String name, String from) {
+  public static final String PROGRAM = "program";
+  public static final String IMAGE = "image";
+  private static final Duration VERSION_LIMIT = Duration.ofSeconds(10);
+  private static final int VERSION_BYTES = 4096;
+
+  /** Throws {@link IllegalArgumentException} when what is set is no program. */
+  public Optional<Path> find(Map<String, String> settings) {
+    String named = settings.get(PROGRAM);
+    if (named == null) {
+      // Debian puts some servers where only root's PATH leads.
+      return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(":", -1))
+          .map(folder -> Path.of(folder, name).toAbsolutePath())
+          .filter(InstalledServer::runs)
+          .findFirst();
+    }
+    Path program = Path.of(named).toAbsolutePath().normalize();
+    if (!runs(program)) {
+      throw new IllegalArgumentException("--set %s=%s names no program".formatted(PROGRAM, named));
+    }
+    return Optional.of(program);
+  }
+
+  private static boolean runs(Path file) {
+    return Files.isRegularFile(file) && Files.isExecutable(file);
+  }
+
+  /** The first word of a command; an image that is named has the program on its path. */
+  public String word(Map<String, String> settings) {
+    return settings.containsKey(IMAGE) ? name : find(settings).map(Path::toString).orElse(name);
+  }
+
+  /** As {@link SystemUnderTest#missing}. */
+  public String missing(Map<String, String> settings) {
+    return settings.containsKey(PROGRAM) || find(settings).isPresent()
+        ? ""
+        : "the program "
+            + name
+            + " is not on the PATH (install the package "
+            + from
+            + ", or name one by --set program=PATH)";
+  }
+
+  /** The image that is named, or one of the program and those that it needs beside it. */
+  public Optional<Image> image(Map<String, String> settings, Path... beside) {
+    String named = settings.get(IMAGE);
+    if (named != null) {
+      return Optional.of(Image.existing(named));
+    }
+    return find(settings)
+        .map(program ->
+            new Image(
+                "assay-" + name,
+                false,
+                List.of(),
+                List.of(),
+                Stream.concat(Stream.of(program), Stream.of(beside)).toList(),
+                List.of()));
+  }
+
+  /** What it prints for {@code --version}; empty if there is none, or it does not end. */
+  public String versionText(Map<String, String> settings, Map<String, String> environment) {
+    ProcessBuilder ask = new ProcessBuilder(word(settings), "--version");
+    CleanEnvironment.clean(ask.environment());
+    ask.environment().putAll(environment);
+    try {
+      Process process = ask.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      try {
+        process.getOutputStream().close();
+        return process.waitFor(VERSION_LIMIT)
+            ? new String(process.getInputStream().readNBytes(VERSION_BYTES), StandardCharsets.UTF_8)
+            : "";
+      } finally {
+        process.destroyForcibly();
+      }
+    } catch (IOException _) {
+      return "";
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return "";
+    }
+  }
+
+  /** The first three numbers with dots between them in {@link #versionText}. */
+  public String version(Map<String, String> settings) {
+    Matcher found =
+        Pattern.compile("\\d+\\.\\d+\\.\\d+\\S*").matcher(versionText(settings, Map.of()));
+    return found.find() ? found.group() : "";
+  }
+
+  /**
+   * The settings that are the server's own, each fit for one line of a file.
+   *
+   * @param reserved those that the cluster's layout decides
+   */
+  public Map<String, String> own(Map<String, String> settings, Set<String> reserved) {
+    Map<String, String> own = new TreeMap<>(settings);
+    own.remove(PROGRAM);
+    own.remove(IMAGE);
+    own.forEach((key, value) -> {
+      if (reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*")) {
+        throw new IllegalArgumentException(
+            "%s's setting %s cannot be set: it is the cluster's, or no single line"
+                .formatted(name, key));
+      }
+    });
+    return own;
+  }
+
+  /** Throws {@link IllegalArgumentException} if an image is named. */
+  public static void requireNoImage(Map<String, String> settings) {
+    if (settings.containsKey(IMAGE)) {
+      throw new IllegalArgumentException("the setting image is for containers");
+    }
+  }
+}

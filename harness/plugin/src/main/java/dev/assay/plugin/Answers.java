@@ -1,0 +1,55 @@
+package dev.assay.plugin;
+
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.PlainValue;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Brings what a client answers into the form of a history's values. */
+final class Answers {
+  private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,18}");
+
+  private Answers() {}
+
+  /**
+   * A number in text is that number. Other text stays, for a checker to find that none wrote it.
+   */
+  static Object plain(@Nullable Object answer) {
+    return switch (answer) {
+      case null -> Nil.NIL;
+      case String text
+          when NUMBER.matcher(text).matches() && new BigInteger(text).bitLength() < Long.SIZE ->
+          Long.valueOf(text);
+      case Collection<?> elements -> elements.stream().map(Answers::plain).toList();
+      case Long _, Integer _, Short _, Byte _, Double _, Boolean _ -> PlainValue.of(answer);
+      default -> answer.toString();
+    };
+  }
+
+  static @Nullable Long number(@Nullable Object answer) throws IOException {
+    if (answer == null) {
+      return null;
+    }
+    if (plain(answer) instanceof Long number) {
+      return number;
+    }
+    throw wrong("a number", answer);
+  }
+
+  /** What is absent is empty. */
+  static List<?> list(@Nullable Object answer) throws IOException {
+    if (plain(answer == null ? List.of() : answer) instanceof List<?> elements) {
+      return elements;
+    }
+    throw wrong("a list", answer);
+  }
+
+  static IOException wrong(String expected, @Nullable Object answer) {
+    return new IOException(
+        "the client must answer with %s, not %.200s".formatted(expected, answer));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.assay.plugin;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a client program may say of itself and its server in its first line.
+ *
+ * @param text whether it wants numbers as text
+ * @param log as {@link OwnServer#logFiles}
+ */
+record Greeting(
+    Set<String> operations, boolean text, String consistency, String log, long failoverMillis) {
+  /** Of a program that does not greet. */
+  static final Greeting NONE =
+      new Greeting(WorkloadCalls.REGISTERS, false, "strict-serializable", "", 5_000);
+
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+  private static final long START_MILLIS = 10_000;
+
+  /** A suite asks for each of its runs. */
+  private static final Map<List<String>, Greeting> ASKED = new ConcurrentHashMap<>();
+
+  /** Empty if the line is something else. */
+  static Optional<Greeting> parse(String line) {
+    try {
+      JsonNode json = MAPPER.readTree(line);
+      if (json.has("id") || !json.path("operations").isArray()) {
+        return Optional.empty();
+      }
+      Set<String> operations = new TreeSet<>();
+      json.path("operations").forEach(f -> operations.add(f.asString("")));
+      return Optional.of(
+          new Greeting(
+              Collections.unmodifiableSet(operations),
+              json.path("text").asBoolean(false),
+              json.path("consistency").asString(NONE.consistency),
+              json.path("log").asString(""),
+              json.path("failoverMillis").asLong(NONE.failoverMillis)));
+    } catch (JacksonException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Starts a program without input, and with an address at which nothing can listen. */
+  static Greeting of(List<String> words) {
+    return ASKED.computeIfAbsent(List.copyOf(words), Greeting::ask);
+  }
+
+  private static Greeting ask(List<String> words) {
+    try {
+      Process process =
+          ProgramClient.builder("127.0.0.1:0", words)
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      try {
+        process.getOutputStream().close();
+        LineReader lines = new LineReader(process.getInputStream());
+        return parse(
+                BoundedCalls.call(() -> Objects.requireNonNullElse(lines.next(), ""), START_MILLIS))
+            .orElse(NONE);
+      } finally {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+      }
+    } catch (IOException _) {
+      // What is wrong with the program is told when it gets its first operation.
+      return NONE;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return NONE;
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package dev.assay.plugin;
+
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.InstalledServer;
+import dev.assay.core.spi.SystemUnderTest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A system whose server is an installed program, and whose clients are {@link OperationClient}s.
+ */
+public abstract class InstalledSystem implements SystemUnderTest {
+  protected static final String LOOPBACK = "127.0.0.1";
+
+  protected final InstalledServer program;
+  private final Set<String> operations;
+
+  protected InstalledSystem(InstalledServer program, Set<String> operations) {
+    this.program = program;
+    this.operations = Set.copyOf(operations);
+  }
+
+  /**
+   * Opens a client of a node. May block.
+   *
+   * @param address where clients reach a node
+   */
+  protected abstract OperationClient open(String node, Function<String, String> address)
+      throws Exception;
+
+  /** Writes a node's configuration, and says how to start it so that it listens at this host. */
+  protected abstract List<String> configure(NodePlan plan, String host) throws IOException;
+
+  /** Whether a key is the one by which the harness sees that a node serves. */
+  public static boolean isSetUp(String key) {
+    return key.endsWith("-" + WorkloadCalls.SET_UP);
+  }
+
+  /** {@link #unsupportedActions}, and those of clocks for this reason. */
+  protected final Map<String, String> withoutClocks(String why) {
+    Map<String, String> unsupported = new TreeMap<>(SystemUnderTest.super.unsupportedActions());
+    List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)
+        .forEach(clock -> unsupported.put(clock.word(), why));
+    return unsupported;
+  }
+
+  @Override
+  public final Command command(NodePlan plan) {
+    InstalledServer.requireNoImage(plan.settings());
+    return commandAt(plan, LOOPBACK);
+  }
+
+  @Override
+  public final Command commandInImage(NodePlan plan) {
+    return commandAt(plan, plan.hosts().getOrDefault(plan.name(), LOOPBACK));
+  }
+
+  private Command commandAt(NodePlan plan, String host) {
+    try {
+      return new Command(configure(plan, host), Map.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Optional<Image> image(Map<String, String> settings) {
+    return program.image(settings);
+  }
+
+  @Override
+  public final String version(Map<String, String> settings) {
+    return program.version(settings);
+  }
+
+  @Override
+  public final String missing(Map<String, String> settings) {
+    return program.missing(settings);
+  }
+
+  @Override
+  public final boolean inheritsEnvironment() {
+    return false;
+  }
+
+  @Override
+  public final Cluster.NodeStatus status(NodePlan plan) {
+    return statusOf(LOOPBACK, plan.clientPort());
+  }
+
+  @Override
+  public final Map<String, String> unsupportedWorkloads() {
+    Map<String, String> unsupported = WorkloadCalls.unsupported(operations);
+    unsupported.put("register-local", "it promises no order of plain reads");
+    return unsupported;
+  }
+
+  @Override
+  public final Optional<Client.Factory> clients(
+      String workload, Function<String, String> address, String scope, long timeoutMillis) {
+    return Optional.of((process, node) ->
+        new OwnCalls(
+            () -> "", () -> open(node, address), WorkloadCalls.of(workload, scope, process)));
+  }
+
+  @Override
+  public final Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
+    throw new UnsupportedOperationException(name() + " has no sessions");
+  }
+}

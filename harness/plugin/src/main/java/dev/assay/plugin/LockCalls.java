@@ -1,0 +1,99 @@
+package dev.assay.plugin;
+
+import dev.assay.core.spi.Operation;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locks and elections. To the checker every acknowledged operation proves that its session lived,
+ * but a client vouches for that by {@code alive} alone: a release may well succeed after the lease
+ * has run out. So each acquisition or candidacy is a session of its own in the history, which ends
+ * before the completion of its release is written.
+ */
+final class LockCalls implements WorkloadCalls {
+
+  private final String scope;
+  private final int process;
+  private final List<String> known;
+  private final AtomicInteger session = new AtomicInteger();
+  private @Nullable Object owner;
+
+  LockCalls(String scope, int process, List<String> known) {
+    this.scope = scope;
+    this.process = process;
+    this.known = known;
+  }
+
+  @Override
+  public String session() {
+    return process + "." + session.get();
+  }
+
+  @Override
+  public void setUp(OperationClient client) throws Exception {
+    boolean election = known.contains("campaign");
+    long probe = -1L - process;
+    String key = scope + probe + "-" + SET_UP;
+    var _ = client.call(election ? "campaign" : "acquire", key, probe);
+    var _ = client.call(election ? "resign" : "release", key, probe);
+  }
+
+  @Override
+  public @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception {
+    Map<?, ?> value = (Map<?, ?>) Objects.requireNonNull(operation.value());
+    try {
+      return call(client, operation.f(), scope + "-" + operation.key(), value);
+    } catch (NotDoneException refused) {
+      if (refused.is(NotDoneException.EXPIRED) || refused.is(NotDoneException.FENCED)) {
+        session.incrementAndGet();
+      }
+      throw refused;
+    }
+  }
+
+  private @Nullable Object call(OperationClient client, String f, String key, Map<?, ?> value)
+      throws Exception {
+    switch (f) {
+      case "acquire" -> {
+        owner = value.get("item");
+        return with(value, "token", client.call(f, key, owner));
+      }
+      case "campaign" -> {
+        owner = value.get("candidate");
+        var _ = client.call(f, key, owner);
+      }
+      case "lead" -> {
+        return with(value, "epoch", client.call(f, key, owner));
+      }
+      case "work", "publish" -> {
+        var _ = client.call("alive", key, owner);
+        if (known.contains("fence")) {
+          var _ =
+              client.call(
+                  "fence", key + "-resource", value.get(f.equals("work") ? "token" : "epoch"));
+        }
+      }
+      default -> {
+        var _ = client.call(f, key, owner);
+        session.incrementAndGet();
+      }
+    }
+    return null;
+  }
+
+  private Map<Object, Object> with(Map<?, ?> value, String field, @Nullable Object answer)
+      throws IOException {
+    Long number = Answers.number(answer);
+    if (number == null && known.contains("fence")) {
+      throw Answers.wrong("the " + field, null);
+    }
+    Map<Object, Object> more = new LinkedHashMap<>(value);
+    more.put(field, Answers.plain(number));
+    return more;
+  }
+}

@@ -1,0 +1,42 @@
+package dev.assay.plugin;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that knows more than registers, or something else: the operations of docs/operations.md
+ * that {@link OwnServer#operations} names. Outcomes are those of {@link OwnClient}; a refusal is a
+ * {@link NotDoneException} whose message is its word, such as {@link NotDoneException#HELD}.
+ */
+public interface OperationClient extends OwnClient {
+  /**
+   * Carries out one operation.
+   *
+   * @param value null, a {@link Long}, or a {@link List}
+   * @return null, a number, a text, or a collection of those; a number may be given as text
+   */
+  @Nullable Object call(String f, String key, @Nullable Object value) throws Exception;
+
+  @Override
+  default @Nullable Long read(String key) throws Exception {
+    return Answers.number(call("read", key, null));
+  }
+
+  @Override
+  default void write(String key, long value) throws Exception {
+    var _ = call("write", key, value);
+  }
+
+  @Override
+  default boolean cas(String key, long expected, long value) throws Exception {
+    try {
+      var _ = call("cas", key, List.of(expected, value));
+      return true;
+    } catch (NotDoneException refused) {
+      if (refused.is(NotDoneException.MISMATCH)) {
+        return false;
+      }
+      throw refused;
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package dev.assay.plugin;
+
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.judge.WorkloadCheckers;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the operations of a workload into calls of a client. For one process, one at a time. */
+interface WorkloadCalls {
+  String SET_UP = "set-up";
+
+  /** What a client knows that does not say. */
+  Set<String> REGISTERS = Set.of("read", "write", "cas");
+
+  /** What a client must know for a workload. Of data, the first one reads. */
+  Map<String, List<String>> NEEDS =
+      Map.ofEntries(
+          Map.entry("register", List.of("read", "write", "cas")),
+          Map.entry("register-local", List.of("read", "write")),
+          Map.entry("set", List.of("elements", "add")),
+          Map.entry("counter", List.of("count", "increase")),
+          Map.entry("append", List.of("list", "append")),
+          Map.entry("queue", List.of("dequeue", "enqueue")),
+          Map.entry("lock", List.of("acquire", "alive", "release")),
+          Map.entry("lock-fenced", List.of("acquire", "alive", "release", "fence")),
+          Map.entry("election", List.of("campaign", "lead", "alive", "fence", "resign")),
+          Map.entry("list-append", List.of("txn-lists")),
+          Map.entry("rw-register", List.of("txn-registers")));
+
+  static WorkloadCalls of(String workload, String scope, int process) {
+    List<String> needs = Objects.requireNonNull(NEEDS.get(workload), workload);
+    return switch (workload) {
+      case "lock", "lock-fenced", "election" -> new LockCalls(scope, process, needs);
+      case "list-append", "rw-register" -> new Transactions(scope, needs.getFirst());
+      default -> new Data(scope, needs.getFirst());
+    };
+  }
+
+  /** The workloads that need more than these operations, each with the reason. */
+  static Map<String, String> unsupported(Set<String> operations) {
+    Map<String, String> unsupported = new TreeMap<>();
+    for (String workload : WorkloadCheckers.names()) {
+      List<String> needed = NEEDS.get(workload);
+      if (needed == null) {
+        unsupported.put(workload, "it needs a tree of nodes as ZooKeeper has it");
+      } else if (!operations.containsAll(needed)) {
+        List<String> missing = needed.stream().filter(f -> !operations.contains(f)).toList();
+        unsupported.put(
+            workload, "its client does not say that it knows " + String.join(", ", missing));
+      }
+    }
+    return unsupported;
+  }
+
+  /** Asks for something that only a node that serves can do, and that the history does not see. */
+  void setUp(OperationClient client) throws Exception;
+
+  /** Returns the value of the completion; null repeats the invocation's. */
+  @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception;
+
+  /** As {@link Client#session}; called on another thread. */
+  default String session() {
+    return "";
+  }
+
+  /**
+   * Registers, sets, counters, lists and queues: each operation is one call.
+   *
+   * @param read the call that reads
+   */
+  record Data(String scope, String read) implements WorkloadCalls {
+    @Override
+    public void setUp(OperationClient client) throws Exception {
+      var _ = client.call(read, scope + "-" + SET_UP, null);
+    }
+
+    @Override
+    public @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception {
+      String f = operation.f().equals("read") ? read : operation.f();
+      String key = scope + "-" + Objects.requireNonNullElse(operation.key(), "set");
+      Object answer = client.call(f, key, operation.value());
+      return switch (f) {
+        case "read", "dequeue" -> Answers.plain(answer);
+        case "count" -> Answers.plain(answer == null ? 0 : answer);
+        case "elements", "list" -> Answers.list(answer);
+        default -> null;
+      };
+    }
+  }
+
+  /** Transactions: the client gets steps {@code [f, key, value]}, and fills in those that read. */
+  record Transactions(String scope, String f) implements WorkloadCalls {
+    @Override
+    public void setUp(OperationClient client) throws Exception {
+      var _ = carryOut(client, new Operation(f, null, List.of(List.of("r", SET_UP, Nil.NIL))));
+    }
+
+    @Override
+    public Object carryOut(OperationClient client, Operation operation) throws Exception {
+      List<?> steps = (List<?>) Objects.requireNonNull(operation.value());
+      Object answer =
+          client.call(f, scope, steps.stream().map(step -> sent((List<?>) step)).toList());
+      List<?> answers = Answers.list(answer);
+      List<Object> done = new ArrayList<>();
+      for (int i = 0; i < steps.size(); i++) {
+        List<?> step = (List<?>) steps.get(i);
+        if (answers.size() != steps.size()
+            || !(answers.get(i) instanceof List<?> said)
+            || said.size() != 3) {
+          throw Answers.wrong("all steps of the transaction", answer);
+        }
+        done.add(step.getFirst().equals("r") ? List.of("r", step.get(1), said.getLast()) : step);
+      }
+      return done;
+    }
+
+    private List<@Nullable Object> sent(List<?> step) {
+      List<@Nullable Object> sent = new ArrayList<>();
+      sent.add(step.getFirst());
+      sent.add(scope + "-" + step.get(1));
+      sent.add(step.getLast() == Nil.NIL ? null : step.getLast());
+      return sent;
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.assay.systems.nats;
+
+import dev.assay.plugin.InstalledSystem;
+import dev.assay.plugin.NotDoneException;
+import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.KeyValue;
+import io.nats.client.api.KeyValueConfiguration;
+import io.nats.client.api.KeyValueEntry;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers, counters and lists in a key-value bucket. What a replica answers may be old, so every
+ * operation that looks at a value writes under the condition of its revision: a read writes the
+ * same value again.
+ */
+final class BucketCalls {
+  private static final String BUCKET = "assay";
+  private static final String ABSENT = "-";
+  private static final int WRONG_REVISION = 10071;
+  private static final int MOST_ATTEMPTS = 5;
+
+  private final Connection connection;
+  private final int replicas;
+  private @Nullable KeyValue opened;
+
+  BucketCalls(Connection connection, int replicas) {
+    this.connection = connection;
+    this.replicas = replicas;
+  }
+
+  @Nullable Object call(String f, String key, @Nullable Object value)
+      throws IOException, JetStreamApiException {
+    KeyValue bucket = bucket(InstalledSystem.isSetUp(key));
+    if (f.equals("write")) {
+      return bucket.put(key, String.valueOf(value));
+    }
+    if (value instanceof List<?> pair) {
+      String expected = pair.getFirst().toString();
+      if (!update(bucket, key, old -> old.equals(expected) ? pair.getLast().toString() : old)
+          .equals(expected)) {
+        throw new NotDoneException(NotDoneException.MISMATCH);
+      }
+      return null;
+    }
+    UnaryOperator<String> change =
+        switch (f) {
+          case "increase" ->
+              old -> old.equals(ABSENT) ? "1" : Long.toString(Long.parseLong(old) + 1);
+          case "append" -> old -> (old.equals(ABSENT) ? "" : old + " ") + value;
+          default -> old -> old;
+        };
+    String before = update(bucket, key, change);
+    return before.equals(ABSENT) ? null : f.equals("list") ? List.of(before.split(" ")) : before;
+  }
+
+  private KeyValue bucket(boolean create) throws IOException, JetStreamApiException {
+    try {
+      if (opened == null) {
+        opened = connection.keyValue(BUCKET);
+      }
+      return opened;
+    } catch (IOException e) {
+      if (create && StreamCalls.noSuchStream(e.getCause())) {
+        connection
+            .keyValueManagement()
+            .create(KeyValueConfiguration.builder().name(BUCKET).replicas(replicas).build());
+      }
+      throw new NotDoneException("no bucket: " + e.getMessage());
+    }
+  }
+
+  /** Returns the value that was replaced. Every attempt before the last was refused for certain. */
+  private static String update(KeyValue bucket, String key, UnaryOperator<String> change)
+      throws IOException, JetStreamApiException {
+    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+      KeyValueEntry entry = get(bucket, key);
+      String old = entry == null ? ABSENT : String.valueOf(entry.getValueAsString());
+      try {
+        bucket.update(key, change.apply(old), entry == null ? 0 : entry.getRevision());
+        return old;
+      } catch (JetStreamApiException refused) {
+        if (refused.getApiErrorCode() != WRONG_REVISION) {
+          throw refused;
+        }
+      }
+    }
+    throw new NotDoneException(NotDoneException.CONTENDED);
+  }
+
+  private static @Nullable KeyValueEntry get(KeyValue bucket, String key) throws NotDoneException {
+    try {
+      return bucket.get(key);
+    } catch (IOException | JetStreamApiException e) {
+      throw new NotDoneException("nothing was read: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package dev.assay.systems.nats;
+
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.InstalledServer;
+import dev.assay.plugin.InstalledSystem;
+import dev.assay.plugin.OperationClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** A cluster of {@code nats-server} with JetStream. */
+public final class NatsSystem extends InstalledSystem {
+  private static final String ROUTE = "route";
+  private static final String JETSTREAM = "jetstream.";
+  private static final int MOST_REPLICAS = 5;
+
+  private static final String UNSYNCED =
+      "JetStream acknowledges a write before it is on the disk, and syncs every two minutes: a loss"
+          + " of power can take acknowledged writes, or the whole stream. From 2.10 on there is"
+          + " --set jetstream.sync_interval=always.";
+
+  private static final String SAME_REVISION =
+      "Up to 2.9.20 a cluster checks the expected revision before it replicates a write and not"
+          + " again, so that several updates of one revision all succeed, without any fault"
+          + " (nats-server issue 4320).";
+
+  private static final Pattern UP_TO_2_9_20 =
+      Pattern.compile("(?<![\\d.])2\\.([0-8]\\.\\d+|9\\.(1?\\d|20))\\b");
+
+  /** As many as there are nodes; of a cluster that runs already, the usual number. */
+  private volatile int replicas = 3;
+
+  /** For {@link java.util.ServiceLoader}. */
+  public NatsSystem() {
+    super(new InstalledServer("nats-server", "nats-server"), NatsClient.OPERATIONS);
+  }
+
+  @Override
+  public String name() {
+    return "nats";
+  }
+
+  @Override
+  public List<String> peerPorts() {
+    return List.of(ROUTE);
+  }
+
+  @Override
+  public long recoveryMillis() {
+    return 60_000;
+  }
+
+  /** An election begins after 4 to 9 s, which cannot be set, and may need several rounds. */
+  @Override
+  public long failoverMillis(Map<String, String> settings) {
+    return 30_000;
+  }
+
+  @Override
+  public Map<String, String> unsupportedActions() {
+    Map<String, String> unsupported =
+        withoutClocks("NATS, written in Go, asks the kernel for the time, past every library");
+    unsupported.put(
+        ActionKind.DISK_ERROR.word(),
+        "it may wait for a sync, and JetStream syncs every two minutes");
+    return unsupported;
+  }
+
+  @Override
+  public Map<String, String> knownHoles() {
+    return knownHoles("");
+  }
+
+  /** A version that cannot be read may be an old one. */
+  @Override
+  public Map<String, String> knownHoles(String version) {
+    boolean old = !version.matches(".*\\d+\\.\\d+.*") || UP_TO_2_9_20.matcher(version).find();
+    String ofBuckets = old ? SAME_REVISION + " Besides, " + UNSYNCED : UNSYNCED;
+    return Map.of(
+        "linearizable",
+        ofBuckets,
+        "counter",
+        ofBuckets,
+        "append",
+        ofBuckets,
+        "durable",
+        UNSYNCED,
+        "queue",
+        UNSYNCED);
+  }
+
+  @Override
+  protected List<String> configure(NodePlan plan, String host) throws IOException {
+    if (plan.numbers().size() > MOST_REPLICAS) {
+      throw new IllegalArgumentException("a stream has at most 5 replicas: give fewer --nodes");
+    }
+    replicas = plan.numbers().size();
+    StringBuilder text = new StringBuilder(serverLines(plan.name(), host, plan.clientPort()));
+    List<String> routes = new ArrayList<>();
+    plan.peers()
+        .forEach((node, ports) ->
+            routes.add("\"nats://" + plan.hosts().get(node) + ":" + ports.get(ROUTE) + "\""));
+    if (!routes.isEmpty()) {
+      text.append(
+          clusterLines(
+              host, Objects.requireNonNull(plan.listen().get(ROUTE)), String.join(", ", routes)));
+    }
+    StringBuilder jetstream =
+        new StringBuilder("jetstream {\nstore_dir: data\nmax_file_store: 1G\n");
+    program
+        .own(
+            plan.settings(),
+            Set.of("server_name", "listen", "port", "cluster", "jetstream", "jetstream.store_dir"))
+        .forEach((key, value) ->
+            (key.startsWith(JETSTREAM) ? jetstream : text)
+                .append(key.replace(JETSTREAM, "") + ": " + value + "\n"));
+    Files.writeString(plan.folder().resolve("nats.conf"), text.append(jetstream).append("}\n"));
+    return List.of(program.word(plan.settings()), "-c", "nats.conf");
+  }
+
+  @Override
+  public NodeStatus statusOf(String host, int port) {
+    return ServerStatus.ask(host, port);
+  }
+
+  @Override
+  protected OperationClient open(String node, Function<String, String> address)
+      throws IOException, InterruptedException {
+    return new NatsClient(address.apply(node), replicas);
+  }
+
+  private static String serverLines(String name, String host, int port) {
+    return """
+    server_name: %s
+    listen: "%s:%s"
+    accounts {
+      APP { jetstream: enabled, users: [{user: app, password: app}] }
+      SYS { users: [{user: sys, password: sys}] }
+    }
+    system_account: SYS
+    no_auth_user: app
+    """
+        .formatted(name, host, port);
+  }
+
+  /**
+   * Servers tell each other where a third one listens, which would be a way around the proxy. So
+   * each advertises its port on an address at which it does not listen, and only the configured
+   * routes connect.
+   */
+  private static String clusterLines(String host, int port, String routes) {
+    return """
+    cluster {
+      name: assay
+      listen: "%s:%s"
+      advertise: "127.0.0.2:%<s"
+      no_advertise: true
+      routes: [%s]
+    }
+    """
+        .formatted(host, port, routes);
+  }
+}

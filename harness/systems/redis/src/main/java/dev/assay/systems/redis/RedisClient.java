@@ -1,0 +1,119 @@
+package dev.assay.systems.redis;
+
+import dev.assay.plugin.NotDoneException;
+import dev.assay.plugin.OperationClient;
+import java.io.IOException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.ClientSetInfoConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisProtocol;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Each operation is one script on a master, followed by {@code WAIT}. Every script writes
+ * something, so that reads and refusals too count only once the replicas have all that they saw.
+ * With too few replicas the outcome is unknown.
+ */
+final class RedisClient implements OperationClient {
+  static final Set<String> OPERATIONS =
+      Set.of(
+          "read",
+          "write",
+          "cas",
+          "add",
+          "elements",
+          "increase",
+          "count",
+          "append",
+          "list",
+          "enqueue",
+          "dequeue",
+          "acquire",
+          "alive",
+          "release",
+          "fence",
+          "campaign",
+          "lead",
+          "resign",
+          "txn-lists",
+          "txn-registers");
+  static final int MILLIS = 2_000;
+  private static final long WAIT_MILLIS = 1_000;
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+  /** A refusal is its word after an exclamation mark. A lock is a lease of two seconds. */
+  private static final String SCRIPT =
+      """
+      local f, key, value, call = ARGV[1], KEYS[1], cjson.decode(ARGV[2]), redis.call
+      call('INCR', 'assay-operations')
+      local function is(expected) return tonumber(call('GET', key)) == expected end
+      if f == 'read' or f == 'count' then return call('GET', key)
+      elseif f == 'write' then call('SET', key, value)
+      elseif f == 'cas' then
+        if not is(value[1]) then return '!mismatch' end
+        call('SET', key, value[2])
+      elseif f == 'add' then call('SADD', key, value)
+      elseif f == 'elements' then return call('SMEMBERS', key)
+      elseif f == 'increase' then call('INCR', key)
+      elseif f == 'append' or f == 'enqueue' then call('RPUSH', key, value)
+      elseif f == 'list' then return call('LRANGE', key, 0, -1)
+      elseif f == 'dequeue' then return call('LPOP', key)
+      elseif f == 'acquire' or f == 'lead' then
+        if not call('SET', key, value, 'NX', 'PX', 2000) then return '!held' end
+        return call('INCR', key .. '-token')
+      elseif f == 'alive' then
+        if not is(value) then return '!expired' end
+      elseif f == 'release' or f == 'resign' then
+        if is(value) then call('DEL', key) end
+      elseif f == 'fence' then
+        if tonumber(call('GET', key) or 0) > value then return '!fenced' end
+        call('SET', key, value)
+      elseif f == 'txn-lists' or f == 'txn-registers' then
+        for _, step in ipairs(value) do
+          if step[1] == 'append' then call('RPUSH', step[2], step[3])
+          elseif step[1] == 'w' then call('SET', step[2], step[3])
+          elseif f == 'txn-lists' then step[3] = call('LRANGE', step[2], 0, -1)
+          else step[3] = call('GET', step[2]) end
+        end
+        return value
+      end
+      """;
+
+  private final Jedis master;
+  private final int awaited;
+
+  RedisClient(String address, int awaited) {
+    this.master = connect(HostAndPort.from(address), MILLIS);
+    this.awaited = awaited;
+  }
+
+  static Jedis connect(HostAndPort address, int millis) {
+    return new Jedis(
+        address,
+        DefaultJedisClientConfig.builder()
+            .timeoutMillis(millis)
+            .protocol(RedisProtocol.RESP2)
+            .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
+            .build());
+  }
+
+  @Override
+  public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {
+    Object answer = master.eval(SCRIPT, 1, key, f, MAPPER.writeValueAsString(value));
+    if (awaited > 0 && master.waitReplicas(awaited, WAIT_MILLIS) < awaited) {
+      throw new IOException("WAIT: fewer than " + awaited + " replicas have it");
+    }
+    if (answer instanceof String word && word.startsWith("!")) {
+      throw new NotDoneException(word.substring(1));
+    }
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    master.close();
+  }
+}

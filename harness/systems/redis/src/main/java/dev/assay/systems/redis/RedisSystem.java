@@ -1,0 +1,234 @@
+package dev.assay.systems.redis;
+
+import dev.assay.checker.txn.Consistency;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.InstalledServer;
+import dev.assay.plugin.InstalledSystem;
+import dev.assay.plugin.OperationClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** {@code redis-server} on each node, once as a server and once as its Sentinel. */
+public final class RedisSystem extends InstalledSystem {
+  private static final String SENTINEL = "sentinel";
+  private static final String WAIT = "wait";
+  private static final Path SHELL = Path.of("/bin/sh");
+  private static final int STATUS_MILLIS = 500;
+
+  private static final String FAILOVER =
+      "WAIT says that replicas have received a write, not that the next master is one of them. A"
+          + " Sentinel may promote another replica, and the old master goes on until it is told;"
+          + " its writes are then thrown away. A master that comes back with fewer data takes them"
+          + " from its replicas too.";
+
+  /** The nodes by the hosts that they announce. */
+  private final Map<String, String> nodes = new ConcurrentHashMap<>();
+
+  private volatile int awaited;
+
+  /** For {@link java.util.ServiceLoader}. */
+  public RedisSystem() {
+    super(new InstalledServer("redis-server", "redis-server"), RedisClient.OPERATIONS);
+  }
+
+  @Override
+  public String name() {
+    return "redis";
+  }
+
+  @Override
+  public List<String> peerPorts() {
+    return List.of(SENTINEL);
+  }
+
+  @Override
+  public boolean connectsFromOwnAddress() {
+    return true;
+  }
+
+  /** A Sentinel that was paused does nothing for 30 s. */
+  @Override
+  public long recoveryMillis() {
+    return 75_000;
+  }
+
+  /** Clients need the master itself: a majority that they reach need not serve them. */
+  @Override
+  public long failoverMillis(Map<String, String> settings) {
+    return 0;
+  }
+
+  @Override
+  public Map<String, String> unsupportedActions() {
+    return withoutClocks("redis-server hangs at its start when libfaketime is loaded");
+  }
+
+  @Override
+  public String consistency() {
+    return Consistency.STRICT_SERIALIZABLE.word();
+  }
+
+  @Override
+  public Optional<Image> image(Map<String, String> settings) {
+    return program.image(settings, SHELL);
+  }
+
+  @Override
+  public Map<String, String> knownHoles() {
+    return Stream.concat(
+            Consistency.names().stream(),
+            Stream.of(
+                "linearizable",
+                "durable",
+                "counter",
+                "append",
+                "queue",
+                "mutual-exclusion",
+                "fenced",
+                "one-leader"))
+        .collect(Collectors.toMap(name -> name, _ -> FAILOVER));
+  }
+
+  /** Both write down in their files who the master is, so these are written once. */
+  @Override
+  protected List<String> configure(NodePlan plan, String host) throws IOException {
+    Map<String, String> settings =
+        program.own(plan.settings(), Set.of("bind", "port", "dir", "replicaof"));
+    int majority = plan.numbers().size() / 2 + 1;
+    String wait = Objects.requireNonNullElse(settings.remove(WAIT), Integer.toString(majority - 1));
+    if (!wait.matches("[0-8]") || Integer.parseInt(wait) > plan.peers().size()) {
+      throw new IllegalArgumentException(
+          "--set wait is from 0 to the number of replicas, not " + wait);
+    }
+    awaited = Integer.parseInt(wait);
+    plan.hosts().forEach((node, announced) -> nodes.put(announced, node));
+    if (!Files.exists(plan.folder().resolve("redis.conf"))) {
+      String own = Objects.requireNonNull(plan.hosts().get(plan.name()));
+      String common = commonLines(host, own);
+      Files.createDirectories(plan.folder().resolve("data"));
+      Files.writeString(plan.folder().resolve("sentinel.conf"), common + sentinel(plan, majority));
+      StringBuilder server = new StringBuilder(common + serverLines(plan.clientPort(), own));
+      server.append(plan.number() == 1 ? "" : "replicaof " + server(plan, "n1") + "\n");
+      settings.forEach((key, value) -> server.append(key + " " + value + "\n"));
+      Files.writeString(plan.folder().resolve("redis.conf"), server);
+    }
+    return List.of(
+        SHELL.toString(),
+        "-c",
+        "\"$0\" sentinel.conf --sentinel & exec \"$0\" redis.conf",
+        program.word(plan.settings()));
+  }
+
+  /** It is told of all others, which it would take ten seconds to find. */
+  private static String sentinel(NodePlan plan, int majority) {
+    StringBuilder text =
+        new StringBuilder(
+            watchLines(
+                Objects.requireNonNull(plan.listen().get(SENTINEL)),
+                Objects.requireNonNull(plan.hosts().get(plan.name())),
+                id(plan, plan.name()),
+                server(plan, "n1"),
+                majority));
+    plan.numbers().keySet().stream()
+        .filter(node -> !node.equals("n1"))
+        .forEach(node -> text.append("sentinel known-replica assay " + server(plan, node) + "\n"));
+    plan.peers()
+        .forEach((node, ports) ->
+            text.append(
+                "sentinel known-sentinel assay %s %s %s\n"
+                    .formatted(plan.hosts().get(node), ports.get(SENTINEL), id(plan, node))));
+    return text.toString();
+  }
+
+  private static String id(NodePlan plan, String node) {
+    return String.format(Locale.ROOT, "%040d", plan.numbers().get(node));
+  }
+
+  /** In containers all nodes have the same port. */
+  private static String server(NodePlan plan, String node) {
+    return plan.hosts().get(node)
+        + " "
+        + plan.peers().getOrDefault(node, Map.of()).getOrDefault("client", plan.clientPort());
+  }
+
+  @Override
+  public NodeStatus statusOf(String host, int port) {
+    try (Jedis server = RedisClient.connect(new HostAndPort(host, port), STATUS_MILLIS)) {
+      String said = server.info("replication");
+      String mode =
+          said.contains("role:master")
+              ? "leader"
+              : said.contains("master_link_status:up") ? "follower" : "looking";
+      return new NodeStatus(true, mode, -1, said.strip().replaceAll("\\s+", " "));
+    } catch (JedisException e) {
+      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** A client works with the master that its node's Sentinels have last named to that node. */
+  @Override
+  protected OperationClient open(String node, Function<String, String> address) throws IOException {
+    List<Object> role;
+    try (Jedis own =
+        RedisClient.connect(HostAndPort.from(address.apply(node)), RedisClient.MILLIS)) {
+      role = own.role();
+    }
+    String master = role.getFirst().equals("master") ? node : nodes.get(role.get(1).toString());
+    if (master == null) {
+      throw new IOException(
+          node + " is a replica: of a cluster that runs already, name the master alone");
+    }
+    return new RedisClient(address.apply(master), awaited);
+  }
+
+  private static String commonLines(String host, String announced) {
+    return """
+    bind %s
+    bind-source-addr %s
+    protected-mode no
+    set-proc-title no
+    """
+        .formatted(host, announced);
+  }
+
+  /** As durable as Redis can be, so that what is lost is lost by a failover. */
+  private static String serverLines(int port, String announced) {
+    return """
+    port %s
+    replica-announce-ip %s
+    dir data
+    save ""
+    appendonly yes
+    appendfsync always
+    repl-diskless-sync-delay 0
+    """
+        .formatted(port, announced);
+  }
+
+  private static String watchLines(
+      int port, String announced, String id, String master, int quorum) {
+    return """
+    port %s
+    sentinel announce-ip %s
+    sentinel myid %s
+    sentinel monitor assay %s %s
+    sentinel down-after-milliseconds assay 500
+    sentinel failover-timeout assay 2000
+    """
+        .formatted(port, announced, id, master, quorum);
+  }
+}

@@ -1,0 +1,92 @@
+package dev.assay.workloads;
+
+import dev.assay.checker.history.Nil;
+import dev.assay.core.generator.Dice;
+import dev.assay.core.generator.Generators;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Transactions of a few steps {@code [f, key, value]}, which read ({@code r}) or change keys with
+ * fresh numbers. A few keys are in use at a time and the window moves on, so that transactions meet
+ * and lists stay short. Only clients that know transactions carry them out: a tree has none that
+ * read.
+ *
+ * <p>A register is read before it is written: that tells the order of its versions, which a checker
+ * would have to search for otherwise.
+ *
+ * <p>An operation's key is that of its first change, so that the final phase knows what to read.
+ *
+ * @param change {@code append} for lists, {@code w} for registers
+ */
+record TransactionWorkload(String name, String change) implements Workload {
+  private static final String TXN = "txn";
+  private static final int MOST_STEPS = 4;
+  private static final int ACTIVE_KEYS = 5;
+  private static final int CHANGES_PER_KEY = 32;
+
+  @Override
+  public List<String> kinds() {
+    return List.of(TXN);
+  }
+
+  @Override
+  public Generator setUp() {
+    return Generators.once(SessionClient.SET_UP);
+  }
+
+  @Override
+  public Generator main(Seed seed, int concurrency) {
+    return new Transactions(new Dice(seed), change, 0);
+  }
+
+  @Override
+  public Generator finalReads(List<String> keys) {
+    return Generators.eachNode(
+        Generators.concat(
+            keys.stream()
+                .map(key -> TreeWorkload.untilOk(new Operation(TXN, key, List.of(read(key)))))
+                .toList()));
+  }
+
+  private static List<Object> read(String key) {
+    return List.of("r", key, Nil.NIL);
+  }
+
+  @Override
+  public Client client(Coordination session) {
+    throw new IllegalArgumentException(name + " needs a client that knows transactions");
+  }
+
+  private record Transactions(Dice dice, String change, long nextValue)
+      implements TreeWorkload.Eager {
+    @Override
+    public Step step(Context context, int process, RandomGenerator random) {
+      List<List<Object>> steps = new ArrayList<>();
+      long value = nextValue;
+      String changed = null;
+      for (int left = 1 + random.nextInt(MOST_STEPS); left > 0; left--) {
+        String key = "k" + (nextValue / CHANGES_PER_KEY + random.nextInt(ACTIVE_KEYS));
+        if (random.nextBoolean()) {
+          steps.add(read(key));
+        } else {
+          if (change.equals("w")) {
+            steps.add(read(key));
+          }
+          steps.add(List.of(change, key, value++));
+          changed = changed == null ? key : changed;
+        }
+      }
+      return new Step(
+          new Operation(TXN, changed, steps), new Transactions(dice.next(), change, value));
+    }
+  }
+}
