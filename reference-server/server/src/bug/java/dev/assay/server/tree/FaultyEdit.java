@@ -57,7 +57,7 @@ final class FaultyEdit extends Edit {
     if (!bugs.contains(SeededBug.SEQUENCE_REUSED)) {
       return super.nextNumber(prefix, parent);
     }
-    long number = parent.children().size();
+    long number = parent.children();
     while (tree().find(prefix + tenDigits(number)) != null) {
       number++;
     }

@@ -5,13 +5,12 @@ import dev.assay.server.bytes.ByteReader;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** Reads a snapshot with seeded bugs. */
 final class FaultySnapshotReader extends SnapshotReader {
   private final Set<SeededBug> bugs;
-  private @Nullable State soFar;
+  private boolean begun;
 
   FaultySnapshotReader(Iterator<byte[]> chunks, Set<SeededBug> bugs) {
     super(chunks);
@@ -43,19 +42,17 @@ final class FaultySnapshotReader extends SnapshotReader {
     try {
       return super.read();
     } catch (IllegalArgumentException notWhole) {
-      State part = soFar;
-      if (part == null || !bugs.contains(SeededBug.SNAPSHOT_CUT_OFF)) {
+      if (!begun || !bugs.contains(SeededBug.SNAPSHOT_CUT_OFF)) {
         throw notWhole;
       }
-      return part;
+      return soFar();
     }
   }
 
   @Override
-  State withNode(State state, ByteReader reader, boolean full) {
-    State more = super.withNode(state, reader, full);
-    soFar = more;
-    return more;
+  void readNode(ByteReader reader, boolean full) {
+    super.readNode(reader, full);
+    begun = true;
   }
 
   /** As if the children of each node had been created at once with it. */
@@ -65,8 +62,7 @@ final class FaultySnapshotReader extends SnapshotReader {
       Znode node = entry.getValue();
       forgotten =
           forgotten.plus(
-              entry.getKey(),
-              node.withChildren(node.children(), node.czxid(), node.children().size()));
+              entry.getKey(), node.withChildren(node.children(), node.czxid(), node.children()));
     }
     return new Tree(forgotten, tree.passing());
   }

@@ -52,8 +52,12 @@ public final class ByteReader {
   public String string() {
     int length = length();
     int at = take(length, "text");
+    String text = new String(source.array(), at, length, StandardCharsets.UTF_8);
     try {
-      return StandardCharsets.UTF_8.newDecoder().decode(source.slice(at, length)).toString();
+      // What is malformed was replaced by this letter, which may also stand for itself.
+      return text.indexOf('\ufffd') < 0
+          ? text
+          : StandardCharsets.UTF_8.newDecoder().decode(source.slice(at, length)).toString();
     } catch (CharacterCodingException malformed) {
       throw new IllegalArgumentException(
           "no UTF-8 in the " + length + " bytes at " + at, malformed);

@@ -1,6 +1,7 @@
 package dev.assay.server.env;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * One flat directory of byte files. Calls take effect in the order in which they are made, for this
@@ -11,6 +12,14 @@ import java.util.List;
 public interface Disk {
   /** Appends to a file, creating it when absent. */
   void append(String file, byte[] bytes);
+
+  /**
+   * The same, with bytes that are asked for as late as possible: at once, or when the events that
+   * came together with this one are handled, so that one write and one sync serve them all.
+   */
+  default void append(String file, Supplier<byte[]> bytes) {
+    append(file, bytes.get());
+  }
 
   /** Cuts a file to a size that is not above its present one. */
   void truncate(String file, long size);

@@ -84,6 +84,11 @@ public class Storage {
     wal.whenDurable(action);
   }
 
+  /** Where the log ended when its last sync was asked for that is done. */
+  public long durableZxid() {
+    return wal.durableZxid();
+  }
+
   /** Whether the disk is so far behind that what it has not written takes too much memory. */
   public boolean diskBehind() {
     return wal.behind() > budget.historyBytes();

@@ -36,6 +36,9 @@ class Wal {
   private long writtenCount;
   private long durableCount;
 
+  /** The last zxid of the durable records. */
+  private long durableZxid;
+
   /** How much room the entries take that are not durable. */
   private long behind;
 
@@ -51,7 +54,11 @@ class Wal {
   /** What holds after all records that were handed to the disk. */
   private LogState written;
 
-  record Segment(long number, long lastZxid) {}
+  record Segment(long number, long lastZxid, String file) {
+    Segment(long number, long lastZxid) {
+      this(number, lastZxid, Wal.file(number));
+    }
+  }
 
   /** A record that was not handed to the disk yet; {@code kept} if it is an entry. */
   private record Appended(LogRecord record, @Nullable KeptEntry kept) {}
@@ -130,6 +137,10 @@ class Wal {
     write();
   }
 
+  long durableZxid() {
+    return durableZxid;
+  }
+
   /** How many bytes of entries the disk is behind. */
   long behind() {
     return behind;
@@ -156,6 +167,7 @@ class Wal {
     if (!busy()) {
       beginning = false;
       durableCount = writtenCount;
+      durableZxid = written.lastZxid();
       for (KeptEntry written : writing) {
         written.readable();
         behind -= written.size();
@@ -180,10 +192,8 @@ class Wal {
       return;
     }
     Segment segment = segments.getLast();
-    byte[] bytes = batch(segment.number());
-    disk.append(file(segment.number()), bytes);
-    size += bytes.length;
-    syncs.add(disk.sync(file(segment.number())));
+    disk.append(segment.file(), () -> batch(segment.number()));
+    syncs.add(disk.sync(segment.file()));
   }
 
   private byte[] batch(long segment) {
@@ -201,6 +211,7 @@ class Wal {
       written = written.after(next.record());
       writtenCount++;
     }
+    size += length;
     ByteBuffer bytes = ByteBuffer.allocate(length);
     frames.forEach(bytes::put);
     return bytes.array();

@@ -56,7 +56,7 @@ class Clients {
     Connection connection = table.find(id);
     if (connection == null) {
       connect(id, request);
-    } else if (connection.open()) {
+    } else if (connection.open() && active) {
       touches.add(connection.session());
       pipeline.accept(connection, request);
     } else {
@@ -96,8 +96,20 @@ class Clients {
     pipeline.barrierReached(token);
   }
 
+  /** The node serves: what was open when it ceased to is asked for again, then what came since. */
   void activate() {
     active = true;
+    pipeline.askAgain();
+    table.all().forEach(this::takeEarly);
+  }
+
+  /**
+   * The node has lost its leader or its quorum. Open sessions keep their connections, and what they
+   * ask for waits until {@link #activate} or {@link #deactivate}.
+   */
+  void suspend() {
+    active = false;
+    table.all().stream().filter(connection -> !connection.open()).forEach(table::end);
   }
 
   /** Ends all connections: what they wait for may never come. */
@@ -210,8 +222,12 @@ class Clients {
         new ClientReply.Connected(session, timeoutMillis, connection.password, readOnly()));
     touches.add(session);
     touches.flush();
-    while (connection.open() && !connection.early().isEmpty()) {
-      pipeline.accept(connection, connection.early().remove());
+    takeEarly(connection);
+  }
+
+  private void takeEarly(Connection connection) {
+    while (active && connection.open() && !connection.early().isEmpty()) {
+      on(connection.id, connection.early().remove());
     }
   }
 

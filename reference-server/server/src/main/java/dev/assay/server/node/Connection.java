@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A client's connection: new, then opening (its session's opening is submitted), then open, then
- * ended. What the client sends while it is opening is kept for later.
+ * ended. What the client sends while it is opening, or during an election, is kept for later.
  */
 final class Connection {
   final long id;
@@ -67,7 +67,7 @@ final class Connection {
     return ended;
   }
 
-  /** What came before the session was open, in its order. */
+  /** What came while it could not be taken, in its order. */
   ArrayDeque<ClientRequest> early() {
     return early;
   }

@@ -150,6 +150,21 @@ class Pipeline {
     table.end(connection);
   }
 
+  /**
+   * Asks a new leader for all that the old one has not answered. A write keeps its number, so if
+   * both have ordered it, the second one is out of turn and does nothing.
+   */
+  void askAgain() {
+    for (Connection connection : table.all()) {
+      for (PendingRequest.Write write : List.copyOf(connection.submitted())) {
+        broadcast.submit(encoded(connection, write.sequence, write.request));
+      }
+    }
+    List<Round> open = List.copyOf(rounds.values());
+    rounds.clear();
+    open.forEach(round -> confirm(round.connection(), round.sync()));
+  }
+
   /** Forgets the quorum rounds: they will not be done. */
   void clear() {
     rounds.clear();
@@ -168,14 +183,14 @@ class Pipeline {
           case Request.Single single -> List.of(single);
           default -> List.of(new Request.Refused(Code.BAD_ARGUMENTS));
         };
-    List<Request.Single> prepared =
-        parts.stream().map(each -> authentication.prepared(each, connection.identities())).toList();
-    for (int index = 0; index < prepared.size(); index++) {
+    List<Request.Single> prepared = new ArrayList<>(parts.size());
+    for (int index = 0; index < parts.size(); index++) {
+      prepared.add(authentication.prepared(parts.get(index), connection.identities()));
       // In a multi, what is refused waits for its turn, where all nodes understand that.
       Code code = EnvelopeCodec.obstacle(prepared.get(index), machine.state().level(), multi);
       if (code != Code.OK) {
         Result refusal =
-            multi ? Result.MultiFailed.at(index, prepared.size(), code) : new Result.Failed(code);
+            multi ? Result.MultiFailed.at(index, parts.size(), code) : new Result.Failed(code);
         local(connection, xid, () -> refusal);
         return;
       }

@@ -30,6 +30,9 @@ public final class ServerNode implements Node {
   /** So many are deleted at once; the others are found the next time. */
   private static final int MOST_CONTAINERS = 10_000;
 
+  /** Clients wait through an election for half a tick, and no longer than this. */
+  private static final long MOST_ELECTION_NANOS = 1_000 * NANOS_PER_MILLI;
+
   private final Env env;
   private final StateMachine machine;
   private final AtomicBroadcast broadcast;
@@ -42,6 +45,7 @@ public final class ServerNode implements Node {
   private final long containerNanos;
   private final int level;
   private long timer = NO_TIMER;
+  private long patience = NO_TIMER;
   private long containersSeen;
   private long lastSealMillis;
   private boolean halted;
@@ -81,6 +85,7 @@ public final class ServerNode implements Node {
       case Event.ClientGone(var connection) -> served().gone(connection);
       case Event.TimerFired(var token) when readOnly.awaits(token) -> readOnly.start();
       case Event.TimerFired(var token) when token == timer -> beat();
+      case Event.TimerFired(var token) when token == patience -> clients.deactivate();
       case Event.TimerFired _,
           Event.LinkUp _,
           Event.LinkAccepted _,
@@ -244,6 +249,8 @@ public final class ServerNode implements Node {
       if (readOnly.readers() != null) {
         readOnly.await();
       }
+      // Their watches would miss what has changed, and their writes may be in it.
+      clients.deactivate();
       machine.forget();
       machine.restore(position, chunks);
     }
@@ -251,7 +258,7 @@ public final class ServerNode implements Node {
     @Override
     public void active(boolean leader, long epoch) {
       readOnly.end();
-      clients.activate();
+      env.cancelTimer(patience);
       if (leader) {
         expiry.lead(machine.state().sessions().values(), sessionClock.getAsLong());
       } else {
@@ -259,6 +266,7 @@ public final class ServerNode implements Node {
       }
       env.cancelTimer(timer);
       timer = env.timer(beatNanos);
+      clients.activate();
     }
 
     @Override
@@ -266,7 +274,8 @@ public final class ServerNode implements Node {
       env.cancelTimer(timer);
       expiry.follow();
       touches.clear();
-      clients.deactivate();
+      clients.suspend();
+      patience = env.timer(Math.min(beatNanos, MOST_ELECTION_NANOS));
       readOnly.await();
     }
 

@@ -4,9 +4,9 @@ import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.Decoded;
-import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPromise;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection, on the channel's thread. It is read from only while the client may go
- * on: not between its connect request and the answer, not with too much outstanding, and not while
- * it does not take its answers.
+ * One client's connection. It is read from only while the client may go on: not between its connect
+ * request and the answer, not with too much outstanding, and not while it does not take its
+ * answers.
  */
-final class ClientHandler extends ChannelDuplexHandler {
+final class ClientHandler extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
   private static final long MAX_UNSENT_BYTES = 64 << 20;
 
@@ -29,10 +29,12 @@ final class ClientHandler extends ChannelDuplexHandler {
 
   private final ClientCodec codec = new ClientCodec();
   private final Clients.Connection receiver;
+  private final Channel channel;
+  private final Outbox out;
   private final RequestMemory all;
   private final ClientView view;
   private final int strangerMillis;
-  private Runnable later = () -> {};
+  private final Runnable later = this::readOn;
   private int counted;
   private boolean connectSeen;
   private boolean connectAnswered;
@@ -41,14 +43,21 @@ final class ClientHandler extends ChannelDuplexHandler {
   /**
    * For one connection.
    *
-   * @param receiver is told what the client does, on the channel's thread
+   * @param receiver is told what the client does
    * @param all what this client and all others have asked for
    * @param view is told what goes on
    * @param strangerMillis it is ended when it says nothing for so long
    */
   ClientHandler(
-      Clients.Connection receiver, RequestMemory all, ClientView view, int strangerMillis) {
+      Clients.Connection receiver,
+      Channel channel,
+      Outbox out,
+      RequestMemory all,
+      ClientView view,
+      int strangerMillis) {
     this.receiver = receiver;
+    this.channel = channel;
+    this.out = out;
     this.all = all;
     this.view = view;
     this.strangerMillis = strangerMillis;
@@ -56,7 +65,6 @@ final class ClientHandler extends ChannelDuplexHandler {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    later = () -> readOn(context);
     var _ =
         context
             .executor()
@@ -86,13 +94,14 @@ final class ClientHandler extends ChannelDuplexHandler {
             request instanceof ClientRequest.Connect connect ? known(context, connect) : request;
         view.asked(known);
         receiver.request(known);
-        readOn(context);
+        readOn();
       }
       case Decoded.Sasl(byte[] answer) -> {
-        var _ = context.writeAndFlush(answer);
+        out.add(answer);
+        readOn();
       }
       case Decoded.Malformed(String reason) -> {
-        complain(context, reason);
+        complain(reason);
         var _ = context.close();
       }
     }
@@ -123,25 +132,20 @@ final class ClientHandler extends ChannelDuplexHandler {
     context.fireUserEventTriggered(event);
   }
 
-  @Override
-  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-    if (!(message instanceof ClientReply reply)) {
-      var _ = context.write(message, promise);
-      return;
-    }
+  void reply(ClientReply reply) {
     connectAnswered = true;
     view.answered(reply);
-    var _ = context.write(codec.encode(reply), promise);
-    if (context.channel().isOpen() && context.channel().bytesBeforeWritable() > MAX_UNSENT_BYTES) {
-      complain(context, "it has not taken " + MAX_UNSENT_BYTES + " bytes of answers");
-      var _ = context.close();
+    out.add(codec.encode(reply));
+    if (out.behind(MAX_UNSENT_BYTES)) {
+      complain("it has not taken " + MAX_UNSENT_BYTES + " bytes of answers");
+      out.close();
     }
-    readOn(context);
+    readOn();
   }
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    readOn(context);
+    readOn();
   }
 
   @Override
@@ -156,7 +160,7 @@ final class ClientHandler extends ChannelDuplexHandler {
     if (cause instanceof IOException) {
       LOG.debug("closing {}", context.channel(), cause);
     } else {
-      complain(context, String.valueOf(cause.getMessage()));
+      complain(String.valueOf(cause.getMessage()));
     }
     var _ = context.close();
   }
@@ -167,21 +171,21 @@ final class ClientHandler extends ChannelDuplexHandler {
     all.changed(bytes - before);
   }
 
-  private void readOn(ChannelHandlerContext context) {
-    if (context.channel().isActive()) {
+  private void readOn() {
+    if (channel.isActive()) {
       count(codec.outstandingBytes());
     }
     boolean mayGoOn =
         connectSeen == connectAnswered
             && !codec.saturated()
-            && context.channel().isWritable()
+            && channel.isWritable()
             && all.mayGoOn(later);
-    if (context.channel().config().isAutoRead() != mayGoOn) {
-      context.channel().config().setAutoRead(mayGoOn);
+    if (channel.config().isAutoRead() != mayGoOn) {
+      channel.config().setAutoRead(mayGoOn);
     }
   }
 
-  private static void complain(ChannelHandlerContext context, String why) {
-    COMPLAINTS.warn("closing a client at " + ClientView.host(context.channel()), why);
+  private void complain(String why) {
+    COMPLAINTS.warn("closing a client at " + ClientView.host(channel), why);
   }
 }

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.LongSummaryStatistics;
 
-/** What operators see of one client's connection. Only on the clients' one thread. */
+/** What operators see of one client's connection. Only on the loop's thread. */
 final class ClientView {
   private final Channel channel;
   final Traffic own = new Traffic();

@@ -1,7 +1,6 @@
 package dev.assay.server.runtime;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
@@ -11,31 +10,23 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.flow.FlowControlHandler;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.CharsetUtil;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The connections of clients. Called on the loop's thread, and events are handed in on it too;
- * which connections there are is known on the one thread of their channels.
- */
+/** The connections of clients. Only on the loop's thread, and events are handed in on it too. */
 final class Clients {
   private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
   private static final RareLog COMPLAINTS = new RareLog(LOG);
-  private static final int FLUSH_AFTER = 256;
   private static final long CLOSE_MILLIS = 5_000;
-  private static final long ANSWER_SECONDS = 10;
 
   /** So many connections more than there may be are there for the commands for people. */
   private static final int SPARE = 16;
@@ -45,9 +36,7 @@ final class Clients {
   private final NodeLoop loop;
   private final Consumer<Event> events;
   private final BiConsumer<ClientFrameDecoder.Asked, Consumer<String>> words;
-  private final Map<Long, Channel> known = new HashMap<>();
-
-  // Only on the thread of the channels.
+  private final Map<Long, Connection> known = new HashMap<>();
   private final RequestMemory requests = new RequestMemory(Runtime.getRuntime().maxMemory() / 16);
   private final Map<Channel, ClientView> open = new LinkedHashMap<>();
   private final Map<String, Integer> hosts = new HashMap<>();
@@ -86,29 +75,24 @@ final class Clients {
   }
 
   void reply(long connection, ClientReply reply) {
-    Channel channel = known.get(connection);
-    if (channel != null) {
-      var _ = channel.writeAndFlush(reply);
+    Connection to = known.get(connection);
+    if (to != null) {
+      to.handler.reply(reply);
     }
   }
 
   /** Closes after what was sent; a client that does not take it is cut off. */
   void close(long connection) {
-    Channel channel = known.remove(connection);
-    if (channel != null) {
-      closeAfter(channel, "");
+    Connection ended = known.remove(connection);
+    if (ended != null) {
+      ended.out.flush();
+      closeAfter(ended.channel, "");
     }
   }
 
-  /**
-   * Asks all connections, and what they did together, on their own thread; from any other. Throws
-   * {@link CompletionException} when that does not answer.
-   */
+  /** Asks all connections, and what they did together. */
   <T> T look(BiFunction<ClientView.Traffic, Collection<ClientView>, T> question) {
-    return CompletableFuture.supplyAsync(
-            () -> question.apply(traffic, open.values()), network.executor().next())
-        .orTimeout(ANSWER_SECONDS, SECONDS)
-        .join();
+    return question.apply(traffic, open.values());
   }
 
   private void accept(SocketChannel channel) {
@@ -138,17 +122,10 @@ final class Clients {
     }
     channel
         .pipeline()
-        .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
         .addLast(new ClientFrameDecoder(limits.frameBytes()))
         // Holds back what was decoded before reading was paused.
         .addLast(new FlowControlHandler())
-        .addLast(new FrameEncoder())
-        .addLast(
-            new ClientHandler(
-                new Connection(++lastId, channel, onlyWords),
-                requests,
-                view,
-                limits.strangerMillis()));
+        .addLast(new Connection(++lastId, channel, view, onlyWords).handler);
   }
 
   private static void closeAfter(Channel channel, String lastWords) {
@@ -167,13 +144,17 @@ final class Clients {
   final class Connection {
     private final long id;
     private final Channel channel;
+    private final Outbox out;
+    private final ClientHandler handler;
     private final boolean onlyWords;
     private boolean introduced;
 
-    Connection(long id, Channel channel, boolean onlyWords) {
+    Connection(long id, Channel channel, ClientView view, boolean onlyWords) {
       this.id = id;
       this.channel = channel;
       this.onlyWords = onlyWords;
+      this.out = new Outbox(channel, loop);
+      this.handler = new ClientHandler(this, channel, out, requests, view, limits.strangerMillis());
     }
 
     void request(ClientRequest request) {
@@ -181,12 +162,11 @@ final class Clients {
         var _ = channel.close();
         return;
       }
-      boolean first = !introduced;
-      introduced = true;
+      if (!introduced) {
+        introduced = true;
+        known.put(id, this);
+      }
       loop.post(() -> {
-        if (first) {
-          known.put(id, channel);
-        }
         if (known.containsKey(id)) {
           events.accept(new Event.FromClient(id, request));
         }

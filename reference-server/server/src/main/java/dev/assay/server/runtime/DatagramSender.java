@@ -1,6 +1,5 @@
 package dev.assay.server.runtime;
 
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -11,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Election messages to one peer: a connection that is opened on demand, and again after a pause
- * when it failed. Only on the network's thread.
+ * when it failed. Only on the loop's thread.
  *
  * <p>The receiver sends a receipt for each message. Without one in time the connection is given up:
  * TCP itself would notice only after minutes that everything it sends is swallowed, and would then
@@ -27,19 +26,21 @@ final class DatagramSender implements PeerHandler.Receiver {
   private final Hello hello;
   private final Address address;
   private final Network network;
+  private final NodeLoop loop;
   private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
-  private @Nullable Channel channel;
+  private @Nullable Outbox channel;
   private boolean busy;
   private boolean watched;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long sent;
   private long received;
-  private volatile Optional<String> problem = Optional.of("no answer yet");
+  private Optional<String> problem = Optional.of("no answer yet");
 
-  DatagramSender(Hello hello, Address address, Network network) {
+  DatagramSender(Hello hello, Address address, Network network, NodeLoop loop) {
     this.hello = hello;
     this.address = address;
     this.network = network;
+    this.loop = loop;
   }
 
   /** Takes a message; the oldest is dropped when too many wait. */
@@ -55,13 +56,13 @@ final class DatagramSender implements PeerHandler.Receiver {
     }
   }
 
-  /** Why nothing reaches the peer, if so. From any thread. */
+  /** Why nothing reaches the peer, if so. */
   Optional<String> problem() {
     return problem;
   }
 
   @Override
-  public void opened(Channel opened, Hello peer) {
+  public void opened(Outbox opened, Hello peer) {
     channel = opened;
     problem = Optional.empty();
     pauseMillis = FIRST_PAUSE_MILLIS;
@@ -88,7 +89,7 @@ final class DatagramSender implements PeerHandler.Receiver {
     PeerHandler.Role role = new PeerHandler.Role.Dialer(hello);
     var _ =
         network
-            .dial(address, opening -> PeerLinks.fill(opening, role, Runnable::run, this))
+            .dial(address, opening -> PeerHandler.fill(opening, role, loop, this))
             .addListener(
                 (ChannelFutureListener)
                     future -> {
@@ -102,8 +103,7 @@ final class DatagramSender implements PeerHandler.Receiver {
   /** After a failure: the next attempt a little later, and only when there is something to send. */
   private void pause() {
     var _ =
-        network
-            .executor()
+        loop.thread()
             .schedule(
                 () -> {
                   busy = false;
@@ -117,32 +117,31 @@ final class DatagramSender implements PeerHandler.Receiver {
   }
 
   private void flush() {
-    Channel to = channel;
+    Outbox to = channel;
     if (to == null) {
       return;
     }
     while (!waiting.isEmpty() && sent - received < MAX_WAITING) {
-      var _ = to.writeAndFlush(waiting.poll());
+      to.add(waiting.remove());
       sent++;
     }
     watchReceipts(to);
   }
 
-  private void watchReceipts(Channel to) {
+  private void watchReceipts(Outbox to) {
     if (watched || sent == received) {
       return;
     }
     watched = true;
     long before = received;
     var _ =
-        network
-            .executor()
+        loop.thread()
             .schedule(
                 () -> {
                   watched = false;
                   if (to.equals(channel) && received == before) {
                     LOG.debug("closing {}: no receipt within {} ms", to, RECEIPT_MILLIS);
-                    var _ = to.close();
+                    to.close();
                   } else if (channel != null) {
                     watchReceipts(channel);
                   }

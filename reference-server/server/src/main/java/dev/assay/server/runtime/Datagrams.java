@@ -40,7 +40,8 @@ final class Datagrams {
     this.events = events;
     peers.forEach((peer, address) ->
         senders.put(
-            peer, new DatagramSender(new Hello(Purpose.DATAGRAMS, node, peer), address, network)));
+            peer,
+            new DatagramSender(new Hello(Purpose.DATAGRAMS, node, peer), address, network, loop)));
   }
 
   /** Takes messages from now on; throws {@link StartFailure}. */
@@ -54,7 +55,7 @@ final class Datagrams {
     if (sender == null) {
       throw new IllegalArgumentException("no such peer: " + peer);
     }
-    network.executor().execute(() -> sender.offer(message));
+    sender.offer(message);
   }
 
   /** The peers that cannot be told anything now, each with the reason. */
@@ -67,10 +68,10 @@ final class Datagrams {
   }
 
   private void accept(SocketChannel channel) {
-    PeerLinks.fill(
+    PeerHandler.fill(
         channel,
         new PeerHandler.Role.Acceptor(Purpose.DATAGRAMS, node, senders.keySet()),
-        loop::post,
+        loop,
         message -> events.accept(new Event.Datagram(message)));
   }
 }

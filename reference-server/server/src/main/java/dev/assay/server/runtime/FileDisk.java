@@ -16,11 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private final Path directory;
   private final DataDirectory.Folders folders;
   private final LongSupplier tokens;
+  private final Executor later;
   private final Consumer<Event> events;
   private final long backlogLimit;
   private final LinkedBlockingQueue<Task> queue = new LinkedBlockingQueue<>();
@@ -74,6 +77,7 @@ final class FileDisk implements Disk, AutoCloseable {
    * @param name what the thread is called
    * @param directory the one of the folders whose files this disk changes; it reads both
    * @param tokens gives each sync its own; called on the caller's thread
+   * @param later hands calls over to the disk's thread, in their order, when the caller is done
    * @param events takes {@link Event.Synced} and {@link Event.DiskFailed}, on the disk's thread
    * @param backlogLimitBytes so much may wait to be written; more is a failure of the disk
    */
@@ -82,9 +86,11 @@ final class FileDisk implements Disk, AutoCloseable {
       Path directory,
       DataDirectory.Folders folders,
       LongSupplier tokens,
+      Executor later,
       Consumer<Event> events,
       long backlogLimitBytes) {
     this.tokens = tokens;
+    this.later = later;
     this.directory = directory;
     this.folders = folders;
     this.events = events;
@@ -94,6 +100,16 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public void append(String file, byte[] bytes) {
+    append(file, () -> bytes);
+  }
+
+  @Override
+  public void append(String file, Supplier<byte[]> bytes) {
+    String name = checked(file);
+    later.execute(() -> write(name, bytes.get()));
+  }
+
+  private void write(String file, byte[] bytes) {
     if (backlog.addAndGet(bytes.length) > backlogLimit) {
       fail("the disk is too slow: %d MiB wait to be written".formatted(backlogLimit >> 20));
     }
@@ -106,7 +122,7 @@ final class FileDisk implements Disk, AutoCloseable {
             channel.write(left);
           }
         };
-    queue.add(new Task("append to " + checked(file), write));
+    queue.add(new Task("append to " + file, write));
   }
 
   @Override
@@ -152,7 +168,7 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public long sync(String file) {
     long token = tokens.getAsLong();
-    queue.add(new Task("sync of " + checked(file), () -> waiting.put(token, file)));
+    ask(new Task("sync of " + checked(file), () -> waiting.put(token, file)));
     return token;
   }
 
@@ -238,7 +254,11 @@ final class FileDisk implements Disk, AutoCloseable {
           finishSyncs();
           step.run();
         };
-    queue.add(new Task(what, inTurn));
+    ask(new Task(what, inTurn));
+  }
+
+  private void ask(Task task) {
+    later.execute(() -> queue.add(task));
   }
 
   /** Reports a failure, unless one was reported before. Any thread. */

@@ -14,7 +14,7 @@ class FrameDecoder extends ByteToMessageDecoder {
     this.maxBytes = maxBytes;
   }
 
-  /** From the next frame on. On the channel's own thread. */
+  /** From the next frame on. */
   final void allow(int bytes) {
     maxBytes = bytes;
   }

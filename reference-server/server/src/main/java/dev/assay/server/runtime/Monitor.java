@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -75,9 +75,13 @@ record Monitor(
         .join();
   }
 
+  private <T> T ofClients(BiFunction<Traffic, Collection<ClientView>, T> question) {
+    return ask(() -> clients.look(question));
+  }
+
   /** The metrics that ZooKeeper has too, under its names. */
   Map<String, Number> metrics(Seen seen) {
-    Map<String, Number> metrics = clients.look(Monitor::metrics);
+    Map<String, Number> metrics = ofClients(Monitor::metrics);
     metrics.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime());
     metrics.put("znode_count", seen.state().nodes());
     metrics.put("watch_count", ask(node::watched).values().stream().mapToInt(Set::size).sum());
@@ -136,7 +140,7 @@ record Monitor(
         }
         default -> answer(asked.word(), look());
       };
-    } catch (CompletionException | RejectedExecutionException late) {
+    } catch (CompletionException late) {
       return "the node does not answer\n";
     }
   }
@@ -164,12 +168,12 @@ record Monitor(
       case DUMP -> sessions(seen.state().sessions().values());
       case WCHS, WCHC, WCHP -> watches(word, ask(node::watched));
       case CRST ->
-          clients.look((_, each) -> {
+          ofClients((_, each) -> {
             each.forEach(client -> client.own.reset());
             return "Connection stats reset.\n";
           });
       case SRST ->
-          clients.look((all, _) -> {
+          ofClients((all, _) -> {
             all.reset();
             return "Server stats reset.\n";
           });
@@ -185,12 +189,12 @@ record Monitor(
   }
 
   private String lines(boolean brief) {
-    return clients.look(
+    return ofClients(
         (_, each) -> each.stream().map(client -> client.line(brief)).collect(Collectors.joining()));
   }
 
   private String standing(Seen seen, String connections) {
-    Map<String, Number> metrics = clients.look(Monitor::metrics);
+    Map<String, Number> metrics = ofClients(Monitor::metrics);
     return Stream.of(
             "Zookeeper version: " + VERSION + connections,
             "Latency min/avg/max: "

@@ -8,15 +8,12 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.DefaultNameResolver;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -35,7 +32,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Netty, as all of the runtime uses it: one thread, TCP without delay. */
+/** Netty, as all of the runtime uses it: on the loop's thread, TCP without delay. */
 final class Network implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Network.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -55,11 +52,9 @@ final class Network implements AutoCloseable {
    *
    * @param tls how both sides of each connection prove who they are
    */
-  Network(String name, Optional<Tls> tls) {
+  Network(NodeLoop loop, Optional<Tls> tls) {
     this.tls = tls;
-    group =
-        new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    group = loop.thread();
   }
 
   /**
@@ -107,13 +102,9 @@ final class Network implements AutoCloseable {
         .connect(address.unresolved());
   }
 
-  EventLoopGroup executor() {
-    return group;
-  }
-
+  /** When the loop has ended. */
   @Override
   public void close() {
-    group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     for (ServerSocketChannel each : listening) {
       try {
         each.close();

@@ -1,133 +1,171 @@
 package dev.assay.server.runtime;
 
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread of control of a node: takes tasks from a mailbox in the order of their posting,
- * and fires timers between them.
+ * The one thread of a node and of all its sockets. It works in turns: it reads what the sockets
+ * have, runs the tasks that were posted, in their order, and then writes what they produced, with
+ * one call for each socket and one batch for the log.
  *
- * <p>Posting never blocks and never loses; the mailbox is bounded by those who post: each
- * connection by its inflow, the disk by its outstanding syncs.
+ * <p>Posting never blocks and never loses. The mailbox is bounded because no socket is read before
+ * it is empty: TCP holds the senders back.
  */
 final class NodeLoop {
-  /** Tasks in a row before timers are looked at again. */
-  private static final int BATCH = 128;
+  /** Tasks of one turn at most, so that what the first ones produced does not wait for long. */
+  private static final int TURN = 2_048;
 
-  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long END_SECONDS = 30;
 
-  private final SystemClock clock;
   private final Listener listener;
-  private final Thread thread;
-  private final LinkedBlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
-  private final PriorityQueue<Timer> timers = new PriorityQueue<>();
-  private final Map<Long, Timer> armed = new HashMap<>();
-  private long lastToken;
-  private volatile boolean stopped;
+  private final EventLoop thread;
+  private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> endOfTurn = new ArrayDeque<>();
+  private final Runnable turn = this::turn;
 
-  /** Called on the loop's thread. */
+  /** Whether a turn is under way or will come by itself; the first one comes with the start. */
+  private final AtomicBoolean due = new AtomicBoolean(true);
+
+  private final AtomicBoolean stopped = new AtomicBoolean();
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private final Map<Long, Future<?>> timers = new HashMap<>();
+  private long lastToken;
+  private volatile @Nullable Throwable crash;
+
   interface Listener {
     void timerFired(long token);
 
-    /** After each task and timer. */
+    /** After each task and timer, on the loop's thread. */
     void afterEach();
 
-    /** Once, at the very end. {@code crash}: what a task threw, if that was the end. */
+    /**
+     * Once, when the loop's thread has ended and closed its connections.
+     *
+     * @param crash what a task threw, if that was the end
+     */
     void ended(@Nullable Throwable crash);
   }
 
-  NodeLoop(String name, SystemClock clock, Listener listener) {
-    this.clock = clock;
+  NodeLoop(String name, Listener listener) {
     this.listener = listener;
-    this.thread = Thread.ofPlatform().name(name).unstarted(this::run);
+    this.thread =
+        new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory(name, true), NioIoHandler.newFactory())
+            .next();
   }
 
+  /** Where sockets are registered. */
+  EventLoop thread() {
+    return thread;
+  }
+
+  /** Tasks are run from now on. */
   void start() {
-    thread.start();
+    thread.execute(turn);
   }
 
   /** Hands in a task, from any thread; nothing once the loop has ended. */
   void post(Runnable task) {
-    if (!stopped) {
+    if (!stopped.get()) {
       mailbox.add(task);
+      wake();
+    }
+  }
+
+  /** Runs a task behind all that were posted, in the order of these calls; only on the loop. */
+  void atEndOfTurn(Runnable task) {
+    endOfTurn.add(task);
+    wake();
+  }
+
+  private void wake() {
+    if (!due.get() && due.compareAndSet(false, true)) {
+      try {
+        thread.execute(turn);
+      } catch (RejectedExecutionException _) {
+        mailbox.clear();
+      }
     }
   }
 
   /** Sets a timer; only on the loop's thread. */
   long timer(long delayNanos) {
-    Timer timer = new Timer(clock.nanos() + Math.max(0, delayNanos), ++lastToken);
-    timers.add(timer);
-    armed.put(timer.token, timer);
-    return timer.token;
+    long token = ++lastToken;
+    Runnable fire =
+        () -> {
+          if (timers.remove(token) != null) {
+            listener.timerFired(token);
+          }
+        };
+    timers.put(token, thread.schedule(() -> post(fire), delayNanos, TimeUnit.NANOSECONDS));
+    return token;
   }
 
   /** Cancels a timer; only on the loop's thread. */
   void cancelTimer(long token) {
-    Timer timer = armed.remove(token);
+    Future<?> timer = timers.remove(token);
     if (timer != null) {
-      timers.remove(timer);
+      timer.cancel(false);
     }
   }
 
   /** Ends the loop after the task that is running. Any thread. */
   void stop() {
-    stopped = true;
-    mailbox.add(() -> {});
+    if (stopped.compareAndSet(false, true)) {
+      Thread.ofPlatform().name("end").start(this::end);
+    }
+  }
+
+  private void end() {
+    try {
+      thread
+          .shutdownGracefully(0, 2, TimeUnit.SECONDS)
+          .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
+      listener.ended(crash);
+    } finally {
+      ended.countDown();
+    }
   }
 
   /** Waits for the end; false when it did not come in time. */
   boolean join(Duration deadline) throws InterruptedException {
-    return thread.join(deadline);
+    return ended.await(deadline.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private void run() {
-    Throwable crash = null;
+  private void turn() {
     try {
-      while (!stopped) {
-        fireTimers();
-        runTasks();
+      for (int i = 0; i < TURN && !stopped.get() && !mailbox.isEmpty(); i++) {
+        mailbox.remove().run();
+        listener.afterEach();
+      }
+      while (!endOfTurn.isEmpty()) {
+        endOfTurn.remove().run();
       }
     } catch (Throwable e) {
       crash = e;
+      stop();
     }
-    stopped = true;
-    mailbox.clear();
-    listener.ended(crash);
-  }
-
-  private void fireTimers() {
-    for (Timer timer = timers.peek();
-        timer != null && timer.at - clock.nanos() <= 0 && !stopped;
-        timer = timers.peek()) {
-      timers.poll();
-      armed.remove(timer.token);
-      listener.timerFired(timer.token);
-      listener.afterEach();
+    if (stopped.get()) {
+      mailbox.clear();
+      return;
     }
-  }
-
-  private void runTasks() throws InterruptedException {
-    Timer next = timers.peek();
-    long wait = next == null ? IDLE_NANOS : Math.min(IDLE_NANOS, next.at - clock.nanos());
-    Runnable task = mailbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
-    for (int i = 0; i < BATCH && task != null && !stopped; i++) {
-      task.run();
-      listener.afterEach();
-      task = i + 1 < BATCH ? mailbox.poll() : null;
-    }
-  }
-
-  private record Timer(long at, long token) implements Comparable<Timer> {
-    @Override
-    public int compareTo(Timer other) {
-      // By difference: nanoTime may overflow. Equal times fire in the order of their setting.
-      int byTime = Long.signum(at - other.at);
-      return byTime != 0 ? byTime : Long.compare(token, other.token);
+    due.set(false);
+    if (!mailbox.isEmpty()) {
+      wake();
     }
   }
 }

@@ -7,9 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,16 +26,15 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
   private static final byte[] RECEIPT = {};
 
   private final Role role;
-  private final FrameDecoder decoder;
-  private final Executor where;
+  private final FrameDecoder decoder = new FrameDecoder(Hello.BYTES);
+  private final NodeLoop loop;
   private final Receiver receiver;
-
-  /** Of an open connection. */
-  private @Nullable ConnectionInflow inflow;
+  private final Outbox out;
+  private boolean open;
 
   /** What happens on an open connection. */
   interface Receiver {
-    default void opened(Channel channel, Hello peer) {}
+    default void opened(Outbox out, Hello peer) {}
 
     void message(byte[] message);
 
@@ -58,16 +55,17 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * For one connection.
-   *
-   * @param where the receiver is told; what waits there holds the other side back
-   */
-  PeerHandler(Role role, FrameDecoder decoder, Executor where, Receiver receiver) {
+  private PeerHandler(Role role, Outbox out, NodeLoop loop, Receiver receiver) {
     this.role = role;
-    this.decoder = decoder;
-    this.where = where;
+    this.out = out;
+    this.loop = loop;
     this.receiver = receiver;
+  }
+
+  /** Makes a channel a connection between nodes; the receiver is told by tasks of the loop. */
+  static void fill(Channel channel, Role role, NodeLoop loop, Receiver receiver) {
+    PeerHandler handler = new PeerHandler(role, new Outbox(channel, loop), loop, receiver);
+    channel.pipeline().addLast(handler.decoder, handler);
   }
 
   @Override
@@ -77,15 +75,15 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             .executor()
             .schedule(() -> closeUnlessOpen(context), GREETING_MILLIS, TimeUnit.MILLISECONDS);
     if (role instanceof Role.Dialer(Hello hello)) {
-      var _ = context.writeAndFlush(hello.encode());
+      out.add(hello.encode());
     }
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     byte[] frame = (byte[]) message;
-    if (inflow != null) {
-      message(context, frame, inflow);
+    if (open) {
+      message(frame);
       return;
     }
     Optional<Hello> hello = Hello.decode(frame).filter(this::expected);
@@ -94,28 +92,24 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
       var _ = context.close();
       return;
     }
-    inflow = new ConnectionInflow(context.channel());
+    open = true;
     decoder.allow(MAX_FRAME_BYTES);
     if (role instanceof Role.Acceptor(Purpose purpose, int node, Set<Integer> _)) {
-      var _ = context.writeAndFlush(new Hello(purpose, node, hello.get().from()).encode());
+      out.add(new Hello(purpose, node, hello.get().from()).encode());
     }
-    where.execute(() -> receiver.opened(context.channel(), hello.get()));
+    loop.post(() -> receiver.opened(out, hello.get()));
   }
 
-  private void message(ChannelHandlerContext context, byte[] message, ConnectionInflow waiting) {
+  private void message(byte[] message) {
     if (role instanceof Role.Acceptor acceptor && acceptor.purpose() == Purpose.DATAGRAMS) {
-      var _ = context.writeAndFlush(RECEIPT);
+      out.add(RECEIPT);
     }
-    waiting.entered(message.length);
-    where.execute(() -> {
-      waiting.taken(message.length);
-      receiver.message(message);
-    });
+    loop.post(() -> receiver.message(message));
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    where.execute(receiver::closed);
+    loop.post(receiver::closed);
   }
 
   @Override
@@ -143,7 +137,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void closeUnlessOpen(ChannelHandlerContext context) {
-    if (inflow == null && context.channel().isActive()) {
+    if (!open && context.channel().isActive()) {
       complain(context, "no greeting within %d ms".formatted(GREETING_MILLIS));
       var _ = context.close();
     }

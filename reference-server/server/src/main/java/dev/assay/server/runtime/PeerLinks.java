@@ -5,13 +5,9 @@ import dev.assay.server.runtime.Hello.Purpose;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +21,6 @@ import org.slf4j.LoggerFactory;
 final class PeerLinks {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
   private static final int MAX_ACCEPTED = 64;
-  private static final int FLUSH_AFTER = 256;
   private static final int NOBODY = -1;
 
   private final int node;
@@ -35,7 +30,7 @@ final class PeerLinks {
   private final NodeLoop loop;
   private final Consumer<Event> events;
   private final Map<Long, Link> links = new HashMap<>();
-  private final AtomicInteger accepted = new AtomicInteger();
+  private int accepted;
   private long lastId;
   private int dialled;
 
@@ -78,7 +73,7 @@ final class PeerLinks {
     PeerHandler.Role role = new PeerHandler.Role.Dialer(new Hello(Purpose.LINK, node, peer));
     var _ =
         network
-            .dial(address, channel -> fill(channel, role, loop::post, link))
+            .dial(address, channel -> PeerHandler.fill(channel, role, loop, link))
             .addListener(
                 (ChannelFutureListener)
                     future -> {
@@ -118,36 +113,23 @@ final class PeerLinks {
     }
   }
 
-  /** A pipeline of a connection between nodes. */
-  static void fill(
-      SocketChannel channel, PeerHandler.Role role, Executor where, PeerHandler.Receiver receiver) {
-    FrameDecoder decoder = new FrameDecoder(Hello.BYTES);
-    channel
-        .pipeline()
-        .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
-        .addLast(decoder)
-        .addLast(new FrameEncoder())
-        .addLast(new PeerHandler(role, decoder, where, receiver));
-  }
-
   private void accept(SocketChannel channel) {
-    var _ = channel.closeFuture().addListener(_ -> accepted.decrementAndGet());
-    if (accepted.incrementAndGet() > MAX_ACCEPTED) {
+    var _ = channel.closeFuture().addListener(_ -> accepted--);
+    if (++accepted > MAX_ACCEPTED) {
       LOG.warn("closing {}: more than {} links", channel, MAX_ACCEPTED);
       var _ = channel.close();
       return;
     }
-    fill(
+    PeerHandler.fill(
         channel,
         new PeerHandler.Role.Acceptor(Purpose.LINK, node, peers.keySet()),
-        loop::post,
+        loop,
         new Link());
   }
 
   /** One link, and what happens on its connection. Only on the loop's thread. */
   private final class Link implements PeerHandler.Receiver {
-    private final AtomicLong unsent = new AtomicLong();
-    private @Nullable Channel channel;
+    private @Nullable Outbox out;
     private int follower = NOBODY;
     private boolean ended;
 
@@ -160,8 +142,8 @@ final class PeerLinks {
     }
 
     @Override
-    public void opened(Channel opened, Hello peer) {
-      channel = opened;
+    public void opened(Outbox opened, Hello peer) {
+      out = opened;
       if (ended) {
         close();
       } else if (id == 0) {
@@ -191,22 +173,21 @@ final class PeerLinks {
 
     /** Sends; closes the connection when the peer does not take what was sent before. */
     void send(byte[] message) {
-      if (channel == null || ended) {
+      if (out == null || ended) {
         return;
       }
-      if (unsent.addAndGet(message.length) > maxUnsentBytes) {
-        LOG.warn("closing {}: more than {} bytes unsent", channel, maxUnsentBytes);
+      out.add(message);
+      if (out.behind(maxUnsentBytes)) {
+        LOG.warn("closing {}: more than {} bytes unsent", out, maxUnsentBytes);
         close();
-        return;
       }
-      var _ = channel.writeAndFlush(message).addListener(_ -> unsent.addAndGet(-message.length));
     }
 
     /** Closes the connection, now or as soon as it stands. */
     void close() {
       ended = true;
-      if (channel != null) {
-        var _ = channel.close();
+      if (out != null) {
+        out.close();
       }
     }
   }

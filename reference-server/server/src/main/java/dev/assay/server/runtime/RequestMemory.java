@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The bytes of all requests that clients have sent and that were not answered. When there are too
  * many, no client is read from until half of them are answered: TCP holds all of them back. Only on
- * the one thread that the clients' channels share.
+ * the loop's thread.
  */
 final class RequestMemory {
   private final long most;

@@ -69,9 +69,9 @@ public final class ServerProcess implements AutoCloseable {
       Consumer<String> observer,
       Function<Env, Node> factory) {
     this.data = data;
-    peerNetwork = new Network("peers-" + config.node(), config.peerTls());
-    clientNetwork = new Network("clients-" + config.node(), Optional.empty());
-    loop = new NodeLoop("node-" + config.node(), clock, new LoopListener());
+    loop = new NodeLoop("node-" + config.node(), new LoopListener());
+    peerNetwork = new Network(loop, config.peerTls());
+    clientNetwork = new Network(loop, Optional.empty());
     long backlogLimit = Runtime.getRuntime().maxMemory() / 4;
     disk = disk("disk", data.folders().log(), backlogLimit);
     snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit);
@@ -98,6 +98,7 @@ public final class ServerProcess implements AutoCloseable {
         folder,
         data.folders(),
         () -> ++lastSync,
+        loop::atEndOfTurn,
         event -> loop.post(() -> deliver(event)),
         backlogLimit);
   }
@@ -126,7 +127,7 @@ public final class ServerProcess implements AutoCloseable {
       process.loop.post(process.node::start);
       process.listen(config);
     } catch (StartFailure e) {
-      process.release();
+      process.close();
       throw e;
     }
     process.loop.start();

@@ -3,14 +3,12 @@
  * with one thread that writes and syncs them, a configuration file and {@code main}. The only
  * package with threads, sockets, files and clocks.
  *
- * <p>Who runs where: the node and every method of {@link dev.assay.server.env.Env} on the loop's
- * thread; channels on Netty's threads, which only decode, encode and post to the loop; files on the
- * disk thread; answers to operators on virtual threads, which ask the others. Nothing is shared
- * between them but immutable values, queues and counters.
+ * <p>Who runs where: the node, every method of {@link dev.assay.server.env.Env} and all channels on
+ * the loop's thread; files on the disks' threads; answers to operators on virtual threads, which
+ * ask the loop. Nothing is shared between them but immutable values, queues and counters.
  *
  * <p>Glossary: the <em>loop</em> is the one thread of control of a node; its <em>mailbox</em> holds
- * what others ask of it; <em>inflow</em> is what one connection has put there and the node has not
- * yet taken, and reading from that connection pauses when it is too much.
+ * what sockets, timers and disks have for the node; a <em>turn</em> empties it, and then writes.
  */
 @NullMarked
 package dev.assay.server.runtime;

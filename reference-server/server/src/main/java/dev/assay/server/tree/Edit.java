@@ -181,7 +181,7 @@ class Edit {
     if (differs(request.version(), node.version())) {
       return new Result.Failed(Code.BAD_VERSION);
     }
-    if (!node.children().isEmpty()) {
+    if (node.children() > 0) {
       return new Result.Failed(Code.NOT_EMPTY);
     }
     remove(path);

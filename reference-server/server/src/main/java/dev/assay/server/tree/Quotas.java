@@ -18,7 +18,7 @@ final class Quotas {
 
   /** The subtree of the nearest quota that holds for a path; null when there is none. */
   private static @Nullable String root(Tree tree, String path) {
-    if (!tree.children(ZnodePath.QUOTA).isEmpty()) {
+    if (tree.existing(ZnodePath.QUOTA).children() > 0) {
       for (String at = path; !at.equals(ZnodePath.ROOT); at = ZnodePath.parent(at)) {
         if (tree.find(ZnodePath.QUOTA + at + LIMITS) != null) {
           return at;

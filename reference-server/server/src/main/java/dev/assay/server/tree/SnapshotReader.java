@@ -16,6 +16,12 @@ class SnapshotReader {
   /** Of the last node; those with the same one share it. */
   private Acl acl = Acl.OPEN;
 
+  private final Tree.Builder tree = new Tree.Builder();
+  private String lastPath = "";
+
+  /** All that was read but the nodes. */
+  private State state = State.initial();
+
   SnapshotReader(Iterator<byte[]> chunks) {
     this.chunks = chunks;
   }
@@ -36,19 +42,24 @@ class SnapshotReader {
     int level = full ? header.int32() : State.FIRST_LEVEL;
     header.expectEnd();
     expect(nextSession > 0 && sessionCount >= 0 && nodeCount >= 0, "a negative count");
-    State state = new State(Tree.empty(), sessions(sessionCount), nextSession, lastTime, level);
+    state = new State(state.tree(), sessions(sessionCount), nextSession, lastTime, level);
     expect(
         sessionCount == 0 || state.sessions().lastKey() < nextSession, "a session of the future");
     for (int index = 0; index < nodeCount; index++) {
-      state = withNode(state, new ByteReader(item()), full);
+      readNode(new ByteReader(item()), full);
     }
     int expected = (int) checksum.getValue();
     ByteReader trailer = new ByteReader(item());
     expect(trailer.int32() == expected, "a wrong checksum");
     trailer.expectEnd();
     expect(offset == chunk.length && !chunks.hasNext(), "bytes after the end");
-    expectFixedNodes(state.tree());
-    return state;
+    State whole = soFar();
+    expectFixedNodes(whole.tree());
+    return whole;
+  }
+
+  final State soFar() {
+    return state.with(tree.build(), state.sessions());
   }
 
   private TreePMap<Long, Session> sessions(int count) {
@@ -74,7 +85,7 @@ class SnapshotReader {
     return sessions;
   }
 
-  State withNode(State state, ByteReader reader, boolean full) {
+  void readNode(ByteReader reader, boolean full) {
     String path = reader.string();
     int aversion = full ? reader.int32() : 0;
     if (full) {
@@ -96,22 +107,22 @@ class SnapshotReader {
             reader.int32(),
             reader.int64(),
             reader.int64(),
-            TreePSet.empty());
+            0);
     reader.expectEnd();
-    TreePMap<String, Znode> before = state.tree().nodes();
-    expect(
-        ZnodePath.valid(path)
-            && (before.isEmpty() || before.lastKey().compareTo(path) < 0)
-            && node.length() <= StateMachine.MAX_DATA_BYTES
-            && node.creations() >= 0,
-        "an impossible node " + path);
-    return state.with(state.tree().found(path, node), owned(state.sessions(), path, node));
+    if (!ZnodePath.valid(path)
+        || lastPath.compareTo(path) >= 0
+        || node.length() > StateMachine.MAX_DATA_BYTES
+        || node.creations() < 0) {
+      throw unsound("an impossible node " + path);
+    }
+    lastPath = path;
+    if (node.ephemeral()) {
+      state = state.with(state.tree(), owned(state.sessions(), path, node));
+    }
+    tree.add(path, node);
   }
 
   TreePMap<Long, Session> owned(TreePMap<Long, Session> sessions, String path, Znode node) {
-    if (!node.ephemeral()) {
-      return sessions;
-    }
     Session owner = sessions.get(node.ephemeralOwner());
     if (owner == null) {
       throw unsound(path + ", whose session " + node.ephemeralOwner() + " does not exist");
@@ -127,8 +138,9 @@ class SnapshotReader {
 
   private byte[] item() {
     int length = new ByteReader(take(4)).int32();
-    expect(
-        length >= 0 && length <= SnapshotWriter.MAX_ITEM_BYTES, "an item of " + length + " bytes");
+    if (length < 0 || length > SnapshotWriter.MAX_ITEM_BYTES) {
+      throw unsound("an item of " + length + " bytes");
+    }
     byte[] item = take(length);
     checksum.update(item);
     return item;

@@ -135,7 +135,7 @@ public record State(
       case ReadRequest.Exists _ -> new Result.Existing(node.stat());
       case ReadRequest.GetData _ -> new Result.Data(node.data(), node.stat());
       case ReadRequest.GetChildren _ ->
-          new Result.Children(List.copyOf(node.children()), node.stat());
+          new Result.Children(tree.children(request.path()), node.stat());
       case ReadRequest.CountBelow(String path) -> new Result.Count(tree.below(path).size());
       case ReadRequest.GetAcl _ ->
           new Result.AclRead(

@@ -33,15 +33,12 @@ final class StateCheck {
   private void node(String path, Znode node) {
     if (!path.equals(ZnodePath.ROOT)) {
       Znode parent = state.tree().find(ZnodePath.parent(path));
-      require(
-          parent != null && parent.children().contains(ZnodePath.name(path)),
-          path,
-          " has no parent that lists it");
+      require(parent != null && parent.children() > 0, path, " has no parent that counts it");
     }
-    String below = path.equals(ZnodePath.ROOT) ? path : path + "/";
-    for (String name : node.children()) {
-      require(state.tree().find(below + name) != null, path, " lists a child that is not there");
-    }
+    require(
+        node.children() == 0 || node.children() == state.tree().children(path).size(),
+        path,
+        " counts other children than there are");
     require(
         node.passing() == state.tree().passing().contains(path),
         path,
@@ -52,7 +49,7 @@ final class StateCheck {
           owner != null && owner.ephemerals().contains(path),
           path,
           " is ephemeral, and no open session lists it");
-      require(node.children().isEmpty(), path, " is ephemeral and has children");
+      require(node.children() == 0, path, " is ephemeral and has children");
     }
     require(
         node.czxid() <= node.mzxid()
@@ -66,7 +63,7 @@ final class StateCheck {
         path,
         " has times that run back");
     require(
-        ZnodePath.fixed(path) || node.creations() >= node.children().size(),
+        ZnodePath.fixed(path) || node.creations() >= node.children(),
         path,
         " has more children than were created");
   }

@@ -1,5 +1,9 @@
 package dev.assay.server.tree;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -15,15 +19,12 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
   static Tree initial() {
     Znode bare = Znode.created(new byte[0], Acl.OPEN, 0, 0, 0);
     Znode config = Znode.created(new byte[0], Acl.READ_ONLY, 0, 0, 0);
-    return empty()
-        .replaced(ZnodePath.ROOT, bare)
-        .found(ZnodePath.SYSTEM, bare)
-        .found(ZnodePath.QUOTA, bare)
-        .found(ZnodePath.CONFIG, config);
-  }
-
-  static Tree empty() {
-    return new Tree(TreePMap.empty(), TreePSet.empty());
+    Builder all = new Builder();
+    all.add(ZnodePath.ROOT, bare);
+    all.add(ZnodePath.SYSTEM, bare);
+    all.add(ZnodePath.CONFIG, config);
+    all.add(ZnodePath.QUOTA, bare);
+    return all.build();
   }
 
   @Nullable Znode find(String path) {
@@ -37,11 +38,7 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
   /** Adds a node whose parent exists. */
   Tree created(String path, Znode node) {
     String above = ZnodePath.parent(path);
-    Znode parent = existing(above).withChildCreated(ZnodePath.name(path), node.czxid());
-    return with(above, parent, path, node);
-  }
-
-  private Tree with(String above, Znode parent, String path, Znode node) {
+    Znode parent = existing(above).withChildCreated(node.czxid());
     return new Tree(
         nodes.plus(above, parent).plus(path, node), node.passing() ? passing.plus(path) : passing);
   }
@@ -49,7 +46,7 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
   /** Takes away a node without children. */
   Tree deleted(String path, long position) {
     String above = ZnodePath.parent(path);
-    Znode parent = existing(above).withChildDeleted(ZnodePath.name(path), position);
+    Znode parent = existing(above).withChildDeleted(position);
     return new Tree(
         nodes.minus(path).plus(above, parent),
         existing(path).passing() ? passing.minus(path) : passing);
@@ -59,22 +56,21 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
     return new Tree(nodes.plus(path, node), passing);
   }
 
-  /** Adds a node of a snapshot; its parent, already there, learns of it and counts nothing. */
-  Tree found(String path, Znode node) {
-    if (path.equals(ZnodePath.ROOT)) {
-      return replaced(path, node);
+  /** The names of a node's children, in order. What lies deeper is jumped over. */
+  List<String> children(String path) {
+    int begin = path.equals(ZnodePath.ROOT) ? 1 : path.length() + 1;
+    List<String> names = new ArrayList<>();
+    TreePMap<String, Znode> below = below(path);
+    for (Iterator<String> paths = below.keySet().iterator(); paths.hasNext(); ) {
+      String next = paths.next();
+      int slash = next.indexOf('/', begin);
+      if (slash < 0) {
+        names.add(next.substring(begin));
+      } else {
+        paths = below.tailMap(next.substring(0, slash) + "0", true).keySet().iterator();
+      }
     }
-    String above = ZnodePath.parent(path);
-    Znode parent = find(above);
-    if (parent == null || parent.ephemeral()) {
-      throw new IllegalArgumentException(
-          path + (parent == null ? " has no parent" : " is below an ephemeral node"));
-    }
-    return with(above, parent.withChildFound(ZnodePath.name(path)), path, node);
-  }
-
-  TreePSet<String> children(String path) {
-    return existing(path).children();
+    return names;
   }
 
   /** All nodes below one. */
@@ -85,11 +81,42 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
         : nodes.subMap(path + "/", true, path + "0", false);
   }
 
-  private Znode existing(String path) {
+  Znode existing(String path) {
     Znode node = find(path);
     if (node == null) {
       throw new IllegalStateException("no node " + path);
     }
     return node;
+  }
+
+  /** Makes a tree in one go, without all the trees between. */
+  static final class Builder {
+    private final TreeMap<String, Znode> nodes = new TreeMap<>();
+    private final TreeMap<String, int[]> children = new TreeMap<>();
+    private TreePSet<String> passing = TreePSet.empty();
+
+    /** Adds a node, whatever it says of its children. */
+    void add(String path, Znode node) {
+      nodes.put(path, node);
+      passing = node.passing() ? passing.plus(path) : passing;
+      if (!path.equals(ZnodePath.ROOT)) {
+        children.computeIfAbsent(ZnodePath.parent(path), _ -> new int[1])[0]++;
+      }
+    }
+
+    /** Throws {@link IllegalArgumentException} when a node has no parent that may have children. */
+    Tree build() {
+      children.forEach((path, count) -> {
+        Znode parent = nodes.get(path);
+        if (parent == null || parent.ephemeral()) {
+          throw new IllegalArgumentException(
+              "a child of "
+                  + path
+                  + (parent == null ? " has no parent" : " is below an ephemeral node"));
+        }
+        nodes.put(path, parent.withChildren(count[0], parent.pzxid(), parent.creations()));
+      });
+      return new Tree(TreePMap.fromSortedMap(nodes), passing);
+    }
   }
 }

@@ -1,7 +1,6 @@
 package dev.assay.server.tree;
 
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePSet;
 
 /**
  * A node of the tree; immutable, its data too.
@@ -11,6 +10,7 @@ import org.pcollections.TreePSet;
  *     keeps it in 32 bits, where it wraps and breaks the order of locks (ZOOKEEPER-4706)
  * @param ephemeralOwner the session that the node ends with; 0 for a node that stays; as in
  *     ZooKeeper {@link #CONTAINER}, or {@link #TTL} with the time in milliseconds
+ * @param children how many it has; their names are in the paths of the {@link Tree}
  */
 record Znode(
     byte @Nullable [] data,
@@ -24,7 +24,7 @@ record Znode(
     int version,
     long creations,
     long ephemeralOwner,
-    TreePSet<String> children) {
+    int children) {
   /** The owner of containers: they go when their last child has gone. */
   static final long CONTAINER = Long.MIN_VALUE;
 
@@ -33,7 +33,7 @@ record Znode(
 
   /** A node without children; its own position is its {@code pzxid}, as in ZooKeeper. */
   static Znode created(byte @Nullable [] data, Acl acl, long at, long millis, long owner) {
-    return new Znode(data, acl, 0, at, at, at, millis, millis, 0, 0, owner, TreePSet.empty());
+    return new Znode(data, acl, 0, at, at, at, millis, millis, 0, 0, owner, 0);
   }
 
   /** The same node, with all that can change. */
@@ -46,7 +46,7 @@ record Znode(
       long changedMillis,
       int changes,
       long created,
-      TreePSet<String> names) {
+      int count) {
     return new Znode(
         itsData,
         itsAcl,
@@ -59,7 +59,7 @@ record Znode(
         changes,
         created,
         ephemeralOwner,
-        names);
+        count);
   }
 
   Znode withData(byte @Nullable [] to, long position, long millis) {
@@ -75,21 +75,16 @@ record Znode(
     return with(data, to, aversion + 1, mzxid, pzxid, mtime, version, creations, children);
   }
 
-  Znode withChildCreated(String name, long position) {
-    return withChildren(children.plus(name), position, creations + 1);
+  Znode withChildCreated(long position) {
+    return withChildren(children + 1, position, creations + 1);
   }
 
-  Znode withChildDeleted(String name, long position) {
-    return withChildren(children.minus(name), position, creations);
+  Znode withChildDeleted(long position) {
+    return withChildren(children - 1, position, creations);
   }
 
-  /** Only for a tree that is being built: counts nothing. */
-  Znode withChildFound(String name) {
-    return withChildren(children.plus(name), pzxid, creations);
-  }
-
-  Znode withChildren(TreePSet<String> names, long position, long counted) {
-    return with(data, acl, aversion, mzxid, position, mtime, version, counted, names);
+  Znode withChildren(int count, long position, long counted) {
+    return with(data, acl, aversion, mzxid, position, mtime, version, counted, count);
   }
 
   /** Whether it ends with a session. */
@@ -105,7 +100,7 @@ record Znode(
   /** Whether it is one whose time is over: it may go as long as it has no children. */
   boolean over(long nowMillis) {
     return passing()
-        && children.isEmpty()
+        && children == 0
         && (ephemeralOwner == CONTAINER
             ? creations > 0
             : nowMillis - mtime > (ephemeralOwner & Request.Create.MAX_TTL_MILLIS));
@@ -124,11 +119,11 @@ record Znode(
         ctime,
         mtime,
         version,
-        (int) (2 * creations - children.size()),
+        (int) (2 * creations - children),
         aversion,
         ephemeral() ? ephemeralOwner : 0,
         length(),
-        children.size(),
+        children,
         pzxid);
   }
 }

@@ -45,10 +45,6 @@ public final class ZnodePath {
     return slash == 0 ? ROOT : path.substring(0, slash);
   }
 
-  static String name(String path) {
-    return path.substring(path.lastIndexOf('/') + 1);
-  }
-
   private static boolean validName(String path, int begin, int end) {
     int length = end - begin;
     boolean relative =

@@ -115,12 +115,13 @@ class Election implements Role {
     return left.beats(right);
   }
 
-  /** Decides when a quorum wants the same, and nothing better comes for a while. */
+  /** Decides when a quorum wants the same, and nothing better is to come, or comes for a while. */
   private void consider() {
     long supporters = votes.values().stream().filter(vote::equals).count();
     if (supporters < zab.settings().quorum()) {
       candidate = null;
-    } else if (zab.settings().voters().size() == 1) {
+    } else if (zab.voters().stream()
+        .allMatch(voter -> vote.equals(votes.get(voter)) || !zab.awaits(voter))) {
       decide();
     } else if (!vote.equals(candidate)) {
       Vote wanted = vote;

@@ -23,6 +23,8 @@ class Follower implements Role {
   private boolean up;
   private long lastHeard;
   private long epoch = -1;
+  private long acknowledged;
+  private long retryNanos;
   private Stage stage = Stage.DISCOVERY;
 
   /** Messages that wait until the disk has taken what came of a snapshot. */
@@ -48,6 +50,7 @@ class Follower implements Role {
     this.leader = leader;
     this.begun = env.nanos();
     this.lastHeard = begun;
+    this.retryNanos = zab.settings().tickNanos() / 160;
   }
 
   @Override
@@ -91,9 +94,10 @@ class Follower implements Role {
     long patience = zab.settings().syncLimit() * zab.settings().tickNanos();
     if (stage == Stage.DISCOVERY && epoch < 0 && env.nanos() - begun <= patience) {
       // The leader may not know yet that it is one, or have lost the vote.
-      timers.after(zab.settings().tickNanos() / 10, this::connect);
+      timers.after(retryNanos, this::connect);
+      retryNanos = Math.min(2 * retryNanos, zab.settings().tickNanos() / 10);
     } else {
-      zab.elect();
+      zab.electWithout(leader);
     }
   }
 
@@ -284,9 +288,11 @@ class Follower implements Role {
     return stage == Stage.BROADCAST;
   }
 
+  /** One acknowledgement stands for all that became durable together. */
   private void acknowledge(long zxid) {
-    if (zab.plays(this)) {
-      send(new Message.Ack(zxid));
+    if (zab.plays(this) && zxid > acknowledged) {
+      acknowledged = Math.max(zxid, storage.durableZxid());
+      send(new Message.Ack(acknowledged));
     }
   }
 

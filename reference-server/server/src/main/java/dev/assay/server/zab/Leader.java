@@ -187,9 +187,10 @@ class Leader implements Role {
     storage.whenDurable(action);
   }
 
+  /** Once for all that became durable together. */
   private void countItself(long zxid) {
-    if (zab.plays(this)) {
-      ownDurable = Math.max(ownDurable, zxid);
+    if (zab.plays(this) && zxid > ownDurable) {
+      ownDurable = Math.max(zxid, storage.durableZxid());
       advance();
     }
   }

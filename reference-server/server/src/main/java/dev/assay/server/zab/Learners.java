@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Learners {
   private final Env env;
   private final TreeMap<Long, Learner> byLink = new TreeMap<>();
+  private List<Learner> all = List.of();
 
   Learners(Env env) {
     this.env = env;
@@ -18,6 +19,7 @@ final class Learners {
 
   void add(Learner learner) {
     byLink.put(learner.link, learner);
+    all = List.copyOf(byLink.values());
   }
 
   @Nullable Learner of(long link) {
@@ -26,12 +28,14 @@ final class Learners {
 
   /** All of them, a copy. */
   List<Learner> all() {
-    return List.copyOf(byLink.values());
+    return all;
   }
 
   /** Those whose word counts: observers follow as others do, and have no say. */
   List<Learner> voters() {
-    return byLink.values().stream().filter(learner -> learner.votes).toList();
+    List<Learner> voters = new ArrayList<>(all);
+    voters.removeIf(learner -> !learner.votes);
+    return voters;
   }
 
   /** Those who have said which epoch they had accepted. */
@@ -62,7 +66,8 @@ final class Learners {
 
   /** Closes a learner's link, if that has not been done. */
   void drop(Learner learner) {
-    if (byLink.remove(learner.link) != null) {
+    if (byLink.containsKey(learner.link)) {
+      remove(learner.link);
       env.closeLink(learner.link);
     }
   }
@@ -70,5 +75,6 @@ final class Learners {
   /** Its link is closed. */
   void remove(long link) {
     byLink.remove(link);
+    all = List.copyOf(byLink.values());
   }
 }

@@ -27,6 +27,10 @@ public class Zab implements AtomicBroadcast {
   private long appliedBytes;
   private long activeEpoch;
   private boolean active;
+
+  /** The leader whose lost link began this election; this node itself when there is none. */
+  private int lost;
+
   private boolean delivering;
 
   Zab(Env env, ZabSettings settings, Application application) {
@@ -266,7 +270,18 @@ public class Zab implements AtomicBroadcast {
   }
 
   void elect() {
+    electWithout(self());
+  }
+
+  /** The link to a leader has ended: the election does not wait for its vote. */
+  void electWithout(int leader) {
+    lost = leader;
     become(election());
+  }
+
+  /** Whether an election waits a moment for this voter, though a quorum agrees. */
+  boolean awaits(int voter) {
+    return voter != lost;
   }
 
   Role election() {

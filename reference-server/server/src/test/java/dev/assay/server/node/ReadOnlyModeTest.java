@@ -23,6 +23,7 @@ class ReadOnlyModeTest {
     node.send(1, NodeFixture.create(1, "/a"));
     node.broadcast.deliverAll();
     node.broadcast.deactivate();
+    node.pass(500);
     assertThat(node.node.status().mode()).isEqualTo("standalone");
     node.node.on(new Event.TimerFired(node.env.timers.removeFirst()));
   }
@@ -106,6 +107,7 @@ class ReadOnlyModeTest {
   void withoutTheSettingNobodyIsServed() {
     NodeFixture plain = new NodeFixture();
     plain.broadcast.deactivate();
+    plain.pass(500);
     assertThat(plain.env.timers).isEmpty();
     plain.send(2, new ClientRequest.Connect(0, 4000, 0, new byte[16], true, List.of()));
     assertThat(plain.env.closed).contains(2L);

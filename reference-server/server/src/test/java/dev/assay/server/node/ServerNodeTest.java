@@ -179,16 +179,63 @@ final class ServerNodeTest {
   }
 
   @Test
-  void inactiveEndsAllConnectionsAndForgets() {
+  void anElectionThatOutlastsHalfATickEndsAllConnections() {
     fixture.open(1);
     fixture.send(1, NodeFixture.create(1, "/a"));
     fixture.send(2, new ClientRequest.Connect(0, 4000, 0, new byte[16]));
     fixture.broadcast.deactivate();
+    assertThat(fixture.env.closed).containsExactly(2L);
+    fixture.pass(500);
     assertThat(fixture.env.closed).containsExactly(1L, 2L);
     assertThat(fixture.env.timers).isEmpty();
     fixture.send(3, new ClientRequest.Connect(0, 4000, 0, new byte[16]));
     assertThat(fixture.env.closed).contains(3L);
     assertThat(fixture.take(3)).isEmpty();
+  }
+
+  @Test
+  void requestsWaitThroughAnElectionAndAreAnsweredInTheirOrder() {
+    fixture.open(1);
+    fixture.send(1, NodeFixture.create(1, "/a"));
+    fixture.send(1, new ClientRequest.Sync(2, "/"));
+    fixture.broadcast.deactivate();
+    fixture.send(1, NodeFixture.plain(3, "/a"));
+    fixture.send(1, new ClientRequest.Ping());
+    assertThat(fixture.take(1)).isEmpty();
+
+    fixture.broadcast.activate(false);
+    fixture.broadcast.deliverAll();
+    assertThat(NodeFixture.words(fixture.take(1))).containsExactly("1 OK");
+    fixture.broadcast.reachBarrier();
+    assertThat(NodeFixture.words(fixture.take(1))).containsExactly("2 OK", "3 x", "pong");
+    fixture.pass(1_000);
+    assertThat(fixture.env.closed).isEmpty();
+  }
+
+  @Test
+  void aWriteThatTheOldAndTheNewLeaderHaveOrderedIsDoneOnce() {
+    long session = fixture.open(1).session();
+    fixture.send(1, NodeFixture.create(1, "/a"));
+    fixture.broadcast.deliverAll();
+    fixture.send(1, NodeFixture.set(2, "/a", "y"));
+    fixture.send(1, NodeFixture.set(3, "/a", "z"));
+    fixture.broadcast.deactivate();
+    fixture.broadcast.activate(false);
+
+    fixture.elsewhere(session, 1, 2, new Request.SetData("/a", NodeFixture.data("y"), -1));
+    fixture.broadcast.deliverAll();
+
+    assertThat(NodeFixture.words(fixture.take(1))).containsExactly("1 OK", "2 OK", "3 OK");
+    assertThat(fixture.version("/a")).isEqualTo(2);
+    assertThat(fixture.env.closed).isEmpty();
+  }
+
+  @Test
+  void aLeadersSnapshotEndsTheConnectionsThatWaitThroughAnElection() {
+    fixture.open(1);
+    fixture.broadcast.deactivate();
+    fixture.broadcast.restore();
+    assertThat(fixture.env.closed).containsExactly(1L);
   }
 
   @Test

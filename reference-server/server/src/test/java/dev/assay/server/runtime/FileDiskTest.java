@@ -7,8 +7,10 @@ import dev.assay.server.env.Event;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +24,7 @@ class FileDiskTest {
   @TempDir private Path directory = Path.of("");
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private long lastToken;
+  private Executor later = Runnable::run;
   private FileDisk disk = opened();
 
   private FileDisk opened() {
@@ -30,6 +33,7 @@ class FileDiskTest {
         directory,
         new DataDirectory.Folders(directory, directory),
         () -> ++lastToken,
+        task -> later.execute(task),
         events::add,
         LIMIT);
   }
@@ -43,6 +47,20 @@ class FileDiskTest {
   @AfterEach
   void close() {
     disk.close();
+  }
+
+  @Test
+  void aBatchIsMadeAtTheEndOfTheTurnAndWrittenBeforeItsSync() throws InterruptedException {
+    List<Runnable> endOfTurn = new ArrayList<>();
+    later = endOfTurn::add;
+    StringBuilder batch = new StringBuilder("first");
+    disk.append("log", () -> bytes(batch.toString()));
+    long token = disk.sync("log");
+    batch.append(", second");
+    endOfTurn.forEach(Runnable::run);
+
+    assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo(new Event.Synced(token));
+    assertThat(text(disk.read("log", 0, 100))).isEqualTo("first, second");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.assay.server.runtime;
 import dev.assay.server.env.Event;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +21,6 @@ final class LoopDriver implements AutoCloseable {
   final NodeLoop loop =
       new NodeLoop(
           "driver",
-          new SystemClock(),
           new NodeLoop.Listener() {
             @Override
             public void timerFired(long token) {}
@@ -31,6 +31,8 @@ final class LoopDriver implements AutoCloseable {
             @Override
             public void ended(@Nullable Throwable crash) {}
           });
+
+  final Network network = new Network(loop, Optional.empty());
 
   LoopDriver() {
     loop.start();
@@ -69,6 +71,7 @@ final class LoopDriver implements AutoCloseable {
       if (!loop.join(Duration.ofSeconds(DEADLINE_SECONDS))) {
         throw new IllegalStateException("the loop did not end");
       }
+      network.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

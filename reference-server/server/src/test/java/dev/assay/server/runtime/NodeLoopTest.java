@@ -22,7 +22,6 @@ class NodeLoopTest {
   private final NodeLoop loop =
       new NodeLoop(
           "test",
-          new SystemClock(),
           new NodeLoop.Listener() {
             @Override
             public void timerFired(long token) {
@@ -112,6 +111,19 @@ class NodeLoopTest {
 
     assertThat(end.get(10, TimeUnit.SECONDS)).isSameAs(fault);
     assertThat(fired).isEmpty();
+  }
+
+  @Test
+  void whatWaitsForTheEndOfATurnComesBehindAllThatWasPosted() throws InterruptedException {
+    loop.post(() -> {
+      loop.atEndOfTurn(() -> fired.add(3L));
+      loop.post(() -> fired.add(2L));
+      fired.add(1L);
+    });
+
+    for (long next = 1; next <= 3; next++) {
+      assertThat(fired.poll(10, TimeUnit.SECONDS)).isEqualTo(next);
+    }
   }
 
   private void postAgain() {

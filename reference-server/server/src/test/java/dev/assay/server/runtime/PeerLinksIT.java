@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -29,13 +28,11 @@ class PeerLinksIT {
 
   private final LoopDriver one = new LoopDriver();
   private final LoopDriver two = new LoopDriver();
-  private final Network network = new Network("test", Optional.empty());
 
   @AfterEach
   void close() {
     one.close();
     two.close();
-    network.close();
   }
 
   @Test
@@ -194,14 +191,15 @@ class PeerLinksIT {
   void datagramsArriveAgainAfterTheReceiverWasRestarted() throws Exception {
     Address address;
     Datagrams sender;
-    try (Network dying = new Network("dying", Optional.empty())) {
-      Datagrams receiver = new Datagrams(2, Map.of(1, NOWHERE), dying, two.loop, two.events::add);
+    try (LoopDriver dying = new LoopDriver()) {
+      Datagrams receiver =
+          new Datagrams(2, Map.of(1, NOWHERE), dying.network, dying.loop, two.events::add);
       address = port(receiver.listen(ANY_PORT));
-      sender = new Datagrams(1, Map.of(2, address), network, one.loop, one.events::add);
+      sender = new Datagrams(1, Map.of(2, address), one.network, one.loop, one.events::add);
       one.run(() -> sender.send(2, new byte[] {1}));
       assertThat(two.next(Event.Datagram.class).message()).containsExactly(1);
     }
-    new Datagrams(2, Map.of(1, NOWHERE), network, two.loop, two.events::add).listen(address);
+    new Datagrams(2, Map.of(1, NOWHERE), two.network, two.loop, two.events::add).listen(address);
 
     // What is sent before the sender has seen the end of the old connection is lost.
     Event received = null;
@@ -218,13 +216,13 @@ class PeerLinksIT {
   @Test
   void datagramsWaitForAPeerThatStartsLater() throws Exception {
     Address address = new Address("127.0.0.1", FreePorts.some(1).getFirst());
-    Datagrams sender = new Datagrams(1, Map.of(2, address), network, one.loop, one.events::add);
+    Datagrams sender = new Datagrams(1, Map.of(2, address), one.network, one.loop, one.events::add);
     for (byte i = 0; i < 100; i++) {
       byte number = i;
       one.run(() -> sender.send(2, new byte[] {number}));
     }
 
-    new Datagrams(2, Map.of(1, NOWHERE), network, two.loop, two.events::add).listen(address);
+    new Datagrams(2, Map.of(1, NOWHERE), two.network, two.loop, two.events::add).listen(address);
 
     // Only the newest 64 were kept.
     assertThat(two.next(Event.Datagram.class).message()).containsExactly(36);
@@ -234,7 +232,8 @@ class PeerLinksIT {
   void datagramsAreSentOnANewConnectionWhenTheOldOneSwallowsThem() throws Exception {
     try (ServerSocket proxy = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       Address address = new Address("127.0.0.1", proxy.getLocalPort());
-      Datagrams sender = new Datagrams(1, Map.of(2, address), network, one.loop, one.events::add);
+      Datagrams sender =
+          new Datagrams(1, Map.of(2, address), one.network, one.loop, one.events::add);
       proxy.setSoTimeout(10_000);
       one.run(() -> sender.send(2, new byte[] {1}));
       try (Socket swallowing = proxy.accept()) {
@@ -292,7 +291,7 @@ class PeerLinksIT {
   }
 
   private PeerLinks links(LoopDriver driver, int node, Map<Integer, Address> peers) {
-    return new PeerLinks(node, peers, MAX_UNSENT, network, driver.loop, driver.events::add);
+    return new PeerLinks(node, peers, MAX_UNSENT, driver.network, driver.loop, driver.events::add);
   }
 
   private static Address port(Channel channel) {

@@ -73,7 +73,7 @@ final class RandomHistoryTest {
       if (!path.equals("/")) {
         children
             .computeIfAbsent(ZnodePath.parent(path), _ -> new TreeSet<>())
-            .add(ZnodePath.name(path));
+            .add(path.substring(path.lastIndexOf('/') + 1));
       }
       if (entry.getValue().ephemeral()) {
         owned.computeIfAbsent(entry.getValue().ephemeralOwner(), _ -> new TreeSet<>()).add(path);
@@ -83,9 +83,10 @@ final class RandomHistoryTest {
         .tree()
         .nodes()
         .forEach((path, node) -> {
-          assertThat(node.children())
+          assertThat(state.tree().children(path))
               .as(path)
-              .isEqualTo(children.getOrDefault(path, new TreeSet<>()));
+              .hasSize(node.children())
+              .containsExactlyElementsOf(children.getOrDefault(path, new TreeSet<>()));
           if (!ZnodePath.fixed(path)) {
             assertThat((long) node.stat().cversion())
                 .as(path)

@@ -14,6 +14,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 final class SnapshotTest {
   private final Replica replica = new Replica();
@@ -114,7 +116,7 @@ final class SnapshotTest {
     State state = replica.machine.state();
     Znode node = Znode.created(new byte[0], Acl.OPEN, 1, 1, 77);
     State orphan =
-        new State(state.tree().found("/e", node), state.sessions(), state.nextSession(), 0, 2);
+        new State(state.tree().created("/e", node), state.sessions(), state.nextSession(), 0, 2);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(orphan)))
         .withMessageContaining("session 77");
@@ -130,7 +132,12 @@ final class SnapshotTest {
         .isThrownBy(() -> restored(1, new SnapshotWriter(hanging)))
         .withMessageContaining("no parent");
     State bare =
-        new State(Tree.empty().replaced("/", plain), state.sessions(), state.nextSession(), 0, 2);
+        new State(
+            new Tree(TreePMap.singleton("/", plain), TreePSet.empty()),
+            state.sessions(),
+            state.nextSession(),
+            0,
+            2);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(bare)))
         .withMessageContaining("no node /zookeeper");

@@ -56,11 +56,11 @@ final class StateCheckTest {
   private static Stream<Spoilt> spoilt() {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
-        new Spoilt("/p/child has no parent that lists it", s -> without(s, "/p")),
-        new Spoilt("/p lists a child that is not there", s -> without(s, "/p/child")),
+        new Spoilt("/p/child has no parent that counts it", s -> without(s, "/p")),
+        new Spoilt("/p counts other children than there are", s -> without(s, "/p/child")),
         new Spoilt(
-            "/p/child has no parent that lists it",
-            s -> with(s, "/p", node(s, "/p").withChildDeleted("child", 3))),
+            "/p/child has no parent that counts it",
+            s -> with(s, "/p", node(s, "/p").withChildDeleted(3))),
         new Spoilt(
             "/e is ephemeral, and no open session lists it",
             s -> withSessions(s, TreePMap.empty())),
@@ -69,7 +69,7 @@ final class StateCheckTest {
             s -> withSessions(s, s.sessions().plus(1L, SESSION))),
         new Spoilt(
             "/e is ephemeral and has children",
-            s -> with(s, "/e", node(s, "/e").withChildCreated("c", 4))),
+            s -> with(s, "/e", node(s, "/e").withChildCreated(4))),
         new Spoilt(
             "/p/child was changed before it was created, or later than now",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 99, 1003))),
@@ -78,7 +78,7 @@ final class StateCheckTest {
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 4, 7))),
         new Spoilt(
             "/p has more children than were created",
-            s -> with(s, "/p", node(s, "/p").withChildFound("other"))),
+            s -> with(s, "/p", node(s, "/p").withChildren(1, 2, 0))),
         new Spoilt(
             "session 1 lists a node that it does not own",
             s ->

@@ -99,11 +99,25 @@ final class StateMachineTest {
   }
 
   @Test
+  void listsChildrenWhoseNamesSortAroundTheNodesBelowThem() {
+    Tree tree = Tree.initial();
+    Znode bare = Znode.created(bytes(""), Acl.OPEN, 1, 1, 0);
+    for (String path :
+        List.of("/p", "/p-q", "/p0", "/p/a", "/p/a/x", "/p/a/x/y", "/p/a-b", "/p/a-b/z", "/p/a0")) {
+      tree = tree.created(path, bare);
+    }
+    assertThat(tree.children("/")).containsExactly("p", "p-q", "p0", "zookeeper");
+    assertThat(tree.children("/p")).containsExactly("a", "a-b", "a0");
+    assertThat(tree.children("/p/a")).containsExactly("x");
+    assertThat(tree.children("/p/a0")).isEmpty();
+  }
+
+  @Test
   void refusesASequentialNameBeyondTenDigits() {
     Znode bare = Znode.created(bytes(""), Acl.OPEN, 1, 1, 0);
     Znode full = bare.withChildren(bare.children(), 1, Edit.MAX_SEQUENCE);
     State state = State.initial();
-    State prepared = new State(state.tree().found("/q", full), state.sessions(), 1, 1, 2);
+    State prepared = new State(state.tree().created("/q", full), state.sessions(), 1, 1, 2);
     StateMachine machine = new StateMachine(EnumSet.noneOf(SeededBug.class));
     machine.restore(0, new SnapshotWriter(prepared));
     Request next = newNode("/q/n-", CreateMode.PERSISTENT_SEQUENTIAL);

@@ -13,6 +13,17 @@ class ElectionTest {
   }
 
   @Test
+  void aNodeThatAllVoteForLeadsAtOnceAndOneOfAMereQuorumWaits() {
+    ScriptedNode node = ScriptedNode.fresh();
+    says(node, 2, Notification.State.LOOKING, node.zab.ownVote());
+    node.zab.on(new Event.LinkAccepted(7));
+    says(node, 3, Notification.State.LOOKING, node.zab.ownVote());
+    node.zab.on(new Event.LinkAccepted(8));
+
+    assertThat(node.env.closed).containsExactly(7L);
+  }
+
+  @Test
   void whoeverIsFollowedInThisRoundLeads() {
     ScriptedNode node = ScriptedNode.fresh();
     Vote own = node.zab.ownVote();
