@@ -39,10 +39,28 @@ final class Release {
           "--no-man-pages",
           "--strip-java-debug-attributes");
       run(home.resolve("runtime", "bin", "java"), "-Xshare:dump", "-Xlog:disable");
+      linkServer(home, stage);
       String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
       pack(stage, name, out.resolve(name + "-linux-" + machine + ".tar.gz"));
     } finally {
       run("rm", "-rf", stage);
+    }
+  }
+
+  /** As the launcher does in a checkout: servers then start in half the time. */
+  private static void linkServer(Path home, Path stage) throws IOException, InterruptedException {
+    try (Stream<Path> jars = Files.list(home.resolve("server"))) {
+      run(
+          home.resolve("runtime", "bin", "java"),
+          "-XX:AOTCacheOutput=" + home.resolve("server.aot"),
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-Xlog:disable",
+          "--sun-misc-unsafe-memory-access=allow",
+          "-cp",
+          String.join(":", jars.sorted().map(Path::toString).toList()),
+          "dev.assay.server.runtime.ImageTraining",
+          stage.resolve("rehearsal"));
     }
   }
 

@@ -28,6 +28,8 @@ class BenchIT {
             "1",
             "--sessions",
             "2",
+            "--parts",
+            "proxy",
             "--json");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out().lines())
@@ -41,6 +43,24 @@ class BenchIT {
                     "\"ratio\":"))
         .anySatisfy(line -> assertThat(line).contains("\"name\":\"server.sync-reads.p99\""));
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--peer", "none");
+    assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void startFailoverMemoryAndRestartAreMeasuredByDirectConnections(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    String call = "bench server --parts direct,large --seconds 1 --rounds 1 --znodes 3000 --json";
+    AssayProcess run = AssayProcess.run(folder, call.split(" ", -1));
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.out())
+        .contains(
+            "server.direct.start",
+            "server.direct.writes-1.cpu",
+            "server.direct.reads-8x200.per-second",
+            "server.direct.failover",
+            "server.large.memory",
+            "server.large.restart");
+    AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--parts", "some");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
   }
 

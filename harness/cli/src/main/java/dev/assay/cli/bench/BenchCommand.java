@@ -2,31 +2,22 @@ package dev.assay.cli.bench;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
-import dev.assay.cluster.reaper.Reaper;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.bench.RunnerBench;
-import dev.assay.engine.bench.ServerBench;
-import dev.assay.engine.bench.ServerBench.Measured;
-import dev.assay.engine.bench.ServerBench.Work;
-import dev.assay.engine.system.Systems;
 import dev.assay.lab.CheckerBench;
-import dev.assay.lab.RingRuns;
 import dev.assay.lab.SimulationBatch;
 import dev.assay.lab.SimulatorBench;
 import dev.assay.lab.SimulatorBench.Round;
 import dev.assay.report.text.TerminalText;
-import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -41,7 +32,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     subcommands = {
       BenchCommand.BenchCheckerCommand.class,
-      BenchCommand.BenchServerCommand.class,
+      BenchServerCommand.class,
       BenchCommand.BenchRunnerCommand.class,
       BenchCommand.BenchSimulatorCommand.class
     })
@@ -134,127 +125,6 @@ public final class BenchCommand implements Runnable {
       CheckerBench.Peer peer = timing.peer();
       (peer == null ? wall : wall.against(peer.name(), peer.millis())).print(json);
       BenchFigure.of("checker." + timing.name() + ".cpu", "ms", timing.cpuMillis()).print(json);
-    }
-  }
-
-  /** How many requests a second the reference server carries, beside a peer in the same run. */
-  @Command(
-      name = "server",
-      description = {
-        "Measures the reference server with both broadcasts, and ZooKeeper, in turn.",
-        "Nodes are local processes; sessions are spread over them through the harness's proxy,"
-            + " each",
-        "with some requests open."
-      },
-      mixinStandardHelpOptions = true)
-  static final class BenchServerCommand extends Benchmark {
-    private static final String OWN = "reference";
-    private static final String PAXOS = "paxos";
-    private static final String RING = "ring";
-    private static final String RING_OF_ONE = "ring of 1";
-
-    @Option(names = "--nodes", paramLabel = "N", description = "Nodes (3).")
-    private int nodes = 3;
-
-    @Option(names = "--sessions", paramLabel = "N", description = "Sessions (12).")
-    private int sessions = 12;
-
-    @Option(names = "--in-flight", paramLabel = "N", description = "Open requests of each (8).")
-    private int inFlight = 8;
-
-    @Option(names = "--seconds", paramLabel = "N", description = "For each kind of work (3).")
-    private int seconds = 3;
-
-    @Option(names = "--rounds", paramLabel = "N", description = "Rounds that are measured (3).")
-    private int rounds = 3;
-
-    @Option(names = "--peer", paramLabel = "SYSTEM", description = "The peer (zookeeper).")
-    private String peer = "zookeeper";
-
-    @Option(
-        names = "--ensembles",
-        paramLabel = "N",
-        description = "Also a ring of so many ensembles, beside a ring of one.")
-    private @Nullable Integer ensembles;
-
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
-    private Path out = Path.of("results");
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-      ServerBench.Settings settings = settings();
-      var _ = Systems.named(peer);
-      Map<String, Map<String, String>> contenders = contenders();
-      Reaper.clean(out).forEach(System.err::println);
-      Map<String, List<Measured>> all = new LinkedHashMap<>();
-      for (int round = 0; round < rounds; round++) {
-        for (var contender : contenders.entrySet()) {
-          String system = contender.getKey();
-          List<Measured> measured =
-              ServerBench.run(
-                  system.equals(peer) ? peer : OWN, contender.getValue(), settings, out);
-          all.computeIfAbsent(system, _ -> new ArrayList<>()).addAll(measured);
-          measured.forEach(each -> told(system, each));
-        }
-      }
-      compare(all, "server.", OWN, peer);
-      compare(all, "server.paxos.", PAXOS, OWN);
-      if (ensembles != null) {
-        compare(all, "server.ring.", RING, RING_OF_ONE);
-      }
-      return ExitCode.VALID;
-    }
-
-    /** What is measured, with the settings of its nodes. */
-    private Map<String, Map<String, String>> contenders() {
-      Map<String, Map<String, String>> all = new LinkedHashMap<>();
-      all.put(OWN, Map.of());
-      all.put(PAXOS, Map.of(BroadcastKind.KEY, PAXOS));
-      all.put(peer, Map.of());
-      if (ensembles != null) {
-        int count = UsageException.within("--ensembles", ensembles, 2, RingRuns.MOST_ENSEMBLES);
-        all.put(RING_OF_ONE, RingRuns.with(Map.of(), 1));
-        all.put(RING, RingRuns.with(Map.of(), count));
-      }
-      return all;
-    }
-
-    private void compare(Map<String, List<Measured>> all, String prefix, String one, String other) {
-      for (Work work : Work.values()) {
-        List<BenchFigure> own = figures(prefix, work, all.getOrDefault(one, List.of()));
-        List<BenchFigure> beside = figures(prefix, work, all.getOrDefault(other, List.of()));
-        for (int i = 0; i < own.size(); i++) {
-          own.get(i).against(other, beside.get(i).value()).print(json);
-        }
-      }
-    }
-
-    private ServerBench.Settings settings() {
-      if (rounds < 1 || peer.equals(OWN)) {
-        throw new UsageException("--rounds must be at least 1, and the peer another system");
-      }
-      return UsageException.unlessGiven(
-          () -> new ServerBench.Settings(nodes, sessions, inFlight, seconds * 1000L));
-    }
-
-    private static void told(String system, Measured each) {
-      System.err.printf(
-          Locale.ROOT,
-          "%-10s %-10s %8.0f requests/s, median %.2f ms, 99 %% %.2f ms%n",
-          system,
-          each.work().word(),
-          each.perSecond(),
-          each.p50(),
-          each.p99());
-    }
-
-    private static List<BenchFigure> figures(String prefix, Work work, List<Measured> all) {
-      List<Measured> own = all.stream().filter(each -> each.work() == work).toList();
-      String name = prefix + work.word();
-      return List.of(
-          figure(name + ".per-second", "requests/s", own, Measured::perSecond),
-          figure(name + ".p50", "ms", own, Measured::p50),
-          figure(name + ".p99", "ms", own, Measured::p99));
     }
   }
 

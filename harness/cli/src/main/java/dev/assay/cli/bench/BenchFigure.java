@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param least the smallest of the rounds
  * @param most the largest of the rounds
  * @param peer what it is compared with; null for nothing
+ * @param ratios those of the rounds to the peer's, where it was measured in turn; else null
  */
 record BenchFigure(
     String name,
@@ -24,7 +25,8 @@ record BenchFigure(
     double least,
     double most,
     @Nullable String peer,
-    double peerValue) {
+    double peerValue,
+    @Nullable BenchFigure ratios) {
   /** The figure of rounds, of which there is at least one. */
   static BenchFigure of(String name, String unit, List<Double> rounds) {
     List<Double> sorted = new ArrayList<>(rounds);
@@ -34,12 +36,31 @@ record BenchFigure(
         sorted.size() % 2 == 1
             ? sorted.get(middle)
             : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
-    return new BenchFigure(name, unit, median, sorted.getFirst(), sorted.getLast(), null, 0);
+    return new BenchFigure(name, unit, median, sorted.getFirst(), sorted.getLast(), null, 0, null);
   }
 
   /** The same beside a peer's. */
   BenchFigure against(String who, double its) {
-    return new BenchFigure(name, unit, value, least, most, who, its);
+    return new BenchFigure(name, unit, value, least, most, who, its, null);
+  }
+
+  /** Rounds beside as many of a peer, each of which was measured next to one of them. */
+  static BenchFigure inTurn(
+      String name, String unit, List<Double> own, String who, List<Double> its) {
+    List<Double> ratios = new ArrayList<>();
+    for (int round = 0; round < own.size(); round++) {
+      ratios.add(own.get(round) / its.get(round));
+    }
+    BenchFigure all = of(name, unit, own);
+    return new BenchFigure(
+        name,
+        unit,
+        all.value,
+        all.least,
+        all.most,
+        who,
+        of(name, unit, its).value,
+        of(name, "", ratios));
   }
 
   void print(boolean asJson) {
@@ -56,6 +77,10 @@ record BenchFigure(
     fields.put("ratio", peer == null ? Nil.NIL : (Object) (value / peerValue));
     fields.put("least", least);
     fields.put("most", most);
+    if (ratios != null) {
+      fields.put("leastRatio", ratios.least);
+      fields.put("mostRatio", ratios.most);
+    }
     return EntryJson.valueText(fields);
   }
 
@@ -63,10 +88,12 @@ record BenchFigure(
     String line =
         String.format(
             Locale.ROOT, "%-32s %10.1f %s (%.1f to %.1f)", name, value, unit, least, most);
-    return peer == null
+    if (peer != null) {
+      line +=
+          String.format(Locale.ROOT, "; %s: %.1f, ratio %.2f", peer, peerValue, value / peerValue);
+    }
+    return ratios == null
         ? line
-        : line
-            + String.format(
-                Locale.ROOT, "; %s: %.1f, ratio %.2f", peer, peerValue, value / peerValue);
+        : line + String.format(Locale.ROOT, " (%.2f to %.2f)", ratios.least, ratios.most);
   }
 }

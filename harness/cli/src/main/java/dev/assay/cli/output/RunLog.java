@@ -61,6 +61,13 @@ public final class RunLog extends ContextAwareBase implements Configurator {
     }
   }
 
+  /** From now on only errors of a library are logged. */
+  public static void errorsOnly(String library) {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.getLogger(library).setLevel(Level.ERROR);
+    }
+  }
+
   /** Whether a run has a file; until then the log is on stderr. */
   public static boolean inFile() {
     return LoggerFactory.getILoggerFactory() instanceof LoggerContext context

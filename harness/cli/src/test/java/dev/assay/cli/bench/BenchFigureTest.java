@@ -17,6 +17,14 @@ class BenchFigureTest {
   }
 
   @Test
+  void theRatioIsThatOfTheMediansAndItsSpreadThatOfTheRounds() {
+    BenchFigure figure =
+        BenchFigure.inTurn("f", "s", List.of(6.0, 2.0, 4.0), "peer", List.of(2.0, 4.0, 1.0));
+    assertThat(figure.text()).endsWith("4.0 s (2.0 to 6.0); peer: 2.0, ratio 2.00 (0.50 to 4.00)");
+    assertThat(figure.json()).endsWith(",\"leastRatio\":0.5,\"mostRatio\":4.0}");
+  }
+
+  @Test
   void itsJsonHasTheFieldsOfTheContract() {
     assertThat(BenchFigure.of("f", "runs/s", List.of(30.0)).against("wanted", 15).json())
         .isEqualTo(

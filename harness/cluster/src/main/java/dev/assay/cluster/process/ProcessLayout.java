@@ -1,5 +1,7 @@
 package dev.assay.cluster.process;
 
+import static java.util.stream.Collectors.toMap;
+
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -144,6 +146,32 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
               numbers,
               hosts,
               gateway(node, proxy),
+              settings));
+    }
+    return plans;
+  }
+
+  /** Plans in which nodes reach each other's own ports. */
+  List<NodePlan> directPlans() {
+    Map<String, Integer> numbers = nodes.stream().collect(toMap(Node::name, Node::number));
+    Map<String, String> hosts = nodes.stream().collect(toMap(Node::name, _ -> "127.0.0.1"));
+    List<NodePlan> plans = new ArrayList<>();
+    for (Node node : nodes) {
+      Map<String, Map<String, Integer>> peers =
+          nodes.stream()
+              .filter(peer -> !peer.equals(node))
+              .collect(toMap(Node::name, Node::listen));
+      plans.add(
+          new NodePlan(
+              node.name(),
+              node.number(),
+              node.folder(),
+              node.clientPort(),
+              node.listen(),
+              peers,
+              numbers,
+              hosts,
+              0,
               settings));
     }
     return plans;

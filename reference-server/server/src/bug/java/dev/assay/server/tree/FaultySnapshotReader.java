@@ -31,7 +31,7 @@ final class FaultySnapshotReader extends SnapshotReader {
 
   private static Tree aclsForgotten(Tree tree) {
     Tree forgotten = tree;
-    for (Map.Entry<String, Znode> entry : tree.nodes().entrySet()) {
+    for (Map.Entry<String, Znode> entry : tree.entries()) {
       forgotten = forgotten.replaced(entry.getKey(), entry.getValue().withAcl(Acl.OPEN));
     }
     return forgotten;
@@ -57,14 +57,14 @@ final class FaultySnapshotReader extends SnapshotReader {
 
   /** As if the children of each node had been created at once with it. */
   private static Tree childrenForgotten(Tree tree) {
-    TreePMap<String, Znode> forgotten = tree.nodes();
-    for (Map.Entry<String, Znode> entry : tree.nodes().entrySet()) {
+    Tree forgotten = tree;
+    for (Map.Entry<String, Znode> entry : tree.entries()) {
       Znode node = entry.getValue();
       forgotten =
-          forgotten.plus(
+          forgotten.replaced(
               entry.getKey(), node.withChildren(node.children(), node.czxid(), node.children()));
     }
-    return new Tree(forgotten, tree.passing());
+    return forgotten;
   }
 
   @Override

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects values in a growing array; {@link ByteReader} reads them back in the same order. */
 public final class ByteWriter {
-  private byte[] buffer = new byte[64];
+  private byte[] buffer = new byte[256];
   private int size;
 
   @CanIgnoreReturnValue

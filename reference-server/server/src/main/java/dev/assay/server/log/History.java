@@ -84,7 +84,15 @@ public final class History {
 
   /** Lets go of the oldest payloads that the log has, as long as there is too much in memory. */
   void release() {
-    while (held > memoryBytes && released < entries.size() && entries.get(released).canRelease()) {
+    release(memoryBytes, Long.MAX_VALUE);
+  }
+
+  /** The same down to so many bytes, and only of entries up to a zxid. */
+  void release(long keptBytes, long through) {
+    while (held > keptBytes
+        && released < entries.size()
+        && entries.get(released).canRelease()
+        && entries.get(released).zxid() <= through) {
       KeptEntry oldest = entries.get(released++);
       oldest.release();
       held -= oldest.size();

@@ -31,6 +31,14 @@ public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfter
     return new MemoryBudget(memoryBytes / 8, (int) piece, snapshotAfterBytes);
   }
 
+  /**
+   * So much is kept of what is applied and sent to all followers. More would outlive the young
+   * generation of the heap, and only full collections would free it.
+   */
+  long spentBytes() {
+    return historyBytes / 128;
+  }
+
   /** So many bytes may be on their way to one follower, and what the last message has beyond. */
   public long windowBytes() {
     return (long) WINDOW * pieceBytes;

@@ -25,6 +25,7 @@ public class Storage {
   private final TreeSet<Long> snapshots = new TreeSet<>();
 
   private long snapshotBytes;
+  private long applied;
   private @Nullable SnapshotWriter writer;
   private @Nullable SnapshotInstallation installation;
   private @Nullable LongSupplier needed;
@@ -103,6 +104,12 @@ public class Storage {
   /** Lets go of what is in memory beyond its budget. */
   void release() {
     history.release();
+    history.release(budget.spentBytes(), Math.min(applied, lowestNeeded()));
+  }
+
+  /** The node has applied all entries up to here, and will not ask for them again itself. */
+  public void applied(long zxid) {
+    applied = zxid;
   }
 
   /** Takes back all entries above a zxid. */

@@ -25,10 +25,9 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 
 /**
- * What is run once while an image of the server is made: three servers in this process elect a
- * leader, and each takes a session that writes and reads. Java keeps the classes that this loaded
- * and linked ({@code -XX:AOTCacheOutput}, JEP 514), and the servers of the image start in half the
- * time.
+ * What is run once when the server, or an image of it, is built: three servers in this process
+ * elect a leader, and each takes a session that writes and reads. Java keeps the classes that this
+ * loaded and linked ({@code -XX:AOTCacheOutput}, JEP 514), and servers start in half the time.
  */
 public final class ImageTraining {
   private static final int SERVERS = 3;

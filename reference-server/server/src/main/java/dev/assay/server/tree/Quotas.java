@@ -62,8 +62,8 @@ final class Quotas {
     Znode top = root.isEmpty() ? null : tree.find(root);
     long bytes = top == null ? 0 : top.length();
     long nodes = top == null ? 0 : 1;
-    for (Znode node : tree.below(root).values()) {
-      bytes += node.length();
+    for (Object held : tree.below(root).values()) {
+      bytes += PackedZnode.unpack(held).length();
       nodes++;
     }
     Znode node = tree.find(counts);

@@ -33,7 +33,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
 
   SnapshotWriter(State state) {
     sessions = state.sessions().values().iterator();
-    nodes = state.tree().nodes().entrySet().iterator();
+    nodes = state.tree().entries().iterator();
     full = state.full();
     item = summed(header(state));
   }

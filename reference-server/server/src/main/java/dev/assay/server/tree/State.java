@@ -53,7 +53,7 @@ public record State(
   /** How much the paths and the data of all nodes take. Walks over all of them. */
   public long bytes() {
     return tree.nodes().entrySet().stream()
-        .mapToLong(each -> each.getKey().length() + each.getValue().stat().dataLength())
+        .mapToLong(each -> each.getKey().length() + PackedZnode.unpack(each.getValue()).length())
         .sum();
   }
 

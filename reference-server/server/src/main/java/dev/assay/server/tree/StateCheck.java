@@ -23,7 +23,7 @@ final class StateCheck {
     for (String path : Tree.initial().nodes().keySet()) {
       require(state.tree().find(path) != null, "there is no node ", path);
     }
-    for (Map.Entry<String, Znode> entry : state.tree().nodes().entrySet()) {
+    for (Map.Entry<String, Znode> entry : state.tree().entries()) {
       node(entry.getKey(), entry.getValue());
     }
     state.sessions().values().forEach(this::session);

@@ -1,8 +1,12 @@
 package dev.assay.server.tree;
 
+import static dev.assay.server.tree.PackedZnode.pack;
+import static dev.assay.server.tree.PackedZnode.unpack;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -12,9 +16,10 @@ import org.pcollections.TreePSet;
  * All nodes by path; persistent: each change makes a new tree that shares what did not change. In
  * the order of paths a parent stands before its children.
  *
+ * @param nodes each as {@link PackedZnode} holds it
  * @param passing the containers and TTL nodes
  */
-record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
+record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing) {
   /** The nodes that exist always; as in ZooKeeper they are not counted as created. */
   static Tree initial() {
     Znode bare = Znode.created(new byte[0], Acl.OPEN, 0, 0, 0);
@@ -28,7 +33,16 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
   }
 
   @Nullable Znode find(String path) {
-    return nodes.get(path);
+    Object held = nodes.get(path);
+    return held == null ? null : unpack(held);
+  }
+
+  /** All nodes in the order of their paths, unpacked while they are read. */
+  Iterable<Map.Entry<String, Znode>> entries() {
+    return () ->
+        nodes.entrySet().stream()
+            .map(each -> Map.entry(each.getKey(), unpack(each.getValue())))
+            .iterator();
   }
 
   int size() {
@@ -40,7 +54,8 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
     String above = ZnodePath.parent(path);
     Znode parent = existing(above).withChildCreated(node.czxid());
     return new Tree(
-        nodes.plus(above, parent).plus(path, node), node.passing() ? passing.plus(path) : passing);
+        nodes.plus(above, pack(parent)).plus(path, pack(node)),
+        node.passing() ? passing.plus(path) : passing);
   }
 
   /** Takes away a node without children. */
@@ -48,19 +63,19 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
     String above = ZnodePath.parent(path);
     Znode parent = existing(above).withChildDeleted(position);
     return new Tree(
-        nodes.minus(path).plus(above, parent),
+        nodes.minus(path).plus(above, pack(parent)),
         existing(path).passing() ? passing.minus(path) : passing);
   }
 
   Tree replaced(String path, Znode node) {
-    return new Tree(nodes.plus(path, node), passing);
+    return new Tree(nodes.plus(path, pack(node)), passing);
   }
 
   /** The names of a node's children, in order. What lies deeper is jumped over. */
   List<String> children(String path) {
     int begin = path.equals(ZnodePath.ROOT) ? 1 : path.length() + 1;
     List<String> names = new ArrayList<>();
-    TreePMap<String, Znode> below = below(path);
+    TreePMap<String, Object> below = below(path);
     for (Iterator<String> paths = below.keySet().iterator(); paths.hasNext(); ) {
       String next = paths.next();
       int slash = next.indexOf('/', begin);
@@ -74,7 +89,7 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
   }
 
   /** All nodes below one. */
-  TreePMap<String, Znode> below(String path) {
+  TreePMap<String, Object> below(String path) {
     // The letter behind the slash ends them.
     return path.equals(ZnodePath.ROOT)
         ? nodes.minus(ZnodePath.ROOT)
@@ -91,13 +106,13 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
 
   /** Makes a tree in one go, without all the trees between. */
   static final class Builder {
-    private final TreeMap<String, Znode> nodes = new TreeMap<>();
+    private final TreeMap<String, Object> nodes = new TreeMap<>();
     private final TreeMap<String, int[]> children = new TreeMap<>();
     private TreePSet<String> passing = TreePSet.empty();
 
     /** Adds a node, whatever it says of its children. */
     void add(String path, Znode node) {
-      nodes.put(path, node);
+      nodes.put(path, pack(node));
       passing = node.passing() ? passing.plus(path) : passing;
       if (!path.equals(ZnodePath.ROOT)) {
         children.computeIfAbsent(ZnodePath.parent(path), _ -> new int[1])[0]++;
@@ -107,7 +122,8 @@ record Tree(TreePMap<String, Znode> nodes, TreePSet<String> passing) {
     /** Throws {@link IllegalArgumentException} when a node has no parent that may have children. */
     Tree build() {
       children.forEach((path, count) -> {
-        Znode parent = nodes.get(path);
+        Object held = nodes.get(path);
+        Znode parent = held == null ? null : unpack(held);
         if (parent == null || parent.ephemeral()) {
           throw new IllegalArgumentException(
               "a child of "

@@ -337,6 +337,7 @@ public class Zab implements AtomicBroadcast {
       application.deliver(entry.zxid(), entry.payload());
     }
     delivering = false;
+    storage().applied(applied);
   }
 
   /** Whether there is an entry that is committed and not applied. */

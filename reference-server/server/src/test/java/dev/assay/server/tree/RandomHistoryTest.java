@@ -68,7 +68,7 @@ final class RandomHistoryTest {
   private void assertSound(State state) {
     TreeMap<String, TreeSet<String>> children = new TreeMap<>();
     TreeMap<Long, TreeSet<String>> owned = new TreeMap<>();
-    for (Map.Entry<String, Znode> entry : state.tree().nodes().entrySet()) {
+    for (Map.Entry<String, Znode> entry : state.tree().entries()) {
       String path = entry.getKey();
       if (!path.equals("/")) {
         children
@@ -82,7 +82,9 @@ final class RandomHistoryTest {
     state
         .tree()
         .nodes()
-        .forEach((path, node) -> {
+        .keySet()
+        .forEach(path -> {
+          Znode node = state.tree().existing(path);
           assertThat(state.tree().children(path))
               .as(path)
               .hasSize(node.children())
@@ -108,7 +110,7 @@ final class RandomHistoryTest {
     if (counts != null) {
       long nodes = 0;
       long bytes = 0;
-      for (Map.Entry<String, Znode> entry : state.tree().nodes().entrySet()) {
+      for (Map.Entry<String, Znode> entry : state.tree().entries()) {
         if ((entry.getKey() + "/").startsWith("/a/")) {
           nodes++;
           bytes += entry.getValue().length();

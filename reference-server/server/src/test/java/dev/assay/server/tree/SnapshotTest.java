@@ -133,7 +133,7 @@ final class SnapshotTest {
         .withMessageContaining("no parent");
     State bare =
         new State(
-            new Tree(TreePMap.singleton("/", plain), TreePSet.empty()),
+            new Tree(TreePMap.<String, Object>singleton("/", plain), TreePSet.empty()),
             state.sessions(),
             state.nextSession(),
             0,

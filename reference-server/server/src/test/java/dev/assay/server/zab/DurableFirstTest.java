@@ -102,6 +102,21 @@ class DurableFirstTest {
   }
 
   @Test
+  void oneAckStandsForABatchAndForNothingThatIsStillBeingWritten() {
+    ScriptedNode node = ScriptedNode.fresh();
+    long link = node.follow();
+    node.serve(link, 3);
+    for (int i = 1; i <= 4; i++) {
+      node.receives(link, new Message.Proposal(Zxid.of(3, i), new byte[1]));
+    }
+    node.env.completeOneSync();
+    node.receives(link, new Message.Proposal(Zxid.of(3, 5), new byte[1]));
+    node.env.completeOneSync();
+    assertThat(node.env.sentOn(link, Message.Ack.class))
+        .containsExactly(new Message.Ack(Zxid.of(3, 1)), new Message.Ack(Zxid.of(3, 4)));
+  }
+
+  @Test
   void ackOfAProposalWaitsForTheLog() {
     ScriptedNode node = ScriptedNode.fresh();
     long link = node.follow();

@@ -24,6 +24,18 @@ class ElectionTest {
   }
 
   @Test
+  void theLeaderWhoseLinkHasEndedIsNotWaitedFor() {
+    ScriptedNode node = ScriptedNode.fresh();
+    long link = node.follow();
+    node.serve(link, 3);
+    node.zab.on(new Event.LinkDown(link));
+    says(node, 2, Notification.State.LOOKING, node.zab.ownVote());
+    node.zab.on(new Event.LinkAccepted(77));
+
+    assertThat(node.env.closed).doesNotContain(77L);
+  }
+
+  @Test
   void whoeverIsFollowedInThisRoundLeads() {
     ScriptedNode node = ScriptedNode.fresh();
     Vote own = node.zab.ownVote();

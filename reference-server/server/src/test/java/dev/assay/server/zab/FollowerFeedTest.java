@@ -93,6 +93,20 @@ class FollowerFeedTest {
   }
 
   @Test
+  void whatIsAppliedAndSentLeavesTheMemoryThoughThereIsRoom() {
+    ScriptedEnv env = new ScriptedEnv();
+    env.budget = new MemoryBudget(128 * 4 * ENTRY, 1 << 20, 1 << 30);
+    ScriptedNode node = new ScriptedNode(env, 1_000);
+    env.completeSyncs();
+    node.serveAsLeader();
+    write(node, 30);
+    assertThat(node.zab.heldBytes()).isGreaterThan(30 * ENTRY);
+    takeAll(node);
+    write(node, 1);
+    assertThat(node.zab.heldBytes()).isLessThanOrEqualTo(4 * ENTRY);
+  }
+
+  @Test
   void withABugAllIsSentAtOnce() {
     ScriptedNode node = leader(SeededBug.SNAPSHOT_SENT_AT_ONCE);
     write(node, 30);

@@ -4,6 +4,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.systems.zookeeper.client.ServerJvm;
 import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
 import dev.assay.systems.zookeeper.client.ZooKeeperSession;
@@ -50,17 +51,6 @@ public final class ReferenceSystem implements SystemUnderTest {
           "syncLimit", "5",
           "snapCount", "1000",
           "txnLogSizeLimitInKb", "32");
-
-  /** Small and quick to start: several of these share a machine with the harness. */
-  private static final List<String> VIRTUAL_MACHINE =
-      List.of(
-          "-Xms64m",
-          "-Xmx256m",
-          "-Xss512k",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+ExitOnOutOfMemoryError",
-          "--sun-misc-unsafe-memory-access=allow");
 
   /** What the server and its libraries use of Java, as jdeps lists it. */
   private static final List<String> MODULES =
@@ -168,7 +158,20 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public Command command(NodePlan plan) {
-    return command(plan, System.getProperty("java.home"), List.of(), classPath);
+    return command(plan, System.getProperty("java.home"), linkedClasses(classPath), classPath);
+  }
+
+  /**
+   * The options for the classes that the launcher keeps beside the folder of the jars. Java does
+   * not notice that a jar is newer than they are, and would run the old ones.
+   */
+  static List<String> linkedClasses(String classPath) {
+    List<File> jars = Stream.of(classPath.split(File.pathSeparator, -1)).map(File::new).toList();
+    File classes = jars.getFirst().toPath().resolve("../../server.aot").normalize().toFile();
+    return classes.isFile()
+            && jars.stream().allMatch(jar -> jar.lastModified() <= classes.lastModified())
+        ? List.of("-XX:AOTCache=" + classes, "-Xlog:aot*=off,cds*=off")
+        : List.of();
   }
 
   /** Nothing but jars: a folder of classes is for tests that start local processes. */
@@ -177,7 +180,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     Image image = imageOfJars();
     List<String> rehearsal = new ArrayList<>();
     rehearsal.add(java(Image.JAVA));
-    rehearsal.addAll(VIRTUAL_MACHINE);
+    rehearsal.addAll(ServerJvm.options(Map.of()));
     rehearsal.addAll(
         List.of(
             "-XX:AOTCacheOutput=" + CLASSES,
@@ -209,10 +212,9 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   private Command command(NodePlan plan, String home, List<String> options, String classPath) {
-
     List<String> words = new ArrayList<>();
     words.add(java(home));
-    words.addAll(VIRTUAL_MACHINE);
+    words.addAll(ServerJvm.options(plan.settings()));
     words.addAll(options);
     words.add("-cp");
     words.add(classPath);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -28,6 +30,19 @@ final class ReferenceSystemTest {
         Map.of("n1", "127.0.0.1", "n2", "127.0.0.1"),
         0,
         settings);
+  }
+
+  @Test
+  void linkedClassesAreUsedOnlyWhileNoJarIsNewer(@TempDir Path dist) throws IOException {
+    Path jar = Files.createFile(Files.createDirectory(dist.resolve("server")).resolve("a.jar"));
+    assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();
+
+    Path classes = Files.createFile(dist.resolve("server.aot"));
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000));
+    assertThat(ReferenceSystem.linkedClasses(jar.toString())).contains("-XX:AOTCache=" + classes);
+
+    Files.setLastModifiedTime(classes, FileTime.fromMillis(0));
+    assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.assay.systems.zookeeper;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.systems.zookeeper.client.ServerJvm;
 import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
 import dev.assay.systems.zookeeper.client.ZooKeeperSession;
@@ -52,19 +53,11 @@ public final class ZooKeeperSystem implements SystemUnderTest {
           "maxClientCnxns", "0",
           "autopurge.purgeInterval", "0");
 
-  /** Small and quick to start: several of these share a machine with the harness. */
-  private static final List<String> VIRTUAL_MACHINE =
+  private static final List<String> LOGGING =
       List.of(
-          "-Xms64m",
-          "-Xmx256m",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-Xshare:auto",
-          "-XX:+ExitOnOutOfMemoryError",
           "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
           "-Dorg.slf4j.simpleLogger.showDateTime=true",
-          "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
-          "--sun-misc-unsafe-memory-access=allow");
+          "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
 
   /** What the server and its libraries use of Java, as jdeps lists it. */
   private static final List<String> MODULES =
@@ -167,7 +160,8 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     }
     List<String> words = new ArrayList<>();
     words.add(Path.of(java, "bin", "java").toString());
-    words.addAll(VIRTUAL_MACHINE);
+    words.addAll(ServerJvm.options(plan.settings()));
+    words.addAll(LOGGING);
     words.addAll(jars.logging(plan.folder()));
     words.add("-cp");
     words.add(classPath);

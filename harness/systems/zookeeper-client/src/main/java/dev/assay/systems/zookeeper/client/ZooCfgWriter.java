@@ -47,7 +47,7 @@ public final class ZooCfgWriter {
     Map<String, String> keys = new LinkedHashMap<>(decided);
     keys.putAll(new TreeMap<>(usual));
     settings.forEach((key, value) -> {
-      if (!value.isBlank()) {
+      if (!value.isBlank() && !key.equals(ServerJvm.HEAP)) {
         keys.put(key, value);
       }
     });

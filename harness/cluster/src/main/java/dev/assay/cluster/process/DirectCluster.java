@@ -1,0 +1,109 @@
+package dev.assay.cluster.process;
+
+import dev.assay.cluster.Ports;
+import dev.assay.cluster.linux.KernelText;
+import dev.assay.cluster.reaper.RunRecord;
+import dev.assay.cluster.resource.NodeCgroups;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Local processes that clients and peers reach without the proxy: for benchmarks. */
+public final class DirectCluster implements AutoCloseable {
+  private static final long KILL_SECONDS = 30;
+
+  private final SystemUnderTest system;
+  private final Ports ports;
+  private final RunRecord run;
+  private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
+
+  /** Lays the nodes out in a folder that exists; none is started yet. */
+  public DirectCluster(SystemUnderTest system, int count, Path folder, Map<String, String> settings)
+      throws IOException {
+    this.system = system;
+    this.ports = Ports.anywhere();
+    this.run = RunRecord.open(folder);
+    NodeCgroups none = NodeCgroups.open(Set.of(), Set.of(), run.mark());
+    Path parent = folder.toAbsolutePath().resolve("nodes");
+    for (NodePlan plan : ProcessLayout.of(system, count, parent, settings, ports).directPlans()) {
+      nodes.put(
+          plan.name(), new NodeProcess(system, plan, plan, Map.of(), none, ports, run, _ -> {}));
+    }
+  }
+
+  public List<String> nodes() {
+    return List.copyOf(nodes.keySet());
+  }
+
+  /** Where clients reach a node. */
+  public String address(String node) {
+    return "127.0.0.1:" + node(node).statusPlan().clientPort();
+  }
+
+  public NodeStatus status(String node) {
+    return system.status(node(node).statusPlan());
+  }
+
+  /** Starts a node's process, and does not wait until it serves. */
+  public void start(String node) throws IOException, InterruptedException {
+    var _ = node(node).start();
+  }
+
+  /** Sends SIGKILL, and returns when the process is gone. */
+  public void kill(String node) throws IOException, InterruptedException {
+    if (!process(node).destroyForcibly().waitFor(KILL_SECONDS, TimeUnit.SECONDS)) {
+      throw new IOException(node + " outlives SIGKILL");
+    }
+  }
+
+  /** The processor time that the running processes have used. */
+  public Duration processorTime() {
+    return running().stream()
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /** How much of a node's process is in memory. */
+  public long residentBytes(String node) throws IOException {
+    for (String line : KernelText.lines(Path.of("/proc/" + process(node).pid() + "/status"))) {
+      if (line.startsWith("VmRSS:")) {
+        return 1024 * Long.parseLong(line.replaceAll("\\D", ""));
+      }
+    }
+    throw new IOException(node + " has ended");
+  }
+
+  private NodeProcess node(String name) {
+    return Objects.requireNonNull(nodes.get(name), name);
+  }
+
+  private Process process(String node) throws IOException {
+    return node(node).running().orElseThrow(() -> new IOException(node + " has ended")).started();
+  }
+
+  private List<Process> running() {
+    return nodes.values().stream()
+        .flatMap(node -> node.running().stream())
+        .map(ServerLifetime::started)
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (ports;
+        run) {
+      for (Process process : running()) {
+        var _ = process.destroyForcibly().onExit().orTimeout(KILL_SECONDS, TimeUnit.SECONDS).join();
+      }
+    }
+  }
+}
