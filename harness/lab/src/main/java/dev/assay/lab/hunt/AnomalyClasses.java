@@ -19,6 +19,7 @@ final class AnomalyClasses {
 
   /** What is a register that does not behave like one in real time: several shapes of one thing. */
   private static final String[] NOT_ONE_ORDER = {
+    "linearizable: double-cas",
     "linearizable: stale-read",
     "linearizable: stale-cas",
     "linearizable: lost-write",
