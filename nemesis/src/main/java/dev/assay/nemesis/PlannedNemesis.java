@@ -343,7 +343,7 @@ public final class PlannedNemesis implements Nemesis {
     return new Evidence(evidence.proven(), evidence.proof(), details);
   }
 
-  private static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
+  static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("fault", (long) fault.id());
     value.put("phase", phase);

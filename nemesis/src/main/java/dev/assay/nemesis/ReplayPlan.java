@@ -2,6 +2,7 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.exercise.FaultStrike;
 import dev.assay.checker.history.Entry;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,10 @@ public final class ReplayPlan {
    *     by the clock
    */
   public static List<PlannedFault> of(List<PlannedFault> plan, List<FaultStrike> strikes) {
+    if (PlanStep.isStepwise(plan)) {
+      // It has its roles and its order by itself.
+      return plan;
+    }
     Map<Long, FaultStrike> byFault = new TreeMap<>();
     strikes.forEach(strike -> byFault.put(strike.fault(), strike));
     List<PlannedFault> replayed = new ArrayList<>();

@@ -63,7 +63,8 @@ final class Targets {
       case KILL, RESTART, STOP, PAUSE, POWER_LOSS, CORE -> action(fault, kind, hit, List.of());
       case KILL_LEADER, PAUSE_LEADER -> action(fault, kind, List.of(special), List.of());
       case KILL_ALL -> action(fault, kind, nodes, List.of());
-      case ROLLING_RESTART, UPGRADE, RING_CHANGE -> action(fault, kind, order, List.of());
+      case ROLLING_RESTART, UPGRADE, RING_CHANGE ->
+          action(fault, kind, sized(fault) ? hit : order, List.of());
       case MEMBERSHIP, CPU, MEMORY -> action(fault, kind, hit, List.of());
       case DISK_SLOW, DISK_FULL, DISK_READONLY, DISK_ERROR, BIT_FLIP, TRUNCATE ->
           action(fault, kind, hit, List.of());
@@ -98,6 +99,10 @@ final class Targets {
               .formatted(fault.id(), order, nodes));
     }
     return nodes;
+  }
+
+  private static boolean sized(PlannedFault fault) {
+    return fault.parameters().containsKey(Parameters.SIZE);
   }
 
   private static int size(PlannedFault fault, int nodes) {

@@ -37,7 +37,7 @@ class PlanInARunTest {
   private static final long SECOND = 1_000_000_000;
   private static final Operation PING = new Operation("read", null, null);
 
-  private static final class Pings implements Workload {
+  static final class Pings implements Workload {
     @Override
     public String name() {
       return "pings";
@@ -69,7 +69,7 @@ class PlanInARunTest {
     }
   }
 
-  private record Echo(VirtualTimeDriver driver) implements Client {
+  record Echo(VirtualTimeDriver driver) implements Client {
     @Override
     public void invoke(Operation operation, Consumer<Outcome> completion) {
       driver.post(() -> completion.accept(new Outcome.Ok(null, null)));

@@ -19,6 +19,7 @@ import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.HistoryWriter;
@@ -46,6 +47,7 @@ import dev.assay.lab.RingRuns;
 import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.PlannedNemesis;
+import dev.assay.nemesis.StepwiseNemesis;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.report.history.RunProgress;
 import dev.assay.workloads.Workloads;
@@ -235,7 +237,9 @@ public final class RealRun {
                   plan,
                   driver,
                   faulty,
-                  new PlannedNemesis(faulty, driver, lines),
+                  PlanStep.isStepwise(plan)
+                      ? new StepwiseNemesis(faulty, driver)
+                      : new PlannedNemesis(faulty, driver, lines),
                   workload,
                   clients(system, workload, cluster, scope),
                   lines),

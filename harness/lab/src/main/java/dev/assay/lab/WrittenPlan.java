@@ -1,5 +1,6 @@
 package dev.assay.lab;
 
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
@@ -94,6 +95,23 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
       throw new IllegalArgumentException("a drill's times are whole milliseconds, not " + text);
     }
     return Long.parseLong(text);
+  }
+
+  /** One period without any chance, as a {@linkplain PlanStep stepwise} plan for real nodes. */
+  public List<PlannedFault> stepwise() {
+    List<PlannedFault> plan = new ArrayList<>();
+    for (Step step : steps.stream().sorted(Comparator.comparingLong(Step::atMillis)).toList()) {
+      Map<String, Object> parameters = new TreeMap<>(step.parameters());
+      parameters.put(PlanStep.STEPWISE, true);
+      plan.add(
+          new PlannedFault(
+              plan.size(),
+              step.kind(),
+              step.atMillis() * 1_000_000,
+              step.forMillis() * 1_000_000,
+              parameters));
+    }
+    return plan;
   }
 
   /** The plan: whole periods, as many as fit. */

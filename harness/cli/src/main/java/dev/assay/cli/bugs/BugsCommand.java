@@ -2,6 +2,7 @@ package dev.assay.cli.bugs;
 
 import dev.assay.checker.history.EntryJson;
 import dev.assay.cli.bugs.HuntFiles.HuntJson;
+import dev.assay.cli.published.PublishedCommand;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.hunt.Hunt;
 import dev.assay.lab.hunt.HuntTarget;
@@ -11,20 +12,22 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The seeded bugs. */
+/** The seeded bugs, and published ones. */
 @Command(
     name = "bugs",
-    description = "The seeded bugs of the reference server.",
+    description = "The seeded bugs of the reference server, and published bugs of ZooKeeper.",
     mixinStandardHelpOptions = true,
     subcommands = {
       BugsCommand.BugsListCommand.class,
       BugsHuntCommand.class,
-      BugsWorthCommand.class
+      BugsWorthCommand.class,
+      PublishedCommand.class
     })
 public final class BugsCommand implements Runnable {
   @Override
   public void run() {
-    throw new UsageException("say what: assay bugs list, assay bugs hunt, or assay bugs worth");
+    throw new UsageException(
+        "say what: assay bugs list, assay bugs hunt, assay bugs worth, or assay bugs published");
   }
 
   /** Lists the seeded bugs and the benign twins. */

@@ -28,6 +28,12 @@ final class DiskTroubles {
   private final Map<Integer, Long> slow = new ConcurrentHashMap<>();
   private final Map<Integer, Call> failing = new ConcurrentHashMap<>();
   private final AtomicLong refusals = new AtomicLong();
+  private final NamedCalls named = new NamedCalls();
+
+  /** The faults that wait for a call on a named file. */
+  NamedCalls named() {
+    return named;
+  }
 
   /** Every change is refused. */
   void refuse(int fault, int errno) {
@@ -46,18 +52,19 @@ final class DiskTroubles {
 
   /** Whether the failure of a fault waits for its call. */
   boolean pends(int fault) {
-    return failing.containsKey(fault);
+    return failing.containsKey(fault) || named.pends(fault);
   }
 
   /** Whether nothing is wrong. */
   boolean none() {
-    return refusing.isEmpty() && slow.isEmpty() && failing.isEmpty();
+    return refusing.isEmpty() && slow.isEmpty() && failing.isEmpty() && named.none();
   }
 
   void end(int fault) {
     refusing.remove(fault);
     slow.remove(fault);
     failing.remove(fault);
+    named.end(fault);
   }
 
   /** How long a sync takes. */
@@ -85,6 +92,15 @@ final class DiskTroubles {
       refusals.incrementAndGet();
     }
     return errno;
+  }
+
+  /** Whether a call on a file is carried out; blocks while a fault holds it. */
+  boolean passes(String call, String path) {
+    boolean passes = named.passes(call, path);
+    if (!passes) {
+      refusals.incrementAndGet();
+    }
+    return passes;
   }
 
   /** Each fault fails a call of its own. */

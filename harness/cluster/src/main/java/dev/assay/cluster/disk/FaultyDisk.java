@@ -136,6 +136,15 @@ final class FaultyDisk implements FuseOperations {
     return refused != 0 ? -refused : attempt(deed);
   }
 
+  /** A change that a fault may wait for by its name. */
+  private int change(String call, String path, Deed deed) {
+    return passes(call, path) ? change(path, deed) : -DiskTroubles.EIO;
+  }
+
+  private boolean passes(String call, String path) {
+    return path.equals(PROBE_PATH) || troubles.passes(call, path);
+  }
+
   /**
    * Loses the power. No file may be open.
    *
@@ -205,7 +214,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int rename(String from, String to, int flags) {
     return flags == 0
-        ? change(from, done(() -> names.rename(name(from), name(to))))
+        ? change(NamedCalls.RENAME, from, done(() -> names.rename(name(from), name(to))))
         : change(from, () -> -errno.einval());
   }
 
@@ -234,6 +243,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int truncate(String path, long size, @Nullable FileInfo info) {
     return change(
+        NamedCalls.TRUNCATE,
         path,
         done(() -> {
           try (FileChannel channel = open(path)) {
@@ -268,6 +278,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int create(String path, int mode, FileInfo info) {
     return change(
+        NamedCalls.CREATE,
         path,
         () -> {
           FileChannel channel = open(path, StandardOpenOption.CREATE_NEW);
@@ -304,6 +315,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int write(String path, ByteBuffer from, long size, long offset, FileInfo info) {
     return change(
+        NamedCalls.WRITE,
         path,
         () -> {
           OpenFile handle = handle(info);
@@ -329,8 +341,8 @@ final class FaultyDisk implements FuseOperations {
   /** The harness's own disk need not have the bytes: only this one's power is ever lost. */
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
-    boolean powered = power.staysOn(troubles.syncNanos());
-    return powered ? attempt(() -> sync(handle(info))) : -DiskTroubles.EIO;
+    boolean goesOn = passes(NamedCalls.SYNC, path) && power.staysOn(troubles.syncNanos());
+    return goesOn ? attempt(() -> sync(handle(info))) : -DiskTroubles.EIO;
   }
 
   @Override

@@ -82,7 +82,12 @@ public final class NodeDisks implements AutoCloseable {
    * fails, once), {@code power-loss} (the process is killed, and what it had not synced is gone).
    *
    * <p>A process that has been told of an error may end itself, and then it did not die unprovoked.
-   * Healing gives each such node a new process, whether it ended or not.
+   * Healing gives each such node a new process, whether it ended or not; with {@code restart=false}
+   * only if it ended.
+   *
+   * <p>With {@code at=CALL:FILE} a {@code disk-error} fails the node's next {@linkplain NamedCalls
+   * such call}, and a {@code disk-slow} holds it until the fault ends or the node is killed. The
+   * node may be down when they begin.
    */
   static final class DiskFaults implements FaultFamily {
     static final Set<ActionKind> KINDS =
@@ -92,6 +97,8 @@ public final class NodeDisks implements AutoCloseable {
             ActionKind.DISK_READONLY,
             ActionKind.DISK_ERROR,
             ActionKind.POWER_LOSS);
+
+    private static final String AT = "at";
 
     /** How long a failure may wait for a call of the node's. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -120,8 +127,8 @@ public final class NodeDisks implements AutoCloseable {
 
     DiskFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
       this.disks = disks;
-
       this.processes = processes;
+      processes.onKill(name -> disk(name).troubles().named().nodeKilled());
     }
 
     @Override
@@ -135,6 +142,9 @@ public final class NodeDisks implements AutoCloseable {
 
     @Override
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+      if (action.parameters().get(AT) instanceof String at) {
+        return atCall(action, at);
+      }
       List<String> down =
           action.kind() == ActionKind.POWER_LOSS ? List.of() : processes.awaitRunning(action);
       if (!down.isEmpty()) {
@@ -165,10 +175,11 @@ public final class NodeDisks implements AutoCloseable {
         return works;
       }
       Map<String, Long> counts = Objects.requireNonNullElse(before.remove(action.id()), Map.of());
+      boolean restarts = !Boolean.FALSE.equals(action.parameters().get("restart"));
       List<String> told =
           action.nodes().stream()
               .filter(node ->
-                  disk(node).troubles().refusals() > counts.getOrDefault(node, 0L)
+                  (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
                       || processes.node(node).running().isEmpty())
               .toList();
       // Before they are started: another fault may end what was started, and has to start the next.
@@ -296,17 +307,35 @@ public final class NodeDisks implements AutoCloseable {
       for (String name : action.nodes()) {
         disk(name).troubles().failNext(action.id(), sync ? Call.SYNC : Call.WRITE);
       }
+      return met(action, sync ? "sync" : "write", "failed with an I/O error");
+    }
+
+    private Evidence atCall(FaultAction action, String at)
+        throws IOException, InterruptedException {
+      boolean holds = action.kind() == ActionKind.DISK_SLOW;
+      if (!holds && action.kind() != ActionKind.DISK_ERROR) {
+        return new Evidence(false, action.kind() + " cannot wait for a call", Map.of());
+      }
+      if (!holds) {
+        excuse(action);
+      }
+      action.nodes().forEach(name -> disk(name).troubles().named().await(action.id(), at, holds));
+      return met(action, "call " + at, holds ? "is held" : "failed with an I/O error");
+    }
+
+    /** Waits until the fault has met a call of each of its nodes. */
+    private Evidence met(FaultAction action, String call, String fate)
+        throws IOException, InterruptedException {
       boolean hit =
           Deadline.in(PATIENCE)
               .poll(() ->
                   action.nodes().stream()
                       .noneMatch(name -> disk(name).troubles().pends(action.id())));
-      String call = sync ? "sync" : "write";
       String where = String.join(", ", action.nodes());
       return new Evidence(
           hit && !action.nodes().isEmpty(),
           hit
-              ? "a " + call + " of " + where + " failed with an I/O error"
+              ? "a " + call + " of " + where + " " + fate
               : "no " + call + " of " + where + " came within " + PATIENCE.toSeconds() + " s",
           Map.of());
     }

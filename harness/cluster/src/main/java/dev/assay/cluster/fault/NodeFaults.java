@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,7 @@ public final class NodeFaults implements FaultFamily {
   private final HeldNodes killed;
   private final HeldNodes forbidden;
   private final HeldNodes paused;
+  private final List<Consumer<String>> killListeners = new ArrayList<>();
 
   public NodeFaults(
       Map<String, ? extends FaultyNode> nodes, NodeHealth health, ProcessControl control) {
@@ -135,6 +137,9 @@ public final class NodeFaults implements FaultFamily {
       victims.values().forEach(life -> life.provoked().set(true));
       control.signal(stops ? Signal.TERM : Signal.KILL, victims.values());
       signalled.run();
+      if (!stops) {
+        victims.keySet().forEach(node -> killListeners.forEach(each -> each.accept(node.name())));
+      }
       victims.keySet().forEach(node -> killed.of(node.name()).add(action.id()));
     }
     List<String> seen = new ArrayList<>();
@@ -156,6 +161,11 @@ public final class NodeFaults implements FaultFamily {
           node.getKey().name() + " was down already" + (node.getValue() ? "" : ", unprovoked"));
     }
     return new Evidence(proven, String.join(", ", seen), details);
+  }
+
+  /** Registers a listener for the name of each node that was sent SIGKILL. It must not block. */
+  public synchronized void onKill(Consumer<String> listener) {
+    killListeners.add(listener);
   }
 
   /** Until {@link #allow} a node is not started, but by the healing of this very fault. */

@@ -1,9 +1,12 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.history.EntryType;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.Nemesis;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,8 @@ import java.util.function.Consumer;
 /**
  * Works off the plan of faults: begins each at its time, ends it when it has lasted, and writes
  * both down. A fault that began late ends late, so that it is in effect as long as planned; one
- * whose beginning was never answered is ended all the same, since it may be in effect.
+ * whose beginning was never answered is ended all the same, since it may be in effect. In a
+ * {@linkplain PlanStep stepwise} plan each beginning and end waits for the one before.
  */
 final class FaultTrack {
   private final RunnerTasks turns;
@@ -23,6 +27,7 @@ final class FaultTrack {
   private final Begun begun;
   private final List<Running> running = new ArrayList<>();
   private final List<Runnable> whenHealed = new ArrayList<>();
+  private final Steps steps = new Steps();
   private boolean closed;
 
   private enum State {
@@ -56,9 +61,18 @@ final class FaultTrack {
 
   /** Counts the times of the plan from now. */
   void start(List<PlannedFault> plan) {
-    for (PlannedFault fault : plan) {
-      turns.after(fault.atNanos(), () -> begin(fault));
+    if (PlanStep.isStepwise(plan)) {
+      steps.start(PlanStep.of(plan));
+      return;
     }
+    for (PlannedFault fault : plan) {
+      turns.after(fault.atNanos(), () -> begin(fault, this::endInTime));
+    }
+  }
+
+  /** Whether a stepwise plan has steps that are not taken or not answered yet. */
+  boolean stepsLeft() {
+    return !steps.left.isEmpty() || steps.unanswered > 0;
   }
 
   /** Begins nothing more, ends all that is active, and then runs the task. */
@@ -67,13 +81,13 @@ final class FaultTrack {
     whenHealed.add(healed);
     for (Running fault : List.copyOf(running)) {
       if (fault.state != State.ENDING) {
-        end(fault);
+        end(fault, () -> {});
       }
     }
     settle();
   }
 
-  private void begin(PlannedFault fault) {
+  private void begin(PlannedFault fault, Consumer<Running> answered) {
     if (closed) {
       return;
     }
@@ -87,18 +101,24 @@ final class FaultTrack {
           begun.begun(fault.kind(), Boolean.TRUE.equals(value.get("proven")));
           if (started.state == State.BEGINNING) {
             started.state = State.ACTIVE;
-            turns.after(fault.durationNanos(), () -> endUnlessEnding(started));
           }
+          answered.accept(started);
         });
+  }
+
+  private void endInTime(Running fault) {
+    if (fault.state == State.ACTIVE) {
+      turns.after(fault.fault.durationNanos(), () -> endUnlessEnding(fault));
+    }
   }
 
   private void endUnlessEnding(Running fault) {
     if (fault.state == State.ACTIVE) {
-      end(fault);
+      end(fault, () -> {});
     }
   }
 
-  private void end(Running fault) {
+  private void end(Running fault, Runnable answered) {
     fault.state = State.ENDING;
     call(
         fault.fault,
@@ -106,6 +126,7 @@ final class FaultTrack {
         nemesis::end,
         _ -> {
           running.remove(fault);
+          answered.run();
           settle();
         });
   }
@@ -144,6 +165,55 @@ final class FaultTrack {
     value.put("fault", fault.id());
     value.put("phase", phase);
     return value;
+  }
+
+  /** Takes the steps of a stepwise plan. */
+  private final class Steps {
+    private final Deque<PlanStep> left = new ArrayDeque<>();
+    private long clockNanos;
+    private int unanswered;
+    private boolean waiting;
+
+    private void start(List<PlanStep> all) {
+      left.addAll(all);
+      next();
+    }
+
+    private void next() {
+      PlanStep step = left.peek();
+      if (step != null) {
+        turns.after(step.atNanos() - clockNanos, () -> take(step));
+      }
+    }
+
+    private void take(PlanStep step) {
+      if (closed) {
+        return;
+      }
+      left.remove();
+      clockNanos = step.atNanos();
+      unanswered++;
+      waiting = !step.withNext();
+      if (step.begins()) {
+        begin(step.fault(), _ -> answered());
+      } else {
+        running.stream()
+            .filter(each -> each.fault.id() == step.fault().id())
+            .findFirst()
+            .ifPresent(fault -> end(fault, this::answered));
+      }
+      if (step.withNext()) {
+        next();
+      }
+    }
+
+    private void answered() {
+      unanswered--;
+      if (unanswered == 0 && waiting) {
+        waiting = false;
+        next();
+      }
+    }
   }
 
   private final class Answer {

@@ -230,7 +230,7 @@ public final class Runner {
   }
 
   private void stopWhenExercised() {
-    if (exercise.complete()) {
+    if (exercise.complete() && !faults.stepsLeft()) {
       stopMain();
     } else if (stage == Stage.MAIN) {
       turns.after(LOOK_NANOS, this::stopWhenExercised);

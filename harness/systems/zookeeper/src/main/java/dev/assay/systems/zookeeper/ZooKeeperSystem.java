@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** ZooKeeper's released server, one JVM for each node. */
@@ -244,6 +245,20 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   @Override
   public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
     int timeout = Math.toIntExact(timeoutMillis);
-    return node -> ZooKeeperSession.open(address, node, timeout);
+    // The first session is opened when all nodes serve, and before any is upgraded.
+    AtomicReference<Optional<Boolean>> old = new AtomicReference<>(Optional.empty());
+    return node -> {
+      boolean plainCreate = old.get().orElseGet(() -> isBefore35(address.apply(node)));
+      old.set(Optional.of(plainCreate));
+      return ZooKeeperSession.open(address, node, timeout, plainCreate);
+    };
+  }
+
+  private boolean isBefore35(String address) {
+    int colon = address.lastIndexOf(':');
+    int port = Integer.parseInt(address.substring(colon + 1));
+    return ServerWord.ask(address.substring(0, colon), port)
+        .detail()
+        .startsWith(versionLine() + "3.4.");
   }
 }

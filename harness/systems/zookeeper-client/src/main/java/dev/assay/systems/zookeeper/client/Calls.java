@@ -20,9 +20,16 @@ import org.apache.zookeeper.data.Stat;
 /** Requests as calls of ZooKeeper's client. Answers come on the client's event thread. */
 final class Calls {
   private final ZooKeeper client;
+  private final boolean plainCreate;
 
-  Calls(ZooKeeper client) {
+  /**
+   * Calls of one client.
+   *
+   * @param plainCreate whether the server knows only the creation that answers without a stat
+   */
+  Calls(ZooKeeper client, boolean plainCreate) {
     this.client = client;
+    this.plainCreate = plainCreate;
   }
 
   void send(Request request, Consumer<Reply> completion) {
@@ -81,6 +88,17 @@ final class Calls {
 
   private void change(Request.Single request, Consumer<Reply> completion) {
     switch (request) {
+      case Request.Create(String path, byte[] data, Mode mode, boolean own) when plainCreate ->
+          client.create(
+              path,
+              data,
+              acl(own),
+              mode(mode),
+              (AsyncCallback.StringCallback)
+                  (code, _, _, name) ->
+                      completion.accept(
+                          ErrorMeanings.of(code, () -> new Reply.Done(name, null, null))),
+              null);
       case Request.Create(String path, byte[] data, Mode mode, boolean own) ->
           client.create(
               path,

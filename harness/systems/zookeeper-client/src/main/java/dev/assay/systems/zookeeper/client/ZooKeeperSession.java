@@ -35,6 +35,7 @@ public final class ZooKeeperSession implements Coordination {
 
   private final Function<String, String> address;
   private final int timeoutMillis;
+  private final boolean plainCreate;
   private final ArrayDeque<Open> waiting = new ArrayDeque<>();
   private String node;
   private State state = State.OVER;
@@ -69,7 +70,7 @@ public final class ZooKeeperSession implements Coordination {
 
     private Life() throws IOException {
       handle = Handle.open(address.apply(node), timeoutMillis, this);
-      calls = new Calls(handle);
+      calls = new Calls(handle, plainCreate);
     }
 
     @Override
@@ -104,7 +105,9 @@ public final class ZooKeeperSession implements Coordination {
     };
   }
 
-  private ZooKeeperSession(Function<String, String> address, String node, int timeoutMillis) {
+  private ZooKeeperSession(
+      Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
+    this.plainCreate = plainCreate;
     this.address = address;
     this.node = node;
     this.timeoutMillis = timeoutMillis;
@@ -117,7 +120,18 @@ public final class ZooKeeperSession implements Coordination {
    */
   public static Coordination open(
       Function<String, String> address, String node, int timeoutMillis) {
-    ZooKeeperSession session = new ZooKeeperSession(address, node, timeoutMillis);
+    return open(address, node, timeoutMillis, false);
+  }
+
+  /**
+   * The same with a server that may be old.
+   *
+   * @param plainCreate whether it knows only the creation that answers without a stat, as ZooKeeper
+   *     3.4
+   */
+  public static Coordination open(
+      Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
+    ZooKeeperSession session = new ZooKeeperSession(address, node, timeoutMillis, plainCreate);
     session.open();
     return session;
   }

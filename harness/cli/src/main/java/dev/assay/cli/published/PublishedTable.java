@@ -1,0 +1,85 @@
+package dev.assay.cli.published;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cli.published.Reproduction.Outcome;
+import dev.assay.cli.published.Reproduction.Run;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** What the command prints: rows of a table in Markdown, or JSON. */
+final class PublishedTable {
+  private static final String ROW = "| %-14s | %-14s | %-6s | %-20s | %-6s | %-20s |";
+
+  private PublishedTable() {}
+
+  static String head() {
+    return ROW.formatted("bug", "breaks", "on", "shown in", "mended", "valid in")
+        + "\n"
+        + ROW.formatted("", "", "", "", "", "").replace(' ', '-');
+  }
+
+  static String row(Reproduction result) {
+    PublishedBug bug = result.bug();
+    return ROW.formatted(
+        bug.name(),
+        bug.signature().guarantee(),
+        bug.has(),
+        cell(result.onHaving(), Outcome.SHOWN),
+        bug.mends(),
+        cell(result.onMending(), Outcome.VALID));
+  }
+
+  private static String cell(List<Run> runs, Outcome wanted) {
+    if (runs.isEmpty()) {
+      return "not run";
+    }
+    return "%d of %d runs, %d s"
+        .formatted(
+            Reproduction.count(runs, wanted),
+            runs.size(),
+            Math.round(Reproduction.millis(runs) / 1000.0));
+  }
+
+  /** A bug as the catalogue has it, for people. */
+  static String entry(PublishedBug bug) {
+    return "%s, in %s, mended in %s%n  %s%n%s"
+        .formatted(bug.name(), bug.has(), bug.mends(), bug.cause(), bug.drill().plan().indent(4))
+        .stripTrailing();
+  }
+
+  /** A bug as the catalogue has it. */
+  static Map<String, Object> json(PublishedBug bug) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("bug", bug.name());
+    fields.put("has", bug.has());
+    fields.put("mends", bug.mends());
+    fields.put("cause", bug.cause());
+    fields.put("guarantee", bug.signature().guarantee());
+    fields.put("workload", bug.drill().workload());
+    fields.put("drill", bug.drill().plan().strip().replace('\n', ' '));
+    return fields;
+  }
+
+  static Map<String, Object> json(Reproduction result) {
+    Map<String, Object> fields = json(result.bug());
+    fields.put("reproduced", result.exitCode() == ExitCode.VALID);
+    fields.put("onHas", result.onHaving().stream().map(PublishedTable::json).toList());
+    fields.put("onMends", result.onMending().stream().map(PublishedTable::json).toList());
+    return fields;
+  }
+
+  private static Map<String, Object> json(Run run) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("outcome", word(run.outcome()));
+    fields.put("reason", run.reason());
+    fields.put("folder", run.folder());
+    fields.put("millis", run.millis());
+    return fields;
+  }
+
+  static String word(Outcome outcome) {
+    return outcome.name().toLowerCase(Locale.ROOT);
+  }
+}

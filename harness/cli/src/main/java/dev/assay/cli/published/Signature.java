@@ -1,0 +1,45 @@
+package dev.assay.cli.published;
+
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * What tells one bug from other failures. The texts are regular expressions, of which a part of the
+ * reason or of the output has to match.
+ *
+ * @param guarantee the one that is broken
+ * @param reason what the verdict says of it
+ * @param printed what some node has printed
+ * @param neverPrinted what no node has printed; empty for no such condition
+ */
+record Signature(String guarantee, String reason, String printed, String neverPrinted) {
+  /** A node ends by itself when it reads its data, and says this. */
+  static Signature doesNotStart(String printed) {
+    return new Signature(
+        "recovers", "Without a process", "Unable to load database on disk\\s+" + printed, "");
+  }
+
+  /** An acknowledged element is missing from a read, and some node has said this. */
+  static Signature loses(String printed) {
+    return new Signature("durable", "which was acknowledged, is missing", printed, "");
+  }
+
+  /**
+   * Whether a run shows the bug.
+   *
+   * @param outputs all that each node has printed
+   */
+  boolean matches(List<Guarantee> judged, Collection<String> outputs) {
+    boolean broken =
+        judged.stream()
+            .filter(each -> each.name().equals(guarantee) && each.verdict() == Verdict.INVALID)
+            .anyMatch(each -> Pattern.compile(reason).matcher(each.reason()).find());
+    return broken
+        && outputs.stream().anyMatch(Pattern.compile(printed).asPredicate())
+        && (neverPrinted.isEmpty()
+            || outputs.stream().noneMatch(Pattern.compile(neverPrinted).asPredicate()));
+  }
+}

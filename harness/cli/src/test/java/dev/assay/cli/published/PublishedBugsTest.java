@@ -1,0 +1,130 @@
+package dev.assay.cli.published;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.WorkloadCheckers;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.cli.published.Reproduction.Outcome;
+import dev.assay.cli.published.Reproduction.Run;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.engine.ChosenRun;
+import dev.assay.engine.UsageException;
+import dev.assay.nemesis.FaultKinds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+/** The catalogue, and what counts as showing a bug. */
+final class PublishedBugsTest {
+  private static final String LOST = "Element 1, which was acknowledged, is missing from the read";
+  private static final String GAP = "Got zxid 0x100000070 expected 0x100000020";
+
+  private static PublishedBug bug(String name) {
+    return PublishedBugs.named(List.of(name)).getFirst();
+  }
+
+  @Test
+  void everyDrillIsAPlanInStepsOfWhichNoTwoComeAtOnce() throws IOException {
+    String page = Files.readString(Path.of("../../docs/published.md"));
+    for (PublishedBug bug : PublishedBugs.ALL) {
+      ChosenRun run = bug.on(bug.has(), 1, Path::of);
+      assertThat(PlanStep.of(Objects.requireNonNull(run.plan())))
+          .as(bug.name())
+          .extracting(PlanStep::atNanos)
+          .doesNotHaveDuplicates();
+      assertThat(FaultKinds.known()).containsAll(run.spec().faults());
+      assertThat(WorkloadCheckers.of(run.spec().workload())).isPresent();
+      assertThat(run.spec().settings()).containsEntry("jars", bug.has());
+      assertThat(page)
+          .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.has(), bug.mends()));
+    }
+  }
+
+  @Test
+  void aBugIsNamedByItsKeyOrItsNumber() {
+    assertThat(PublishedBugs.named(List.of("2845", "zookeeper-2845"))).hasSize(1);
+    assertThatThrownBy(() -> bug("28")).isInstanceOf(UsageException.class);
+  }
+
+  private static Outcome outcome(String bug, Guarantee judged, int proven, String output) {
+    Judgement judgement =
+        new Judgement(
+            judged.verdict(),
+            judged.reason(),
+            List.of(judged),
+            List.of(),
+            List.of(),
+            List.of(new FaultTally("kill", proven, proven, proven, proven)),
+            List.of());
+    return PublishedCommand.outcome(bug(bug), judgement, List.of("", output));
+  }
+
+  private static Guarantee broken(String name, String reason) {
+    return Guarantee.invalid(name, "any", reason, List.of(), List.of());
+  }
+
+  @Test
+  void aViolationCountsOnlyWithAllOfTheSignature() {
+    assertThat(outcome("4925", broken("durable", LOST), 4, GAP)).isEqualTo(Outcome.SHOWN);
+    assertThat(outcome("4925", broken("recovers", LOST), 4, GAP)).isEqualTo(Outcome.OTHER);
+    assertThat(outcome("4925", broken("durable", "twice"), 4, GAP)).isEqualTo(Outcome.OTHER);
+    assertThat(outcome("4925", broken("durable", LOST), 4, "Got zxid 0x200000001 expected 0x1"))
+        .isEqualTo(Outcome.OTHER);
+    Guarantee diverged = broken("replicas-agree", "Two servers disagree on");
+    assertThat(outcome("2845", diverged, 2, "")).isEqualTo(Outcome.SHOWN);
+    assertThat(outcome("2845", diverged, 2, "Truncating log to get in sync"))
+        .isEqualTo(Outcome.OTHER);
+  }
+
+  @Test
+  void aValidRunCountsOnlyWhenEveryFaultWasProven() {
+    Guarantee kept = Guarantee.valid("durable", "", Map.of());
+    assertThat(outcome("4925", kept, 4, GAP)).isEqualTo(Outcome.VALID);
+    assertThat(outcome("4925", kept, 3, GAP)).isEqualTo(Outcome.UNKNOWN);
+    assertThat(outcome("4925", Guarantee.unknown("durable", ""), 4, "")).isEqualTo(Outcome.UNKNOWN);
+  }
+
+  /** Each run takes a minute, and a release has three. */
+  private static Reproduction tried(Outcome... outcomes) throws Exception {
+    Queue<Outcome> left = new ArrayDeque<>(List.of(outcomes));
+    Reproduction result =
+        Reproduction.of(
+            bug("4925"), Duration.ofMinutes(3), (_, _) -> new Run(left.remove(), "", "", 60_000));
+    assertThat(left).isEmpty();
+    return result;
+  }
+
+  @Test
+  void theMendingReleaseGetsAsManyChancesAsTheBugNeeded() throws Exception {
+    Reproduction result = tried(Outcome.VALID, Outcome.SHOWN, Outcome.VALID, Outcome.VALID);
+    assertThat(result.exitCode()).isZero();
+    assertThat(PublishedTable.row(result))
+        .containsSubsequence("3.9.3", "1 of 2 runs, 120 s", "3.9.4", "2 of 2 runs, 120 s");
+    assertThat(PublishedTable.json(result)).containsEntry("reproduced", true);
+  }
+
+  @Test
+  void aViolationOnTheMendingReleaseIsOne() throws Exception {
+    assertThat(tried(Outcome.SHOWN, Outcome.SHOWN).exitCode()).isOne();
+    assertThat(tried(Outcome.SHOWN, Outcome.UNKNOWN, Outcome.OTHER).exitCode()).isOne();
+  }
+
+  @Test
+  void whatIsNotDecidedWithinTheBudgetIsUnknown() throws Exception {
+    Reproduction missed = tried(Outcome.VALID, Outcome.OTHER, Outcome.VALID);
+    assertThat(missed.exitCode()).isEqualTo(2);
+    assertThat(PublishedTable.row(missed)).contains("0 of 3 runs", "not run");
+    assertThat(tried(Outcome.SHOWN, Outcome.UNKNOWN, Outcome.UNKNOWN, Outcome.UNKNOWN).exitCode())
+        .isEqualTo(2);
+  }
+}

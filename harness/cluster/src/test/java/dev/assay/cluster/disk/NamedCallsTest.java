@@ -1,0 +1,74 @@
+package dev.assay.cluster.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.assay.cluster.Deadline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults that wait for one call on a named file. */
+final class NamedCallsTest {
+  private static final byte[] ONE = {1};
+
+  @Test
+  void onlyTheFirstSuchCallOnSuchAFileFails(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    DiskTroubles troubles = disk.disk().troubles();
+    troubles.named().await(1, "sync:log.*", false);
+    disk.create("snapshot.1");
+    disk.write("snapshot.1", 0, ONE, true);
+    disk.create("log.1");
+    disk.write("log.1", 0, ONE, false);
+    assertThat(troubles.pends(1)).isTrue();
+    assertThatThrownBy(() -> disk.sync("log.1")).hasMessage("error 5");
+    disk.sync("log.1");
+    assertThat(troubles.refusals()).isOne();
+    assertThat(disk.troubled()).isFalse();
+  }
+
+  @Test
+  void aHeldCallIsCarriedOutWhenItsFaultEnds(@TempDir Path folder) throws Exception {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    FutureTask<String> renaming = heldRename(disk);
+    disk.disk().troubles().end(1);
+    assertThat(renaming.get(10, TimeUnit.SECONDS)).isEqualTo("renamed");
+    assertThat(disk.files()).containsExactly("epoch");
+  }
+
+  @Test
+  void aHeldCallIsNeverCarriedOutWhenItsNodeIsKilled(@TempDir Path folder) throws Exception {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    FutureTask<String> renaming = heldRename(disk);
+    disk.disk().troubles().named().nodeKilled();
+    assertThatThrownBy(() -> renaming.get(10, TimeUnit.SECONDS)).hasRootCauseMessage("error 5");
+    assertThat(disk.files()).containsExactly("epoch.tmp");
+    disk.rename("epoch.tmp", "epoch");
+  }
+
+  private static FutureTask<String> heldRename(UnmountedDisk disk) throws Exception {
+    DiskTroubles troubles = disk.disk().troubles();
+    troubles.named().await(1, "rename:epoch.tmp", true);
+    disk.create("epoch.tmp");
+    FutureTask<String> renaming =
+        new FutureTask<>(() -> {
+          disk.rename("epoch.tmp", "epoch");
+          return "renamed";
+        });
+    Thread.startVirtualThread(renaming);
+    assertThat(Deadline.in(Duration.ofSeconds(10)).poll(() -> !troubles.pends(1))).isTrue();
+    assertThat(disk.files()).containsExactly("epoch.tmp");
+    return renaming;
+  }
+
+  @Test
+  void whatNamesNoCallIsRefused() {
+    assertThatThrownBy(() -> new NamedCalls().await(1, "read:log.*", false))
+        .hasMessageStartingWith("read:log.* is not CALL:FILE");
+  }
+}
