@@ -31,7 +31,7 @@ public final class StepwiseNemesis implements Nemesis {
   private static final String REJOIN = "rejoin";
 
   private static final long ROUND_NANOS = 100_000_000;
-  private static final long SERVES_WITHIN_NANOS = 10_000_000_000L;
+  private static final long SERVES_WITHIN_NANOS = 20_000_000_000L;
 
   private final Cluster cluster;
   private final Driver driver;

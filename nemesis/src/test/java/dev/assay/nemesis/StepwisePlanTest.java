@@ -115,7 +115,7 @@ class StepwisePlanTest {
     driver.at(4_000 * MILLI, () -> cluster.leads("n3", 2));
     run();
     assertThat(millisBetween(0, 1)).isBetween(3_500L, 4_300L);
-    assertThat(millisBetween(2, 3)).isEqualTo(12_000L);
+    assertThat(millisBetween(2, 3)).isEqualTo(22_000L);
   }
 
   @Test

@@ -17,6 +17,13 @@ final class PublishedBugs {
   /** When it is negative, a leader does not read older changes from its disk for a follower. */
   private static final String LOG_FROM_DISK = "snapshotSizeFactor";
 
+  private static final String TRUNCATES = "Truncating log to get in sync with the leader";
+  private static final String SENDS_SNAPSHOT = "Unhandled (proposal scenario|scenario for peer)";
+  private static final String NO_SNAPSHOT = "No snapshot found, but there are log entries";
+  private static final String OLD_EPOCH = ".*The current epoch, \\w+, is older than the last zxid";
+  private static final String SYNC_BROKEN =
+      "Exception when following the leader\\s+.*(\\s+at .*){1,20}Learner.syncWithLeader";
+
   static final List<PublishedBug> ALL =
       List.of(
           new PublishedBug(
@@ -27,14 +34,15 @@ final class PublishedBugs {
                   + " which reading stops.",
               Drill.of(
                   """
-                  8000;
-                  partition-one 1000 2000 roles=leader rejoin=leader;
-                  restart 1500 100 roles=f1+f2 serve=f1+f2;
+                  10000;
+                  pause 500 700 roles=f1+f2;
+                  pause 900 1100 roles=leader;
+                  restart 1000 100 roles=f1+f2 serve=f1+f2;
                   kill 3500 2500 roles=f1 serve=leader+f2 rejoin=leader+f1;
                   kill 5500 1500 roles=f2;
                   kill 5600 100 roles=leader
                   """),
-              Signature.loses("Truncating log to get in sync")),
+              Signature.loses(TRUNCATES).mendedBy(TRUNCATES)),
           new PublishedBug(
               "ZOOKEEPER-1653",
               "3.4.5",
@@ -49,7 +57,7 @@ final class PublishedBugs {
                   disk-slow 3400 400 roles=f1 at=create:currentEpoch.tmp withNext=true;
                   kill 3600 400 roles=f1
                   """),
-              Signature.doesNotStart(".*The current epoch, \\w+, is older than the last zxid")),
+              Signature.doesNotStart(OLD_EPOCH)),
           new PublishedBug(
               "ZOOKEEPER-2247",
               "3.4.8",
@@ -88,7 +96,8 @@ final class PublishedBugs {
                   disk-slow 900 400 roles=f1 at=write:log.* withNext=true;
                   kill 1100 400 roles=f1
                   """),
-              Signature.doesNotStart("java.io.EOFException(\\s+at .*){1,4}FileHeader.deserialize")),
+              Signature.doesNotStart("java.io.EOFException(\\s+at .*){1,4}FileHeader.deserialize")
+                  .mendedBy("Delete empty tail log file")),
           new PublishedBug(
               "ZOOKEEPER-2355",
               "3.4.10",
@@ -102,8 +111,7 @@ final class PublishedBugs {
                   disk-slow 1900 400 roles=f1 at=create:updatingEpoch withNext=true rejoin=f1;
                   reset 2100 100 roles=f1
                   """),
-              Signature.loses(
-                  "Exception when following the leader\\s+.*(\\s+at .*){1,20}syncWith")),
+              Signature.loses(SYNC_BROKEN).mendedBy(SYNC_BROKEN)),
           new PublishedBug(
               "ZOOKEEPER-2845",
               "3.4.11",
@@ -117,8 +125,8 @@ final class PublishedBugs {
                       restart 4000 100 roles=leader rejoin=leader
                       """)
                   .withWorkload("replicas"),
-              new Signature(
-                  "replicas-agree", "Two servers disagree", "", "Truncating log to get in sync")),
+              new Signature("replicas-agree", "Two servers disagree", "", TRUNCATES)
+                  .mendedBy(TRUNCATES)),
           new PublishedBug(
               "ZOOKEEPER-2872",
               "3.4.14",
@@ -127,13 +135,13 @@ final class PublishedBugs {
                   + " of power it serves from a log with a gap.",
               Drill.of(
                       """
-                      8000;
+                      10000;
                       kill 500 4000 roles=f1 rejoin=f1;
                       power-loss 5500 100 roles=f1 rejoin=f1
                       """)
                   .atRate(BEYOND_THE_LOG)
                   .set(LOG_FROM_DISK, "-1"),
-              Signature.loses("Unhandled proposal scenario")),
+              Signature.loses(SENDS_SNAPSHOT).mendedBy(SENDS_SNAPSHOT)),
           new PublishedBug(
               "ZOOKEEPER-3056",
               "3.5.5",
@@ -142,7 +150,7 @@ final class PublishedBugs {
               Drill.of("6000; upgrade 1000 100 roles=f1 rejoin=f1")
                   .upgradingFrom("3.4.14")
                   .set("snapshot.trust.empty", "true"),
-              Signature.doesNotStart(".*No snapshot found, but there are log entries")),
+              Signature.doesNotStart(".*" + NO_SNAPSHOT).mendedBy(NO_SNAPSHOT)),
           new PublishedBug(
               "ZOOKEEPER-3644",
               "3.5.6",
@@ -152,7 +160,7 @@ final class PublishedBugs {
                   .onNodes(1)
                   .upgradingFrom("3.4.14")
                   .set("snapshot.trust.empty", "true"),
-              Signature.loses("No snapshot found, but there are log entries")),
+              Signature.loses(NO_SNAPSHOT).mendedBy(NO_SNAPSHOT)),
           new PublishedBug(
               "ZOOKEEPER-4269",
               "3.6.2",
@@ -161,7 +169,7 @@ final class PublishedBugs {
                   + " and not yet renamed, does not start.",
               Drill.of(
                       """
-                      8000;
+                      10000;
                       kill 500 4500 roles=f1;
                       restart 600 100 roles=leader serve=leader+f2;
                       disk-slow 4900 400 roles=f1 at=rename:currentEpoch.tmp withNext=true;
@@ -169,7 +177,7 @@ final class PublishedBugs {
                       """)
                   .atRate(BEYOND_THE_LOG)
                   .set(LOG_FROM_DISK, "-1"),
-              Signature.doesNotStart(".*The current epoch, \\w+, is older than the last zxid")),
+              Signature.doesNotStart(OLD_EPOCH).mendedBy(SENDS_SNAPSHOT)),
           new PublishedBug(
               "ZOOKEEPER-4643",
               "3.9.1",
@@ -178,14 +186,14 @@ final class PublishedBugs {
                   + " by that epoch, and has the others truncate what was committed.",
               Drill.of(
                   """
-                  8000;
+                  10000;
                   kill 500 3000 roles=f1;
                   kill 2000 2000 roles=f2;
                   disk-slow 3400 400 roles=f1 at=create:log.* withNext=true;
                   kill 3600 500 roles=f1 rejoin=f1+f2;
                   kill 3700 1300 roles=leader
                   """),
-              Signature.loses("Truncating log to get in sync")),
+              Signature.loses(TRUNCATES)),
           new PublishedBug(
               "ZOOKEEPER-4925",
               "3.9.3",
@@ -194,7 +202,7 @@ final class PublishedBugs {
                   + " as a leader hands that gap on.",
               Drill.of(
                       """
-                      8000;
+                      10000;
                       kill 500 4500 roles=f1 rejoin=f1+f2+f3;
                       kill 1000 1000 roles=f2 rejoin=f2;
                       kill 3000 1900 roles=f3;

@@ -81,16 +81,20 @@ public final class PublishedCommand implements Callable<Integer> {
     requireFaults(bugs);
     Releases releases = fetched(bugs);
     List<Reproduction> results = new ArrayList<>();
-    for (PublishedBug bug : bugs) {
-      results.add(
-          Reproduction.of(bug, budget, (release, seed) -> run(bug, release, seed, releases)));
-      if (json) {
-        System.out.println(EntryJson.valueText(PublishedTable.json(results.getLast())));
+    try {
+      for (PublishedBug bug : bugs) {
+        results.add(
+            Reproduction.of(bug, budget, (release, seed) -> run(bug, release, seed, releases)));
+        if (json) {
+          System.out.println(EntryJson.valueText(PublishedTable.json(results.getLast())));
+        }
       }
-    }
-    if (!json) {
-      System.out.println(PublishedTable.head());
-      results.forEach(result -> System.out.println(PublishedTable.row(result)));
+    } finally {
+      // What ends the command early does not take the rows that there are.
+      if (!json && !results.isEmpty()) {
+        System.out.println(PublishedTable.head());
+        results.forEach(result -> System.out.println(PublishedTable.row(result)));
+      }
     }
     List<Integer> codes = results.stream().map(Reproduction::exitCode).toList();
     System.err.printf(
@@ -116,8 +120,9 @@ public final class PublishedCommand implements Callable<Integer> {
   private Releases fetched(List<PublishedBug> bugs) throws IOException, InterruptedException {
     Releases releases =
         new Releases(releasesFolder == null ? out.resolve("releases") : releasesFolder, "mvn");
-    List<String> missing =
-        releases.missing(bugs.stream().flatMap(bug -> bug.releases().stream()).toList());
+    List<String> needed = bugs.stream().flatMap(bug -> bug.releases().stream()).toList();
+    releases.requireAsNamed(needed);
+    List<String> missing = releases.missing(needed);
     if (!missing.isEmpty()) {
       System.err.println("Maven fetches ZooKeeper " + String.join(", ", missing));
       releases.fetch(missing);
@@ -129,7 +134,7 @@ public final class PublishedCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     JudgedRun judged = bug.on(release, seed, releases::jars).run(out, new TerminalListener());
     Judgement judgement = judged.judgement();
-    Outcome outcome = outcome(bug, judgement, outputs(judged.files().nodes()));
+    Outcome outcome = outcome(bug, release, judgement, outputs(judged.files().nodes()));
     System.err.printf(
         "%s on %s: %s: %s%n",
         bug.name(), release, PublishedTable.word(outcome), judgement.reason());
@@ -137,13 +142,16 @@ public final class PublishedCommand implements Callable<Integer> {
         outcome, judgement.reason(), judged.files().folder().toString(), judged.millis());
   }
 
-  /** A valid run says something of a bug only if every fault of the drill was proven. */
-  static Outcome outcome(PublishedBug bug, Judgement judgement, List<String> outputs) {
+  /** A valid run says something of a bug only if the drill did what it is written for. */
+  static Outcome outcome(
+      PublishedBug bug, String release, Judgement judgement, List<String> outputs) {
     if (judgement.verdict() == Verdict.INVALID) {
       boolean shown = bug.signature().matches(judgement.guarantees(), outputs);
       return shown ? Outcome.SHOWN : Outcome.OTHER;
     }
-    boolean carriedOut = judgement.faultsProven() == bug.drill().written().steps().size();
+    boolean carriedOut =
+        judgement.faultsProven() == bug.drill().written().steps().size()
+            && (release.equals(bug.has()) || bug.signature().reached(outputs));
     return carriedOut && judgement.verdict() == Verdict.VALID ? Outcome.VALID : Outcome.UNKNOWN;
   }
 

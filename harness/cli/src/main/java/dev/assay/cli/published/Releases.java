@@ -4,6 +4,7 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
+import dev.assay.engine.NoInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +62,23 @@ record Releases(Path folder, String maven) {
     return releases.stream().distinct().filter(each -> !Files.isDirectory(jars(each))).toList();
   }
 
+  /**
+   * Looks that the folders which are there hold what their names say.
+   *
+   * @throws NoInputException when one does not
+   */
+  void requireAsNamed(Collection<String> releases) {
+    for (String release : releases) {
+      Path server = jars(release).resolve("zookeeper-" + release + ".jar");
+      if (Files.isDirectory(jars(release)) && !Files.isRegularFile(server)) {
+        throw new NoInputException(
+            server + " is missing; delete its folder to have the release fetched", null);
+      }
+    }
+  }
+
   /** What a server of a release needs, each as {@code group:artifact:version}. */
-  static List<String> artifacts(String release) {
+  private static List<String> artifacts(String release) {
     List<String> all = new ArrayList<>();
     all.add("org.apache.zookeeper:zookeeper:" + release);
     all.add("org.slf4j:slf4j-api:2.0.17");

@@ -25,7 +25,7 @@ record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMending) {
     VALID,
     /** A guarantee is broken, and not as this bug breaks it. */
     OTHER,
-    /** The drill was not carried out, or the verdict is unknown. */
+    /** The drill did not do what it is written for, or the verdict is unknown. */
     UNKNOWN
   }
 

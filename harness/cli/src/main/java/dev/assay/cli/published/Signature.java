@@ -14,17 +14,34 @@ import java.util.regex.Pattern;
  * @param reason what the verdict says of it
  * @param printed what some node has printed
  * @param neverPrinted what no node has printed; empty for no such condition
+ * @param mended what some node of the mending release prints when the drill has come to the place
+ *     of the bug; empty where the proofs of the faults say as much
  */
-record Signature(String guarantee, String reason, String printed, String neverPrinted) {
+record Signature(
+    String guarantee, String reason, String printed, String neverPrinted, String mended) {
+  Signature(String guarantee, String reason, String printed, String neverPrinted) {
+    this(guarantee, reason, printed, neverPrinted, "");
+  }
+
   /** A node ends by itself when it reads its data, and says this. */
   static Signature doesNotStart(String printed) {
     return new Signature(
         "recovers", "Without a process", "Unable to load database on disk\\s+" + printed, "");
   }
 
-  /** An acknowledged element is missing from a read, and some node has said this. */
+  /** An element that was there is missing from a read, and some node has said this. */
   static Signature loses(String printed) {
-    return new Signature("durable", "which was acknowledged, is missing", printed, "");
+    return new Signature("durable", "which was (acknowledged|seen), is missing", printed, "");
+  }
+
+  /** The same, where the mending release has to print something. */
+  Signature mendedBy(String output) {
+    return new Signature(guarantee, reason, printed, neverPrinted, output);
+  }
+
+  /** Whether a run on the mending release came to the place of the bug. */
+  boolean reached(Collection<String> outputs) {
+    return outputs.stream().anyMatch(Pattern.compile(mended).asPredicate());
   }
 
   /**

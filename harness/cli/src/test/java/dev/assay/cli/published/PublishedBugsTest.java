@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 final class PublishedBugsTest {
   private static final String LOST = "Element 1, which was acknowledged, is missing from the read";
   private static final String GAP = "Got zxid 0x100000070 expected 0x100000020";
+  private static final String TRUNCATES = "Truncating log to get in sync with the leader 0x1";
 
   private static PublishedBug bug(String name) {
     return PublishedBugs.named(List.of(name)).getFirst();
@@ -66,7 +67,7 @@ final class PublishedBugsTest {
             List.of(),
             List.of(new FaultTally("kill", proven, proven, proven, proven)),
             List.of());
-    return PublishedCommand.outcome(bug(bug), judgement, List.of("", output));
+    return PublishedCommand.outcome(bug(bug), bug(bug).mends(), judgement, List.of("", output));
   }
 
   private static Guarantee broken(String name, String reason) {
@@ -82,15 +83,16 @@ final class PublishedBugsTest {
         .isEqualTo(Outcome.OTHER);
     Guarantee diverged = broken("replicas-agree", "Two servers disagree on");
     assertThat(outcome("2845", diverged, 2, "")).isEqualTo(Outcome.SHOWN);
-    assertThat(outcome("2845", diverged, 2, "Truncating log to get in sync"))
-        .isEqualTo(Outcome.OTHER);
+    assertThat(outcome("2845", diverged, 2, TRUNCATES)).isEqualTo(Outcome.OTHER);
   }
 
   @Test
-  void aValidRunCountsOnlyWhenEveryFaultWasProven() {
+  void aValidRunCountsOnlyWhenTheDrillDidWhatItIsWrittenFor() {
     Guarantee kept = Guarantee.valid("durable", "", Map.of());
     assertThat(outcome("4925", kept, 4, GAP)).isEqualTo(Outcome.VALID);
     assertThat(outcome("4925", kept, 3, GAP)).isEqualTo(Outcome.UNKNOWN);
+    assertThat(outcome("2845", kept, 2, TRUNCATES)).isEqualTo(Outcome.VALID);
+    assertThat(outcome("2845", kept, 2, "")).isEqualTo(Outcome.UNKNOWN);
     assertThat(outcome("4925", Guarantee.unknown("durable", ""), 4, "")).isEqualTo(Outcome.UNKNOWN);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.engine.NoInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,16 @@ final class ReleasesTest {
         .isInstanceOf(EnvironmentException.class)
         .hasMessageContainingAll("3.4.5", "maven.log");
     assertThat(releases.folder().toFile().list()).containsExactly("maven.log");
+  }
+
+  @Test
+  void aFolderOfAnotherReleaseIsRefused() throws IOException {
+    Releases releases = new Releases(folder, "mvn");
+    releases.requireAsNamed(WANTED);
+    Files.createFile(Files.createDirectory(releases.jars("3.4.5")).resolve("zookeeper-3.9.5.jar"));
+    assertThatThrownBy(() -> releases.requireAsNamed(WANTED))
+        .isInstanceOf(NoInputException.class)
+        .hasMessageContaining("zookeeper-3.4.5.jar is missing");
   }
 
   @Test
