@@ -59,7 +59,9 @@ class StepwisePlanTest {
   }
 
   private List<Entry> nemesis() {
-    return history.stream().filter(entry -> entry.actor() instanceof Actor.Nemesis).toList();
+    return history.stream()
+        .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.type() != EntryType.EVENT)
+        .toList();
   }
 
   private long millisBetween(int line, int later) {

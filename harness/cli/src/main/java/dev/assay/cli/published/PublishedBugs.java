@@ -125,8 +125,7 @@ final class PublishedBugs {
                       restart 4000 100 roles=leader rejoin=leader
                       """)
                   .withWorkload("replicas"),
-              new Signature("replicas-agree", "Two servers disagree", "", TRUNCATES)
-                  .mendedBy(TRUNCATES)),
+              new Signature("replicas-agree", "", "", TRUNCATES).mendedBy(TRUNCATES)),
           new PublishedBug(
               "ZOOKEEPER-2872",
               "3.4.14",

@@ -24,30 +24,6 @@ record Releases(Path folder, String maven) {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy";
 
-  private static final String POM =
-      """
-      <project xmlns="http://maven.apache.org/POM/4.0.0">
-        <modelVersion>4.0.0</modelVersion>
-        <groupId>dev.assay</groupId>
-        <artifactId>releases</artifactId>
-        <version>1</version>
-        <packaging>pom</packaging>
-        <build><plugins><plugin>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <configuration><artifactItems>
-      %s    </artifactItems></configuration>
-        </plugin></plugins></build>
-      </project>
-      """;
-
-  private static final String ITEM =
-      """
-            <artifactItem>
-              <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
-              <outputDirectory>${project.basedir}/%s</outputDirectory>
-            </artifactItem>
-      """;
-
   Releases {
     folder = folder.toAbsolutePath().normalize();
   }
@@ -124,10 +100,31 @@ record Releases(Path folder, String maven) {
     for (String release : releases) {
       for (String artifact : artifacts(release)) {
         String[] parts = artifact.split(":", -1);
-        items.append(ITEM.formatted(parts[0], parts[1], parts[2], release));
+        items.append(
+            """
+                  <artifactItem>
+                    <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
+                    <outputDirectory>${project.basedir}/%s</outputDirectory>
+                  </artifactItem>
+            """
+                .formatted(parts[0], parts[1], parts[2], release));
       }
     }
-    return POM.formatted(items);
+    return """
+    <project xmlns="http://maven.apache.org/POM/4.0.0">
+      <modelVersion>4.0.0</modelVersion>
+      <groupId>dev.assay</groupId>
+      <artifactId>releases</artifactId>
+      <version>1</version>
+      <packaging>pom</packaging>
+      <build><plugins><plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration><artifactItems>
+    %s    </artifactItems></configuration>
+      </plugin></plugins></build>
+    </project>
+    """
+        .formatted(items);
   }
 
   private void run(Path pom, List<String> releases) throws IOException, InterruptedException {
