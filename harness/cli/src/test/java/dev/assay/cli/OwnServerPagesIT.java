@@ -41,7 +41,11 @@ class OwnServerPagesIT {
   @Test
   void aClientProgramIsTriedAsItsPageSays() throws Exception {
     assumeTrue(Program.isThere("python3"), "python3 is not installed");
-    assertValid(typed(checkout.folder(), DocPage.of("docs/clients.md").block("", "./assay")));
+    DocPage page = DocPage.of("docs/clients.md");
+    assertValid(typed(checkout.folder(), page.block("", "--endpoints")));
+    Checkout.Said store = typed(checkout.folder(), page.block("", "--server"));
+    assertThat(store.exitCode()).as(store.text()).isZero();
+    assertThat(store.text()).containsPattern("mutual-exclusion +valid");
   }
 
   @Test
