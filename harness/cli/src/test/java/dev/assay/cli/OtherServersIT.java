@@ -60,7 +60,8 @@ class OtherServersIT {
     for (var kind :
         Map.of(
                 "registers",
-                "stale-read",
+                // A write that this read misses looks lost, unless another operation shows it.
+                "(stale-read|lost-write).* nothing explains the read of",
                 "kv",
                 "is lost",
                 "queue",
