@@ -15,9 +15,6 @@ import java.util.function.Predicate;
 
 /** The proposer of a number, for all slots; once it has a quorum's promise, the leader. */
 class Leading implements Role {
-  /** So many batches are proposed at a time; what comes meanwhile makes up the next one. */
-  private static final int BATCHES = 4;
-
   private static final long UNKNOWN = -1;
 
   private final Paxos paxos;
@@ -42,8 +39,8 @@ class Leading implements Role {
 
   private long waitingBytes;
 
-  /** The last slots of the batches that are proposed and not chosen. */
-  private final ArrayDeque<Long> batches = new ArrayDeque<>();
+  /** What is proposed and not chosen, by its size. */
+  private final Window proposed;
 
   /** The last slot that has a proposal. */
   private long last;
@@ -63,6 +60,7 @@ class Leading implements Role {
     this.timers = new Timers(env);
     this.rounds = rounds();
     this.number = number;
+    this.proposed = new Window(settings.budget().windowBytes());
     this.lastProgress = env.nanos();
     levels.put(paxos.self(), paxos.application().level());
   }
@@ -128,7 +126,7 @@ class Leading implements Role {
       return;
     }
     dropAll(peer -> peer.node == promise.node());
-    Peer peer = new Peer(env, link, paxos.votes(promise.node()), promise);
+    Peer peer = new Peer(env, link, settings, promise);
     peers.put(link, peer);
     levels.put(peer.node, promise.level());
     lastProgress = env.nanos();
@@ -224,10 +222,13 @@ class Leading implements Role {
 
   // Phase 2.
 
+  /** Requests that came together are proposed together: the timer fires behind them. */
   @Override
   public void submit(byte[] request) {
+    if (waiting.isEmpty()) {
+      timers.after(0, this::flush);
+    }
     await(paxos.application().seal(request, commonLevel()));
-    flush();
   }
 
   /**
@@ -252,7 +253,7 @@ class Leading implements Role {
   }
 
   private void flush() {
-    while (!waiting.isEmpty() && batches.size() < BATCHES && !slots.storage().diskBehind()) {
+    while (!waiting.isEmpty() && proposed.open() && !slots.storage().diskBehind()) {
       List<byte[]> batch = new ArrayList<>();
       int bytes = 0;
       while (!waiting.isEmpty() && bytes < settings.budget().pieceBytes()) {
@@ -274,12 +275,12 @@ class Leading implements Role {
         throw new IllegalStateException("the leader of " + number + " has promised more");
       }
     }
-    batches.add(last);
+    proposed.add(from, batch);
     Message.Accept accept = new Message.Accept(slots.chosen(), from, batch);
     byte[] bytes = accept.toBytes();
     for (Peer peer : peers.values()) {
       // One that does not keep up is left out, and asks for what it lacks.
-      if (peer.unanswered < BATCHES) {
+      if (peer.unanswered.open()) {
         peer.send(accept, bytes);
       }
     }
@@ -305,18 +306,16 @@ class Leading implements Role {
     }
     if (slots.chosen() > before) {
       lastProgress = env.nanos();
-      while (!batches.isEmpty() && batches.element() <= slots.chosen()) {
-        batches.remove();
-      }
+      proposed.chosen(slots.chosen());
       flush();
       peers.values().forEach(this::tell);
       establish();
     }
   }
 
-  /** Says what is chosen, unless the next batch, or the next answer, gives the occasion. */
+  /** Says what is chosen, unless a batch has; one that is left out hears it when it answers. */
   private void tell(Peer peer) {
-    if (peer.told < slots.chosen() && peer.unanswered == 0) {
+    if (peer.told < slots.chosen() && peer.unanswered.open()) {
       Message.Accept nothing = new Message.Accept(slots.chosen(), last + 1, List.of());
       peer.send(nothing, nothing.toBytes());
     }
@@ -324,7 +323,11 @@ class Leading implements Role {
 
   /** The lowest slot that a node may ask for next. */
   private long lowestNeeded() {
-    return peers.values().stream().mapToLong(peer -> peer.needed).min().orElse(Long.MAX_VALUE);
+    long lowest = Long.MAX_VALUE;
+    for (Peer peer : peers.values()) {
+      lowest = Math.min(lowest, peer.needed);
+    }
+    return lowest;
   }
 
   /** A node lacks something: it gets the next piece of the log, or of the state. */
@@ -422,7 +425,7 @@ class Leading implements Role {
     peer.lastHeard = env.nanos();
     switch (message) {
       case Message.Accepted answer -> {
-        peer.unanswered--;
+        peer.unanswered.answered();
         if (peer.votes) {
           accepted(peer.node, answer.first(), answer.last());
         }

@@ -1,6 +1,7 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.env.Env;
+import dev.assay.server.zab.ZabSettings;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ final class Peer {
   /** What it had accepted, until the leader has made its proposals. */
   List<Message.Open> accepted;
 
-  /** So many messages with values it has not answered. */
-  int unanswered;
+  /** The messages with values that it has not answered. */
+  final Window unanswered;
 
   /** It was told that all up to here is chosen. */
   long told;
@@ -32,11 +33,12 @@ final class Peer {
 
   Shown shown = new Shown(0, 0);
 
-  Peer(Env env, long link, boolean votes, Message.Promise promise) {
+  Peer(Env env, long link, ZabSettings settings, Message.Promise promise) {
     this.env = env;
     this.link = link;
     this.node = promise.node();
-    this.votes = votes;
+    this.votes = settings.voters().contains(node);
+    this.unanswered = new Window(settings.budget().windowBytes());
     this.accepted = promise.accepted();
     this.lastHeard = env.nanos();
   }
@@ -47,7 +49,9 @@ final class Peer {
 
   /** Values, or only what is chosen. */
   void send(Message.Accept accept, byte[] bytes) {
-    unanswered += accept.values().isEmpty() ? 0 : 1;
+    if (!accept.values().isEmpty()) {
+      unanswered.add(accept.first(), accept.values());
+    }
     told = accept.chosen();
     env.send(link, bytes);
   }

@@ -152,7 +152,9 @@ class Slots {
     if (accepted == 0 || !(next <= recorded || isDecision(accepted, number))) {
       return false;
     }
-    places.add(remove(next).position());
+    long position = remove(next).position();
+    places.add(position);
+    storage.applied(position);
     chosen = next;
     return true;
   }

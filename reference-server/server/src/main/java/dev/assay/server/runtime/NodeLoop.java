@@ -102,7 +102,7 @@ final class NodeLoop {
     }
   }
 
-  /** Sets a timer; only on the loop's thread. */
+  /** Sets a timer; one without delay fires in this turn. Only on the loop's thread. */
   long timer(long delayNanos) {
     long token = ++lastToken;
     Runnable fire =
@@ -111,7 +111,12 @@ final class NodeLoop {
             listener.timerFired(token);
           }
         };
-    timers.put(token, thread.schedule(() -> post(fire), delayNanos, TimeUnit.NANOSECONDS));
+    if (delayNanos > 0) {
+      timers.put(token, thread.schedule(() -> post(fire), delayNanos, TimeUnit.NANOSECONDS));
+    } else {
+      timers.put(token, thread.newSucceededFuture(null));
+      post(fire);
+    }
     return token;
   }
 

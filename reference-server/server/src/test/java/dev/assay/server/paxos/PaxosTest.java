@@ -88,6 +88,28 @@ final class PaxosTest {
   }
 
   @Test
+  void requestsThatCameTogetherAreOneBatchAndAFullWindowHoldsTheNextBack() {
+    PaxosNode node = PaxosNode.fresh();
+    node.receives(new Message.Promise(2, node.stand(), 1, NOTHING));
+    node.paxos.submit(PaxosNode.bytes("a"));
+    node.paxos.submit(PaxosNode.bytes("b"));
+    node.passMillis(0);
+    node.paxos.submit(PaxosNode.bytes("c"));
+    node.passMillis(0);
+    node.completeSyncs();
+    assertThat(batches(node)).containsExactly(List.of("a", "b"));
+    node.receives(new Message.Accepted(1, 2));
+    assertThat(node.values).containsExactly("a", "b");
+    assertThat(batches(node)).containsExactly(List.of("a", "b"), List.of("c"));
+  }
+
+  private static List<List<String>> batches(PaxosNode node) {
+    return node.sent(Message.Accept.class).stream()
+        .map(accept -> accept.values().stream().map(PaxosNode::text).toList())
+        .toList();
+  }
+
+  @Test
   void aNumberIsNotUsedAgainAfterARestart() {
     PaxosNode node = PaxosNode.fresh();
     long number = node.stand();

@@ -81,6 +81,19 @@ class NodeLoopTest {
   }
 
   @Test
+  void aTimerWithoutDelayFiresBehindWhatWasPostedAndBeforeTheTurnEnds() throws Exception {
+    CompletableFuture<List<Long>> seen = new CompletableFuture<>();
+    loop.post(() -> {
+      loop.atEndOfTurn(() -> seen.complete(List.copyOf(fired)));
+      loop.post(() -> fired.add(0L));
+      loop.cancelTimer(loop.timer(0));
+      loop.timer(0);
+    });
+
+    assertThat(seen.get(10, TimeUnit.SECONDS)).containsExactly(0L, 2L);
+  }
+
+  @Test
   void aCancelledTimerDoesNotFire() throws InterruptedException {
     loop.post(() -> {
       long cancelled = loop.timer(5 * MILLI);
