@@ -1,6 +1,7 @@
 package dev.assay.workloads;
 
 import dev.assay.core.spi.Context;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +34,16 @@ record ClientPauses(Map<Integer, Long> untilNanos) {
   }
 
   Ready ready(Context context) {
-    List<Integer> processes =
-        context.free().stream()
-            .filter(process -> until(context, process) <= context.nowNanos())
-            .toList();
-    long next =
-        context.free().stream()
-            .mapToLong(process -> until(context, process))
-            .filter(nanos -> nanos > context.nowNanos())
-            .min()
-            .orElse(Long.MAX_VALUE);
+    List<Integer> processes = new ArrayList<>();
+    long next = Long.MAX_VALUE;
+    for (Integer process : context.free()) {
+      long nanos = until(context, process);
+      if (nanos <= context.nowNanos()) {
+        processes.add(process);
+      } else {
+        next = Math.min(next, nanos);
+      }
+    }
     return new Ready(processes, next);
   }
 

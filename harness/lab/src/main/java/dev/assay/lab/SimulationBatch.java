@@ -104,13 +104,15 @@ public final class SimulationBatch {
    */
   public static Summary run(Plan plan, Consumer<Seeded> each) throws InterruptedException {
     int threads = Runtime.getRuntime().availableProcessors();
+    // Enough that no core waits for a slow seed, but few where a failure makes the rest useless.
+    int ahead = threads * (plan.untilFailure() ? 2 : 16);
     Sums sums = new Sums();
     try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
       ArrayDeque<Future<Timed>> window = new ArrayDeque<>();
       long next = plan.from();
       long end = plan.from() + plan.count();
       while (next < end || !window.isEmpty()) {
-        while (next < end && window.size() < threads * 2) {
+        while (next < end && window.size() < ahead) {
           long seed = next++;
           window.add(pool.submit(() -> timed(plan.draw().apply(seed), plan.inside())));
         }

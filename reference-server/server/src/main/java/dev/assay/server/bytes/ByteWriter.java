@@ -1,6 +1,7 @@
 package dev.assay.server.bytes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +35,15 @@ public final class ByteWriter {
   /** The length, then the bytes. */
   @CanIgnoreReturnValue
   public ByteWriter bytes(byte[] value) {
-    int32(value.length);
-    reserve(value.length);
-    System.arraycopy(value, 0, buffer, size, value.length);
-    size += value.length;
+    return int32(value.length).raw(value, 0, value.length);
+  }
+
+  /** Some bytes, without their length. */
+  @CanIgnoreReturnValue
+  public ByteWriter raw(byte[] value, int from, int length) {
+    reserve(length);
+    System.arraycopy(value, from, buffer, size, length);
+    size += length;
     return this;
   }
 
@@ -56,6 +62,18 @@ public final class ByteWriter {
   /** How many bytes were written so far. */
   public int size() {
     return size;
+  }
+
+  /** Forgets what was written, and keeps the room. */
+  @CanIgnoreReturnValue
+  public ByteWriter clear() {
+    size = 0;
+    return this;
+  }
+
+  /** All that was written, not copied: it holds until more is written. */
+  public ByteBuffer view() {
+    return ByteBuffer.wrap(buffer, 0, size);
   }
 
   /** A copy of all that was written. */

@@ -1,7 +1,7 @@
 package dev.assay.server.tree;
 
 import dev.assay.server.bytes.ByteWriter;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -27,20 +27,24 @@ final class SnapshotWriter implements Iterator<byte[]> {
   private final Iterator<Map.Entry<String, Znode>> nodes;
   private final boolean full;
   private final CRC32C checksum = new CRC32C();
-  private byte[] item;
-  private int offset;
+  private final ByteWriter item = new ByteWriter();
+  private final ByteWriter chunk = new ByteWriter();
+
+  /** What no chunk has yet of the item. */
+  private ByteBuffer rest;
+
   private boolean closed;
 
   SnapshotWriter(State state) {
     sessions = state.sessions().values().iterator();
     nodes = state.tree().entries().iterator();
     full = state.full();
-    item = summed(header(state));
+    rest = framed(header(state));
   }
 
   @Override
   public boolean hasNext() {
-    return offset < item.length || !closed;
+    return rest.hasRemaining() || !closed;
   }
 
   @Override
@@ -48,46 +52,44 @@ final class SnapshotWriter implements Iterator<byte[]> {
     if (!hasNext()) {
       throw new NoSuchElementException();
     }
-    byte[] chunk = new byte[CHUNK_BYTES];
-    int filled = 0;
-    while (filled < chunk.length && hasNext()) {
-      if (offset == item.length) {
-        item = nextItem();
-        offset = 0;
+    chunk.clear();
+    while (chunk.size() < CHUNK_BYTES && hasNext()) {
+      if (!rest.hasRemaining()) {
+        rest = framed(nextItem());
       }
-      int part = Math.min(chunk.length - filled, item.length - offset);
-      System.arraycopy(item, offset, chunk, filled, part);
-      offset += part;
-      filled += part;
+      int part = Math.min(CHUNK_BYTES - chunk.size(), rest.remaining());
+      chunk.raw(rest.array(), rest.position(), part);
+      rest.position(rest.position() + part);
     }
-    return Arrays.copyOf(chunk, filled);
+    return chunk.toBytes();
   }
 
-  private byte[] nextItem() {
+  private ByteWriter nextItem() {
     if (sessions.hasNext()) {
-      return summed(session(sessions.next()));
+      return session(sessions.next());
     }
     if (nodes.hasNext()) {
       Map.Entry<String, Znode> entry = nodes.next();
-      return summed(node(entry.getKey(), entry.getValue()));
+      return node(entry.getKey(), entry.getValue());
     }
     closed = true;
-    return framed(new ByteWriter().int32((int) checksum.getValue()));
+    return begin().int32((int) checksum.getValue());
   }
 
-  private byte[] summed(ByteWriter content) {
-    byte[] bytes = content.toBytes();
-    checksum.update(bytes);
-    return framed(content);
+  /** An item, with room for its length. */
+  private ByteWriter begin() {
+    return item.clear().int32(0);
   }
 
-  private static byte[] framed(ByteWriter content) {
-    return new ByteWriter().bytes(content.toBytes()).toBytes();
+  private ByteBuffer framed(ByteWriter whole) {
+    ByteBuffer bytes = whole.view().putInt(0, whole.size() - Integer.BYTES);
+    checksum.update(bytes.array(), Integer.BYTES, whole.size() - Integer.BYTES);
+    return bytes;
   }
 
   private ByteWriter header(State state) {
     ByteWriter header =
-        new ByteWriter()
+        begin()
             .string(MAGIC)
             .int32(full ? FULL : FIRST)
             .int64(state.lastTimeMillis())
@@ -97,8 +99,8 @@ final class SnapshotWriter implements Iterator<byte[]> {
     return full ? header.int32(state.level()) : header;
   }
 
-  private static ByteWriter session(Session session) {
-    return new ByteWriter()
+  private ByteWriter session(Session session) {
+    return begin()
         .int64(session.id())
         .int32(session.timeoutMillis())
         .bytes(session.password())
@@ -107,7 +109,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
   }
 
   private ByteWriter node(String path, Znode node) {
-    ByteWriter writer = new ByteWriter().string(path);
+    ByteWriter writer = begin().string(path);
     if (full) {
       node.acl().write(writer.int32(node.aversion()));
     }
