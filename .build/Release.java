@@ -54,6 +54,7 @@ final class Release {
           home.resolve("runtime", "bin", "java"),
           "-XX:AOTCacheOutput=" + home.resolve("server.aot"),
           "-Xmx256m",
+          "-XX:TieredStopAtLevel=2",
           "-XX:+UseSerialGC",
           "-Xlog:disable",
           "--sun-misc-unsafe-memory-access=allow",

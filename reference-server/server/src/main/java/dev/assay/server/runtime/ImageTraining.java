@@ -2,7 +2,6 @@ package dev.assay.server.runtime;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -23,21 +22,30 @@ import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
  * What is run once when the server, or an image of it, is built: three servers in this process
  * elect a leader, and each takes a session that writes and reads. Java keeps the classes that this
  * loaded and linked ({@code -XX:AOTCacheOutput}, JEP 514), and servers start in half the time.
+ *
+ * <p>It also keeps which methods it compiled (JEP 515). Where this is run with {@code
+ * -XX:TieredStopAtLevel=2}, a server has quick code for those at once, and optimises them later.
  */
 public final class ImageTraining {
   private static final int SERVERS = 3;
+
+  /** So many reads and writes at each server are enough that Java compiles their paths. */
+  private static final int ROUNDS = 200;
 
   private static final Duration DEADLINE = Duration.ofSeconds(30);
   private static final int SESSION_MILLIS = 10_000;
   private static final int PASSWORD_BYTES = 16;
   private static final int CREATE = 1;
   private static final int GET_DATA = 4;
+  private static final int SET_DATA = 5;
   private static final int CLOSE = -11;
+  private static final int WATCH_FIRED = -1;
   private static final int ALL_PERMISSIONS = 31;
 
   private ImageTraining() {}
@@ -121,7 +129,10 @@ public final class ImageTraining {
     try (Socket socket = connect(port)) {
       ask(socket, new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[PASSWORD_BYTES], false));
       ask(socket, new RequestHeader(1, CREATE), new CreateRequest(path, new byte[1], all, 0));
-      ask(socket, new RequestHeader(2, GET_DATA), new GetDataRequest(path, true));
+      for (int i = 0; i < ROUNDS; i++) {
+        ask(socket, new RequestHeader(2, GET_DATA), new GetDataRequest(path, i % 2 == 0));
+        ask(socket, new RequestHeader(2, SET_DATA), new SetDataRequest(path, new byte[100], -1));
+      }
       ask(socket, new RequestHeader(3, CLOSE));
     }
   }
@@ -132,11 +143,13 @@ public final class ImageTraining {
     for (Record record : records) {
       record.serialize(BinaryOutputArchive.getArchive(bytes), "record");
     }
-    DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-    out.writeInt(bytes.size());
-    bytes.writeTo(out);
+    ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.size());
+    socket.getOutputStream().write(frame.putInt(bytes.size()).put(bytes.toByteArray()).array());
     DataInputStream in = new DataInputStream(socket.getInputStream());
-    ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+    ByteBuffer answer;
+    do {
+      answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+    } while (answer.getInt(0) == WATCH_FIRED);
     // It begins with the request's number, a zxid and an error.
     if (records[0] instanceof RequestHeader && answer.getInt(Integer.BYTES + Long.BYTES) != 0) {
       throw new IOException("refused: " + records[0]);

@@ -26,6 +26,8 @@ public final class Main {
   }
 
   public static void main(String[] arguments) {
+    // Netty would take stack traces of some of its buffers; tests in one process leave that on.
+    System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
     int exitCode = run(List.of(arguments), System.out, System.err);
     if (exitCode != 0) {
       System.exit(exitCode);

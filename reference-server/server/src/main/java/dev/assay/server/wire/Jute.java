@@ -30,7 +30,7 @@ final class Jute {
 
   /** One frame of several records, one after the other. */
   static byte[] frame(Record... records) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     BinaryOutputArchive out = BinaryOutputArchive.getArchive(bytes);
     try {
       for (Record record : records) {

@@ -162,15 +162,22 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   /**
-   * The options for the classes that the launcher keeps beside the folder of the jars. Java does
-   * not notice that a jar is newer than they are, and would run the old ones.
+   * The options for the classes that the launcher keeps beside the folder of the jars, as it gives
+   * them itself. Java does not notice that a jar is newer than they are, and would run the old
+   * ones.
    */
   static List<String> linkedClasses(String classPath) {
     List<File> jars = Stream.of(classPath.split(File.pathSeparator, -1)).map(File::new).toList();
     File classes = jars.getFirst().toPath().resolve("../../server.aot").normalize().toFile();
     return classes.isFile()
             && jars.stream().allMatch(jar -> jar.lastModified() <= classes.lastModified())
-        ? List.of("-XX:AOTCache=" + classes, "-Xlog:aot*=off,cds*=off")
+        ? List.of(
+            "-XX:AOTCache=" + classes,
+            "-Xlog:aot*=off,cds*=off",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:Tier0ProfileDelayFactor=1",
+            "-XX:FreqInlineSize=50",
+            "-XX:MaxInlineLevel=4")
         : List.of();
   }
 
