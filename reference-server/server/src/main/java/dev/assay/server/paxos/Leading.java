@@ -5,6 +5,7 @@ import dev.assay.server.zab.Timers;
 import dev.assay.server.zab.ZabSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.function.Predicate;
 /** The proposer of a number, for all slots; once it has a quorum's promise, the leader. */
 class Leading implements Role {
   private static final long UNKNOWN = -1;
+
+  /** Gaps lie within a leader's window, and none has so many slots. */
+  private static final long MOST_GAPS = 1 << 18;
 
   private final Paxos paxos;
   private final Env env;
@@ -171,11 +175,7 @@ class Leading implements Role {
     }
     TreeMap<Long, Proposer<byte[]>> proposers = new TreeMap<>();
     last = slots.chosen();
-
-    long highest = last;
-    for (List<Message.Open> accepted : promises.values()) {
-      highest = accepted.isEmpty() ? highest : Math.max(highest, accepted.getLast().slot());
-    }
+    long highest = highest(promises.values());
     for (long slot = last + 1; slot <= highest; slot++) {
       proposers.put(slot, proposer(number));
     }
@@ -196,6 +196,22 @@ class Leading implements Role {
     flush();
     peers.values().forEach(peer -> peer.accepted = List.of());
     establish();
+  }
+
+  /** The last slot in which anything may be chosen. */
+  private long highest(Collection<List<Message.Open>> promises) {
+    long highest = slots.chosen();
+    long told = 0;
+    for (List<Message.Open> accepted : promises) {
+      highest = accepted.isEmpty() ? highest : Math.max(highest, accepted.getLast().slot());
+      told += accepted.size();
+    }
+    if (highest - slots.chosen() - told > MOST_GAPS) {
+      throw new IllegalStateException(
+          "a vote is damaged: no leader can have proposed slot %d, with %d chosen"
+              .formatted(highest, slots.chosen()));
+    }
+    return highest;
   }
 
   /** Those who have promised this number, and what each had accepted by then. */

@@ -1,6 +1,7 @@
 package dev.assay.server.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.assay.server.env.Event;
 import dev.assay.server.log.MemoryBudget;
@@ -107,6 +108,15 @@ final class PaxosTest {
     return node.sent(Message.Accept.class).stream()
         .map(accept -> accept.values().stream().map(PaxosNode::text).toList())
         .toList();
+  }
+
+  @Test
+  void aGapThatNoLeaderCanHaveLeftIsNotFilled() {
+    PaxosNode node = PaxosNode.fresh();
+    Message far = new Message.Promise(2, node.stand(), 1, List.of(open(1L << 40, 1, "far")));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> node.receives(far))
+        .withMessageContaining("slot " + (1L << 40));
   }
 
   @Test
