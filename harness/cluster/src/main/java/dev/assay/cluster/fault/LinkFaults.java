@@ -287,6 +287,11 @@ public final class LinkFaults implements FaultFamily {
               .map(ends -> new Pair(ends.targetPort(), ends.proxyPort()))
               .collect(Collectors.toSet());
       past.removeIf(pair -> !peerPorts.contains(pair.localPort()) || known.contains(pair));
+      if (!past.isEmpty()) {
+        // What a node says to itself crosses no link: a ring's router to its own node's servers.
+        List<Long> nodes = ProcessHandle.current().descendants().map(ProcessHandle::pid).toList();
+        past.removeAll(SocketTable.withinOne(nodes));
+      }
       return past;
     }
   }

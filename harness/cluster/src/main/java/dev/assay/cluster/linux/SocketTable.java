@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -56,7 +58,7 @@ public final class SocketTable {
   private static Set<Pair> pairs(String process, Predicate<String[]> wanted) throws IOException {
     return rows(process, ESTABLISHED).stream()
         .filter(wanted)
-        .map(row -> new Pair(port(row[LOCAL]), port(row[REMOTE])))
+        .map(SocketTable::pair)
         .collect(Collectors.toSet());
   }
 
@@ -94,29 +96,59 @@ public final class SocketTable {
   /** Those of some processes that listen on a port of 127.0.0.1, as far as this user may see. */
   public static List<ProcessState> listeners(int port, Collection<ProcessState> among)
       throws IOException {
-    // The sockets, as the links in /proc/<pid>/fd name them.
     Set<String> sockets =
         rows("self", LISTENING).stream()
             .filter(row -> port(row[LOCAL]) == port && HERE.contains(host(row[LOCAL])))
-            .map(row -> "socket:[" + row[INODE] + "]")
+            .map(SocketTable::socket)
             .collect(Collectors.toSet());
     return sockets.isEmpty()
         ? List.of()
-        : among.stream().filter(process -> holds(process.pid(), sockets)).toList();
+        : among.stream()
+            .filter(process -> !Collections.disjoint(openFiles(process.pid()), sockets))
+            .toList();
   }
 
-  private static boolean holds(long pid, Set<String> sockets) {
+  /** The ends of those connections whose two ends belong to the same one of some processes. */
+  public static Set<Pair> withinOne(Collection<Long> pids) throws IOException {
+    List<String[]> rows = rows("self", ESTABLISHED);
+    Set<Pair> within = new HashSet<>();
+    for (long pid : pids) {
+      Set<String> files = openFiles(pid);
+      Set<Pair> own =
+          rows.stream()
+              .filter(row -> files.contains(socket(row)))
+              .map(SocketTable::pair)
+              .collect(Collectors.toSet());
+      own.stream()
+          .filter(end -> own.contains(new Pair(end.remotePort(), end.localPort())))
+          .forEach(within::add);
+    }
+    return within;
+  }
+
+  private static Pair pair(String[] row) {
+    return new Pair(port(row[LOCAL]), port(row[REMOTE]));
+  }
+
+  /** As the links among a process's open files name it. */
+  private static String socket(String[] row) {
+    return "socket:[" + row[INODE] + "]";
+  }
+
+  private static Set<String> openFiles(long pid) {
+    Set<String> names = new HashSet<>();
     Path folder = Path.of("/proc", Long.toString(pid), "fd");
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
-        if (Files.isSymbolicLink(file)
-            && sockets.contains(Files.readSymbolicLink(file).toString())) {
-          return true;
+        try {
+          names.add(Files.readSymbolicLink(file).toString());
+        } catch (IOException _) {
+          // It was closed meanwhile.
         }
       }
     } catch (IOException | DirectoryIteratorException _) {
-      // It ended, or closed a file meanwhile, or belongs to another user.
+      // It ended, or belongs to another user.
     }
-    return false;
+    return names;
   }
 }

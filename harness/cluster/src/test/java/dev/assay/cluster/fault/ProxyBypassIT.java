@@ -8,13 +8,18 @@ import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 final class ProxyBypassIT {
@@ -36,6 +41,38 @@ final class ProxyBypassIT {
         }
       }
       assertThat(bypass.count()).isZero();
+    }
+  }
+
+  @Test
+  void whatANodeSaysToItselfDoesNotCount(@TempDir Path folder) throws Exception {
+    String source =
+        """
+        void main() throws Exception {
+          var node = new ServerSocket(0, 9, InetAddress.ofLiteral("127.0.0.1"));
+          try (var _ = new Socket(node.getInetAddress(), node.getLocalPort());
+              var _ = node.accept()) {
+            IO.println(node.getLocalPort());
+            try (var _ = node.accept()) {
+              IO.readln();
+            }
+          }
+        }
+        """;
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    Path program = Files.writeString(folder.resolve("Node.java"), source);
+    Process node = new ProcessBuilder(java.toString(), program.toString()).start();
+    try (BufferedReader said = node.inputReader(StandardCharsets.UTF_8)) {
+      int port = Integer.parseInt(String.valueOf(said.readLine()));
+      try (LinkProxy proxy = LinkProxy.open(List.of(new Route(LINK, "peer", port)))) {
+        ProxyBypass bypass = new ProxyBypass(proxy);
+        assertThat(bypass.count()).isZero();
+        try (Socket _ = new Socket(LOOPBACK, port)) {
+          assertThat(bypass.count()).isEqualTo(1);
+        }
+      }
+    } finally {
+      node.destroyForcibly();
     }
   }
 
