@@ -305,7 +305,8 @@ public record RunRequest(
    */
   public static final class ReferenceSettings {
     /** What the clusters read themselves. */
-    private static final Set<String> OF_CLUSTERS = Set.of("firstPort", "image", RingRuns.ENSEMBLES);
+    private static final Set<String> OF_CLUSTERS =
+        Set.of("firstPort", "heap", "image", RingRuns.ENSEMBLES);
 
     private static final String BUG = "bug";
     private static final String OWN = "; for a server of your own say --plugin JAR, too";

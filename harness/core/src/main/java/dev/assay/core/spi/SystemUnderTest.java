@@ -32,6 +32,9 @@ public interface SystemUnderTest {
   /**
    * The system as a run with these settings has it, for settings that change more than how a node
    * is started, such as its ports.
+   *
+   * @throws IllegalArgumentException for a setting that makes no sense; the user is told its
+   *     message
    */
   default SystemUnderTest configured(Map<String, String> settings) {
     return this;

@@ -93,7 +93,7 @@ public final class Systems {
         chosen.brought() != null
             ? chosen.brought().system()
             : of(chosen.spec().own(), chosen.spec().system());
-    return system.configured(chosen.spec().settings());
+    return UsageException.unlessGiven(() -> system.configured(chosen.spec().settings()));
   }
 
   /**

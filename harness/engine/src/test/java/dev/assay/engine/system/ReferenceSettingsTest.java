@@ -33,6 +33,7 @@ final class ReferenceSettingsTest {
                     "tickTime", "200",
                     "older.featureLevel", "1",
                     "firstPort", "20000",
+                    "heap", "1g",
                     "bug", "reply-before-commit, quorum-short")))
         .doesNotThrowAnyException();
   }

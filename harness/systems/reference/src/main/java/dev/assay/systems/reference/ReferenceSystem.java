@@ -81,6 +81,7 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public SystemUnderTest configured(Map<String, String> settings) {
+    var _ = ServerJvm.options(settings);
     String ensembles = settings.get(RingLayout.ENSEMBLES);
     return new ReferenceSystem(
         classPath, ensembles == null ? null : new RingLayout(Integer.parseInt(ensembles)));

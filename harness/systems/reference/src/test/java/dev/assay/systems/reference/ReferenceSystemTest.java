@@ -46,6 +46,13 @@ final class ReferenceSystemTest {
   }
 
   @Test
+  void aHeapThatIsNoSizeIsRefusedBeforeANodeStarts() {
+    assertThatThrownBy(() -> new ReferenceSystem().configured(Map.of("heap", "much")))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("as in heap=1g");
+  }
+
+  @Test
   void isFoundByItsName() {
     assertThat(ServiceLoader.load(SystemUnderTest.class))
         .extracting(SystemUnderTest::name)

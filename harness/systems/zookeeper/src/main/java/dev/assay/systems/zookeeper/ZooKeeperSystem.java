@@ -85,6 +85,12 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   }
 
   @Override
+  public SystemUnderTest configured(Map<String, String> settings) {
+    var _ = ServerJvm.options(settings);
+    return this;
+  }
+
+  @Override
   public List<String> peerPorts() {
     return List.of(QUORUM, ELECTION);
   }
