@@ -47,6 +47,33 @@ final class Ephemerals {
     all.add(new Moving(node, from, to));
   }
 
+  /**
+   * Nobody looks after sessions at an ensemble that is about to join: those of an earlier attempt,
+   * or of the time before it left. They hold nothing, and their end must not be their clients'.
+   */
+  void forgetParts(Ensemble joining) {
+    owners()
+        .forEach((part, entry) -> {
+          if (part.startsWith(joining.name() + " ")) {
+            forgetPart(entry, joining);
+          }
+        });
+  }
+
+  private void forgetPart(String path, Ensemble joining) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Stored stored = stored(path).orElse(null);
+      if (stored == null || !stored.entry.retain(name -> !name.equals(joining.name()))) {
+        return;
+      }
+      // Its router may write it too, and the next reading tells who was first.
+      Changes changes = Changes.within(view.version());
+      changes.setData(path, stored.entry.write(), stored.version);
+      ensembles.at(view.first()).ask(changes.frame());
+    }
+    throw new RingException("somebody else goes on with this change, or keeps changing " + path);
+  }
+
   void copy() {
     if (all.isEmpty()) {
       return;

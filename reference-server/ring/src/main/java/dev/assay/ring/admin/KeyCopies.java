@@ -38,6 +38,9 @@ final class KeyCopies {
   void copy() {
     steps.accept("clear what an earlier attempt has copied");
     forget(ensembles, view, steps);
+    view.change()
+        .filter(change -> change.phase() == Change.Phase.JOINING)
+        .ifPresent(change -> ephemerals.forgetParts(change.ensemble()));
     for (Ensemble from : view.ensembles()) {
       EnsembleClient source = ensembles.at(from);
       source.ask(OwnRequests.sync("/"));

@@ -3,6 +3,7 @@ package dev.assay.ring.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.router.Client;
 import dev.assay.ring.router.RunningRing;
 import dev.assay.ring.view.Ensemble;
@@ -13,8 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -53,24 +57,29 @@ final class RelocationIT {
 
   /** Whether it was done before the process was killed, before its step of this number. */
   private boolean done(int killedAt, Function<Relocation, View> begin) {
-    return RingAdministration.with(List.of(), ensembles -> done(ensembles, killedAt, begin));
+    int[] step = {0};
+    return done(_ -> step[0]++ == killedAt, begin);
   }
 
-  private boolean done(Ensembles ensembles, int killedAt, Function<Relocation, View> begin) {
-    int[] step = {0};
+  private boolean done(Predicate<String> killed, Function<Relocation, View> begin) {
+    return RingAdministration.with(List.of(), ensembles -> done(ensembles, killed, begin));
+  }
+
+  private boolean done(
+      Ensembles ensembles, Predicate<String> killed, Function<Relocation, View> begin) {
     try {
       Relocation relocation =
           new Relocation(
               ensembles,
               ring.firstServers(),
-              _ -> {
-                if (step[0]++ == killedAt) {
+              step -> {
+                if (killed.test(step)) {
                   throw new Killed();
                 }
               });
       relocation.carryOut(begin.apply(relocation));
       return true;
-    } catch (Killed killed) {
+    } catch (Killed _) {
       return false;
     } finally {
       ensembles.vanish();
@@ -212,6 +221,42 @@ final class RelocationIT {
               holder.create(
                   moved + "/n-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL))
           .isEqualTo("%s/n-%010d".formatted(moved, index + 2));
+    }
+  }
+
+  /**
+   * The client pauses for a second before it comes again, and sees no ring without the ensemble.
+   */
+  @Test
+  void aSessionOutlivesAnEnsembleThatLeavesAndJoinsAtOnce() throws Exception {
+    try (Client holder = Client.of(ring.router())) {
+      for (String key : KEYS) {
+        fill(holder, key, 0);
+      }
+      SortedMap<String, String> before = state(holder);
+      for (int round = 0; round < 2; round++) {
+        assertThat(done(_ -> false, next -> next.joining(next.view(), added))).isTrue();
+        assertThat(done(_ -> false, next -> next.view().leaving("c"))).isTrue();
+      }
+      assertThat(state(holder)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void aSessionOutlivesThePartThatABrokenOffJoinHasGivenIt() throws Exception {
+    try (Client holder = Client.of(ring.router());
+        Client direct = Client.to(added.servers().getFirst())) {
+      for (String key : KEYS) {
+        fill(holder, key, 0);
+      }
+      SortedMap<String, String> before = state(holder);
+      assertThat(done(step -> step.startsWith("joined"), next -> next.joining(next.view(), added)))
+          .isFalse();
+      CountDownLatch expired = new CountDownLatch(1);
+      assertThat(direct.getChildren(RingNodes.OWNERS, _ -> expired.countDown())).isNotEmpty();
+      assertThat(expired.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(done(_ -> false, next -> Relocation.continued(next.view()))).isTrue();
+      assertThat(state(holder)).isEqualTo(before);
     }
   }
 
