@@ -39,7 +39,15 @@ class QuickHuntTest {
   @Test
   void noWatchIsMissedWhenAServingFollowerGetsASnapshot() {
     HuntTarget twin = Hunts.onPaxos(Hunts.named(List.of("watches-coalesce"))).getFirst();
-    Simulation.Result run = Simulation.run(twin.spec(863_848_757));
+    HuntScenario leftBehind =
+        twin.scene()
+            .with("memoryBytes", "524288")
+            .with("snapshotEvery", "20")
+            .nodes(3)
+            .clients(30)
+            .rate(1500)
+            .with("slowSyncNode", "n1");
+    Simulation.Result run = Simulation.run(leftBehind.spec(6, ""));
     assertThat(run.moments()).containsKey("sync-snap");
     assertThat(run.judgement().verdict()).as(run.judgement().reason()).isEqualTo(Verdict.VALID);
   }
