@@ -36,7 +36,12 @@ public final class SocketTable {
   private SocketTable() {}
 
   /** One end of a connection: its own port and that of the other end. */
-  public record Pair(int localPort, int remotePort) {}
+  public record Pair(int localPort, int remotePort) {
+    /** The other end. */
+    Pair other() {
+      return new Pair(/* localPort= */ remotePort, /* remotePort= */ localPort);
+    }
+  }
 
   /** All ends of established connections, on any address. */
   public static Set<Pair> established() throws IOException {
@@ -119,9 +124,7 @@ public final class SocketTable {
               .filter(row -> files.contains(socket(row)))
               .map(SocketTable::pair)
               .collect(Collectors.toSet());
-      own.stream()
-          .filter(end -> own.contains(new Pair(end.remotePort(), end.localPort())))
-          .forEach(within::add);
+      own.stream().filter(end -> own.contains(end.other())).forEach(within::add);
     }
     return within;
   }
