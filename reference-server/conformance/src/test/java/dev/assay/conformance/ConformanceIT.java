@@ -49,8 +49,9 @@ class ConformanceIT {
       return all;
     }
     long seed = Long.getLong("assay.seed", 1);
-    System.out.printf("%s of %d cases, of seed %d%n", count, all.size(), seed);
-    return ClientCase.some(all, Integer.parseInt(count), seed);
+    List<ClientCase> some = ClientCase.some(all, Integer.parseInt(count), seed);
+    System.out.printf("%d of %d cases, of seed %d%n", some.size(), all.size(), seed);
+    return some;
   }
 
   private Map<String, String> ended(String type, List<ClientCase> cases)
