@@ -35,14 +35,18 @@ public final class ByteWriter {
   /** The length, then the bytes. */
   @CanIgnoreReturnValue
   public ByteWriter bytes(byte[] value) {
-    return int32(value.length).raw(value, 0, value.length);
+    int32(value.length);
+    reserve(value.length);
+    System.arraycopy(value, 0, buffer, size, value.length);
+    size += value.length;
+    return this;
   }
 
-  /** Some bytes, without their length. */
+  /** The next bytes of a buffer, without their length. */
   @CanIgnoreReturnValue
-  public ByteWriter raw(byte[] value, int from, int length) {
+  public ByteWriter take(ByteBuffer from, int length) {
     reserve(length);
-    System.arraycopy(value, from, buffer, size, length);
+    from.get(buffer, size, length);
     size += length;
     return this;
   }

@@ -57,9 +57,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
       if (!rest.hasRemaining()) {
         rest = framed(nextItem());
       }
-      int part = Math.min(CHUNK_BYTES - chunk.size(), rest.remaining());
-      chunk.raw(rest.array(), rest.position(), part);
-      rest.position(rest.position() + part);
+      chunk.take(rest, Math.min(CHUNK_BYTES - chunk.size(), rest.remaining()));
     }
     return chunk.toBytes();
   }
@@ -82,9 +80,9 @@ final class SnapshotWriter implements Iterator<byte[]> {
   }
 
   private ByteBuffer framed(ByteWriter whole) {
-    ByteBuffer bytes = whole.view().putInt(0, whole.size() - Integer.BYTES);
-    checksum.update(bytes.array(), Integer.BYTES, whole.size() - Integer.BYTES);
-    return bytes;
+    ByteBuffer bytes = whole.view().putInt(whole.size() - Integer.BYTES);
+    checksum.update(bytes);
+    return bytes.rewind();
   }
 
   private ByteWriter header(State state) {
