@@ -130,7 +130,7 @@ class Leading implements Role {
       return;
     }
     dropAll(peer -> peer.node == promise.node());
-    Peer peer = new Peer(env, link, settings, promise);
+    Peer peer = new Peer(paxos, link, promise);
     peers.put(link, peer);
     levels.put(peer.node, promise.level());
     lastProgress = env.nanos();

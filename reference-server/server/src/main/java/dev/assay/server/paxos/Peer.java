@@ -1,7 +1,6 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.env.Env;
-import dev.assay.server.zab.ZabSettings;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +32,12 @@ final class Peer {
 
   Shown shown = new Shown(0, 0);
 
-  Peer(Env env, long link, ZabSettings settings, Message.Promise promise) {
-    this.env = env;
+  Peer(Paxos paxos, long link, Message.Promise promise) {
+    this.env = paxos.env();
     this.link = link;
     this.node = promise.node();
-    this.votes = settings.voters().contains(node);
-    this.unanswered = new Window(settings.budget().windowBytes());
+    this.votes = paxos.votes(node);
+    this.unanswered = new Window(paxos.settings().budget().windowBytes());
     this.accepted = promise.accepted();
     this.lastHeard = env.nanos();
   }
