@@ -69,7 +69,11 @@ final class Ephemerals {
       // Its router may write it too, and the next reading tells who was first.
       Changes changes = Changes.within(view.version());
       changes.setData(path, stored.entry.write(), stored.version);
-      ensembles.at(view.first()).ask(changes.frame());
+      EnsembleClient first = ensembles.at(view.first());
+      int error = Changes.Outcome.of(first.ask(changes.frame())).error();
+      if (error != 0 && error != Code.BAD_VERSION.number() && error != Code.NO_NODE.number()) {
+        throw first.failed("forget a session at " + joining.name(), error);
+      }
     }
     throw new RingException("somebody else goes on with this change, or keeps changing " + path);
   }
