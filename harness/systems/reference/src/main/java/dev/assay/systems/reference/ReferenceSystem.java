@@ -192,6 +192,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     rehearsal.addAll(
         List.of(
             "-XX:AOTCacheOutput=" + CLASSES,
+            "-XX:TieredStopAtLevel=2",
             "-cp",
             image.classPath(),
             REHEARSAL,
