@@ -63,6 +63,7 @@ final class ProxyBypassIT {
     Path program = Files.writeString(folder.resolve("Node.java"), source);
     Process node = new ProcessBuilder(java.toString(), program.toString()).start();
     try (BufferedReader said = node.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(Deadline.in(Duration.ofSeconds(30)).poll(said::ready)).isTrue();
       int port = Integer.parseInt(String.valueOf(said.readLine()));
       try (LinkProxy proxy = LinkProxy.open(List.of(new Route(LINK, "peer", port)))) {
         ProxyBypass bypass = new ProxyBypass(proxy);
