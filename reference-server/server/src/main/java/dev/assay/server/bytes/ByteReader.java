@@ -10,36 +10,37 @@ import org.jspecify.annotations.Nullable;
  * the offset, when the bytes cannot be what was written.
  */
 public final class ByteReader {
-  private final ByteBuffer source;
+  private final byte[] source;
   private int offset;
 
   /** Reads from the array itself: do not change it meanwhile. */
   public ByteReader(byte[] source) {
-    this.source = ByteBuffer.wrap(source);
+    this.source = source;
   }
 
   public byte int8() {
-    return source.get(take(1, "a byte"));
+    return source[take(1, "a byte")];
   }
 
   public int int32() {
-    return source.getInt(take(4, "an int"));
+    return intAt(take(4, "an int"));
   }
 
   public long int64() {
-    return source.getLong(take(8, "a long"));
+    int at = take(8, "a long");
+    return ((long) intAt(at) << 32) | (intAt(at + 4) & 0xffffffffL);
   }
 
   public byte[] bytes() {
     int length = length();
     byte[] value = new byte[length];
-    source.get(take(length, "bytes"), value);
+    System.arraycopy(source, take(length, "bytes"), value, 0, length);
     return value;
   }
 
   /** What {@link ByteWriter#nullable} wrote. */
   public byte @Nullable [] nullable() {
-    if (remaining() < 4 || source.get(offset) >= 0) {
+    if (remaining() < 4 || source[offset] >= 0) {
       return bytes();
     }
     int at = offset;
@@ -52,12 +53,12 @@ public final class ByteReader {
   public String string() {
     int length = length();
     int at = take(length, "text");
-    String text = new String(source.array(), at, length, StandardCharsets.UTF_8);
+    String text = new String(source, at, length, StandardCharsets.UTF_8);
     try {
       // What is malformed was replaced by this letter, which may also stand for itself.
       return text.indexOf('\ufffd') < 0
           ? text
-          : StandardCharsets.UTF_8.newDecoder().decode(source.slice(at, length)).toString();
+          : StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(source, at, length)).toString();
     } catch (CharacterCodingException malformed) {
       throw new IllegalArgumentException(
           "no UTF-8 in the " + length + " bytes at " + at, malformed);
@@ -81,7 +82,7 @@ public final class ByteReader {
 
   /** How many bytes are left. */
   public int remaining() {
-    return source.capacity() - offset;
+    return source.length - offset;
   }
 
   /** Throws when something is left over. */
@@ -89,6 +90,11 @@ public final class ByteReader {
     if (remaining() > 0) {
       throw new IllegalArgumentException(remaining() + " bytes left over at " + offset);
     }
+  }
+
+  private int intAt(int at) {
+    int high = (source[at] << 24) | ((source[at + 1] & 0xff) << 16);
+    return high | ((source[at + 2] & 0xff) << 8) | (source[at + 3] & 0xff);
   }
 
   private int length() {
@@ -104,7 +110,7 @@ public final class ByteReader {
   private int take(int length, String what) {
     if (length > remaining()) {
       throw new IllegalArgumentException(
-          "the bytes end at %d, within %s at %d".formatted(source.capacity(), what, offset));
+          "the bytes end at %d, within %s at %d".formatted(source.length, what, offset));
     }
     int at = offset;
     offset += length;

@@ -21,9 +21,11 @@ public final class ByteWriter {
   @CanIgnoreReturnValue
   public ByteWriter int32(int value) {
     reserve(4);
-    for (int shift = 24; shift >= 0; shift -= 8) {
-      buffer[size++] = (byte) (value >>> shift);
-    }
+    buffer[size] = (byte) (value >>> 24);
+    buffer[size + 1] = (byte) (value >>> 16);
+    buffer[size + 2] = (byte) (value >>> 8);
+    buffer[size + 3] = (byte) value;
+    size += 4;
     return this;
   }
 
@@ -86,8 +88,8 @@ public final class ByteWriter {
   }
 
   private void reserve(int more) {
-    int needed = Math.addExact(size, more);
-    if (needed > buffer.length) {
+    if (more > buffer.length - size) {
+      int needed = Math.addExact(size, more);
       buffer =
           Arrays.copyOf(buffer, (int) Math.max(needed, Math.min(buffer.length * 2L, 1L << 30)));
     }

@@ -1,6 +1,6 @@
 package dev.assay.server.runtime;
 
-import java.io.ByteArrayOutputStream;
+import dev.assay.server.bytes.ByteWriter;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,15 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.Record;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.proto.ConnectRequest;
-import org.apache.zookeeper.proto.CreateRequest;
-import org.apache.zookeeper.proto.GetDataRequest;
-import org.apache.zookeeper.proto.RequestHeader;
-import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
  * What is run once when the server, or an image of it, is built: three servers in this process
@@ -124,35 +115,39 @@ public final class ImageTraining {
   }
 
   private static void session(int port) throws IOException {
-    List<ACL> all = List.of(new ACL(ALL_PERMISSIONS, new Id("world", "anyone")));
     String path = "/of-" + port;
     try (Socket socket = connect(port)) {
-      ask(socket, new ConnectRequest(0, 0, SESSION_MILLIS, 0, new byte[PASSWORD_BYTES], false));
-      ask(socket, new RequestHeader(1, CREATE), new CreateRequest(path, new byte[1], all, 0));
+      ByteWriter hello = new ByteWriter().int32(0).int64(0).int32(SESSION_MILLIS).int64(0);
+      var _ = exchange(socket, hello.bytes(new byte[PASSWORD_BYTES]).int8(0));
+      ByteWriter create = request(CREATE).string(path).bytes(new byte[1]).int32(1);
+      ask(socket, create.int32(ALL_PERMISSIONS).string("world").string("anyone").int32(0));
       for (int i = 0; i < ROUNDS; i++) {
-        ask(socket, new RequestHeader(2, GET_DATA), new GetDataRequest(path, i % 2 == 0));
-        ask(socket, new RequestHeader(2, SET_DATA), new SetDataRequest(path, new byte[100], -1));
+        ask(socket, request(GET_DATA).string(path).int8(i % 2));
+        ask(socket, request(SET_DATA).string(path).bytes(new byte[100]).int32(-1));
       }
-      ask(socket, new RequestHeader(3, CLOSE));
+      ask(socket, request(CLOSE));
     }
   }
 
-  /** Sends a request, and takes its answer. */
-  private static void ask(Socket socket, Record... records) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Record record : records) {
-      record.serialize(BinaryOutputArchive.getArchive(bytes), "record");
+  private static ByteWriter request(int operation) {
+    return new ByteWriter().int32(1).int32(operation);
+  }
+
+  private static void ask(Socket socket, ByteWriter request) throws IOException {
+    // An answer begins with the request's number, a zxid and an error.
+    int error = exchange(socket, request).getInt(Integer.BYTES + Long.BYTES);
+    if (error != 0) {
+      throw new IOException("a request was refused with the error " + error);
     }
-    ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.size());
-    socket.getOutputStream().write(frame.putInt(bytes.size()).put(bytes.toByteArray()).array());
+  }
+
+  private static ByteBuffer exchange(Socket socket, ByteWriter frame) throws IOException {
+    socket.getOutputStream().write(new ByteWriter().bytes(frame.toBytes()).toBytes());
     DataInputStream in = new DataInputStream(socket.getInputStream());
     ByteBuffer answer;
     do {
       answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
     } while (answer.getInt(0) == WATCH_FIRED);
-    // It begins with the request's number, a zxid and an error.
-    if (records[0] instanceof RequestHeader && answer.getInt(Integer.BYTES + Long.BYTES) != 0) {
-      throw new IOException("refused: " + records[0]);
-    }
+    return answer;
   }
 }

@@ -1,22 +1,13 @@
 package dev.assay.server.wire;
 
+import dev.assay.server.bytes.ByteReader;
+import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Result;
-import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.Record;
-import org.apache.zookeeper.proto.ConnectResponse;
-import org.apache.zookeeper.proto.ReplyHeader;
-import org.apache.zookeeper.proto.RequestHeader;
-import org.apache.zookeeper.proto.SetSASLResponse;
-import org.apache.zookeeper.proto.WatcherEvent;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One client connection's view of the protocol. It remembers the operation of every outstanding
@@ -46,33 +37,35 @@ public final class ClientCodec {
 
   /** Decodes the next frame of the client. */
   public Decoded decode(byte[] frame) {
-    BinaryInputArchive in = Jute.reader(frame);
+    ByteReader in = new ByteReader(frame);
     try {
-      return connectSeen ? request(in, frame.length) : new Decoded.Request(connect(in, frame));
-    } catch (IOException e) {
+      return connectSeen ? request(in, frame.length) : new Decoded.Request(connect(in));
+    } catch (IllegalArgumentException e) {
       return new Decoded.Malformed(
           "a frame of %s bytes that is no %s: %s"
-              .formatted(frame.length, connectSeen ? "request" : "connect request", e));
+              .formatted(frame.length, connectSeen ? "request" : "connect request", e.getMessage()));
     }
   }
 
   /** Encodes a reply as one frame. Answers must come in the order of the requests. */
   public byte[] encode(ClientReply reply) {
     return switch (reply) {
+      case ClientReply.Answer answer -> answer(answer);
       case ClientReply.Connected connected -> connectFrame(connected);
       case ClientReply.SessionExpired _ ->
           connectFrame(new ClientReply.Connected(0, 0, new byte[PASSWORD_BYTES]));
       case ClientReply.Authenticated(boolean proven) ->
-          Jute.frame(new ReplyHeader(AUTH_XID, 0, proven ? 0 : Code.AUTH_FAILED.number()));
+          header(AUTH_XID, 0, proven ? 0 : Code.AUTH_FAILED.number()).toBytes();
       case ClientReply.Pong pong -> {
         outstandingPings--;
-        yield Jute.frame(new ReplyHeader(PING_XID, pong.position(), 0));
+        yield header(PING_XID, pong.position(), 0).toBytes();
       }
-      case ClientReply.Answer answer -> answer(answer);
       case ClientReply.WatchFired fired ->
-          Jute.frame(
-              new ReplyHeader(NOTIFICATION_XID, fired.position(), 0),
-              new WatcherEvent(fired.type().number(), CONNECTED_STATE, fired.path()));
+          header(NOTIFICATION_XID, fired.position(), 0)
+              .int32(fired.type().number())
+              .int32(CONNECTED_STATE)
+              .string(fired.path())
+              .toBytes();
     };
   }
 
@@ -87,39 +80,31 @@ public final class ClientCodec {
     return outstandingBytes;
   }
 
-  private ClientRequest connect(BinaryInputArchive in, byte[] frame) throws IOException {
-    int _ = in.readInt("protocolVersion");
-    long lastZxidSeen = in.readLong("lastZxidSeen");
-    int timeoutMillis = in.readInt("timeOut");
-    long session = in.readLong("sessionId");
-    byte @Nullable [] password = in.readBuffer("passwd");
-    int passwordBytes = password == null ? 0 : password.length;
-    int bytesWithoutReadOnly = 4 + 8 + 4 + 8 + 4 + passwordBytes;
+  private ClientRequest connect(ByteReader in) {
+    int _ = in.int32(); // The version of the protocol.
+    long lastZxidSeen = in.int64();
+    int timeoutMillis = in.int32();
+    long session = in.int64();
+    byte[] password = RequestDecoder.bytes(in);
     // Clients up to ZooKeeper 3.3 do not know the flag, and do not expect it in the answer.
-    readOnlyKnown = frame.length > bytesWithoutReadOnly;
+    readOnlyKnown = in.remaining() > 0;
     connectSeen = true;
     return new ClientRequest.Connect(
-        lastZxidSeen,
-        timeoutMillis,
-        session,
-        password == null ? new byte[0] : password,
-        readOnlyKnown && in.readBool("readOnly"),
-        List.of());
+        lastZxidSeen, timeoutMillis, session, password, readOnlyKnown && in.int8() != 0, List.of());
   }
 
-  private Decoded request(BinaryInputArchive in, int bytes) throws IOException {
-    RequestHeader header = Jute.read(in, new RequestHeader());
-    OpCode code = OpCode.of(header.getType());
+  private Decoded request(ByteReader in, int bytes) {
+    int xid = in.int32();
+    OpCode code = OpCode.of(in.int32());
     if (code == OpCode.SASL) {
       // So does a ZooKeeper that is not set up for it.
-      return new Decoded.Sasl(
-          Jute.frame(new ReplyHeader(header.getXid(), 0, 0), new SetSASLResponse(null)));
+      return new Decoded.Sasl(header(xid, 0, 0).nullable(null).toBytes());
     }
-    ClientRequest request = RequestDecoder.decode(header.getXid(), code, in);
+    ClientRequest request = RequestDecoder.decode(xid, code, in);
     if (code == OpCode.PING) {
       outstandingPings++;
     } else if (code != OpCode.AUTH) {
-      outstanding.add(new Outstanding(header.getXid(), code, bytes));
+      outstanding.add(new Outstanding(xid, code, bytes));
       outstandingBytes += bytes;
     }
     return new Decoded.Request(request);
@@ -133,17 +118,19 @@ public final class ClientCodec {
     }
     outstandingBytes -= asked.bytes();
     int error = answer.result() instanceof Result.Failed failed ? failed.code().number() : 0;
-    List<Record> records = new ArrayList<>();
-    records.add(new ReplyHeader(answer.xid(), answer.position(), error));
-    records.addAll(ReplyEncoder.body(asked.code(), answer.result()));
-    return Jute.frame(records.toArray(Record[]::new));
+    ByteWriter out = header(answer.xid(), answer.position(), error);
+    ReplyEncoder.write(out, asked.code(), answer.result());
+    return out.toBytes();
+  }
+
+  private static ByteWriter header(int xid, long position, int error) {
+    return new ByteWriter().int32(xid).int64(position).int32(error);
   }
 
   private byte[] connectFrame(ClientReply.Connected to) {
-    byte[] frame =
-        Jute.frame(
-            new ConnectResponse(0, to.timeoutMillis(), to.session(), to.password(), to.readOnly()));
-    return readOnlyKnown ? frame : Arrays.copyOf(frame, frame.length - 1);
+    ByteWriter out = new ByteWriter().int32(0).int32(to.timeoutMillis());
+    out.int64(to.session()).bytes(to.password());
+    return (readOnlyKnown ? out.int8(to.readOnly() ? 1 : 0) : out).toBytes();
   }
 
   private record Outstanding(int xid, OpCode code, int bytes) {}

@@ -1,19 +1,17 @@
 package dev.assay.server.wire;
 
+import dev.assay.server.bytes.ByteReader;
+import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.client.ReadRequest;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Request;
 import dev.assay.server.tree.Result;
 import dev.assay.server.wire.RequestDecoder.RejectedException;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.Record;
-import org.apache.zookeeper.proto.ErrorResponse;
-import org.apache.zookeeper.proto.MultiHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A multi on the wire: each part is a header with its operation's number and the part itself; a
@@ -33,19 +31,24 @@ final class MultiCodec {
 
   private MultiCodec() {}
 
-  static Request.Multi decode(BinaryInputArchive in) throws IOException, RejectedException {
+  static Request.Multi decode(ByteReader in) throws RejectedException {
     List<Request.Single> requests = new ArrayList<>();
-    MultiHeader header = Jute.read(in, new MultiHeader());
-    while (!header.getDone()) {
-      requests.add(part(OpCode.of(header.getType()), in));
-      header = Jute.read(in, new MultiHeader());
+    for (OpCode code = next(in); code != null; code = next(in)) {
+      requests.add(part(code, in));
     }
     return new Request.Multi(requests);
   }
 
+  /** The operation of the next part; null behind the last one. */
+  private static @Nullable OpCode next(ByteReader in) {
+    OpCode code = OpCode.of(in.int32());
+    boolean done = in.int8() != 0;
+    int _ = in.int32();
+    return done ? null : code;
+  }
+
   /** One that is refused has its turn all the same, as what stands before it may fail first. */
-  private static Request.Single part(OpCode code, BinaryInputArchive in)
-      throws IOException, RejectedException {
+  private static Request.Single part(OpCode code, ByteReader in) throws RejectedException {
     if (!CHANGES.contains(code)) {
       throw new RejectedException(Code.MARSHALLING_ERROR);
     }
@@ -56,42 +59,29 @@ final class MultiCodec {
     }
   }
 
-  static ReadRequest decodeReads(BinaryInputArchive in) throws IOException, RejectedException {
+  static ReadRequest decodeReads(ByteReader in) throws RejectedException {
     List<ReadRequest.OfNode> reads = new ArrayList<>();
-    MultiHeader header = Jute.read(in, new MultiHeader());
-    while (!header.getDone()) {
-      OpCode code = OpCode.of(header.getType());
+    for (OpCode code = next(in); code != null; code = next(in)) {
       if (code != OpCode.GET_DATA && code != OpCode.GET_CHILDREN) {
         throw new RejectedException(Code.MARSHALLING_ERROR);
       }
       reads.add(RequestDecoder.read(code, in));
-      header = Jute.read(in, new MultiHeader());
     }
     return new ReadRequest.Several(reads);
   }
 
-  static List<Record> done(List<Result> results) {
-    List<Record> records = new ArrayList<>();
-    results.forEach(result -> addPart(records, result));
-    records.add(end());
-    return records;
+  static void done(ByteWriter out, List<Result> results) {
+    results.forEach(result -> write(out, result));
+    out.int32(OpCode.OTHER.number()).int8(1).int32(-1);
   }
 
-  static List<Record> failed(List<Code> codes) {
-    List<Record> records = new ArrayList<>();
-    codes.forEach(code -> addError(records, code));
-    records.add(end());
-    return records;
+  static void failed(ByteWriter out, List<Code> codes) {
+    done(out, codes.stream().<Result>map(Result.Failed::new).toList());
   }
 
-  private static void addError(List<Record> records, Code code) {
-    records.add(new MultiHeader(OpCode.OTHER.number(), false, code.number()));
-    records.add(new ErrorResponse(code.number()));
-  }
-
-  private static void addPart(List<Record> records, Result result) {
+  private static void write(ByteWriter out, Result result) {
     if (result instanceof Result.Failed(Code code)) {
-      addError(records, code);
+      out.int32(OpCode.OTHER.number()).int8(0).int32(code.number()).int32(code.number());
       return;
     }
     OpCode code =
@@ -104,11 +94,6 @@ final class MultiCodec {
           case Result.Children _ -> OpCode.GET_CHILDREN;
           default -> throw new IllegalArgumentException("no part of a multi: " + result);
         };
-    records.add(new MultiHeader(code.number(), false, 0));
-    records.addAll(ReplyEncoder.body(code, result));
-  }
-
-  private static MultiHeader end() {
-    return new MultiHeader(OpCode.OTHER.number(), true, -1);
+    ReplyEncoder.write(out.int32(code.number()).int8(0).int32(0), code, result);
   }
 }

@@ -34,6 +34,8 @@ enum OpCode {
   /** Whatever is not offered, known to ZooKeeper or not. Also ZooKeeper's mark of an error. */
   OTHER(-1);
 
+  private static final OpCode[] ALL = values();
+
   private final int number;
 
   OpCode(int number) {
@@ -45,7 +47,7 @@ enum OpCode {
   }
 
   static OpCode of(int number) {
-    for (OpCode code : values()) {
+    for (OpCode code : ALL) {
       if (code.number == number) {
         return code;
       }

@@ -1,17 +1,12 @@
 package dev.assay.server.wire;
 
+import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.client.WatchKind;
 import dev.assay.server.tree.Code;
 import dev.assay.server.wire.RequestDecoder.RejectedException;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.zookeeper.proto.AddWatchRequest;
-import org.apache.zookeeper.proto.CheckWatchesRequest;
-import org.apache.zookeeper.proto.SetWatches;
-import org.apache.zookeeper.proto.SetWatches2;
-import org.jspecify.annotations.Nullable;
 
 /** The requests that are about watches and nothing else. */
 final class WatchDecoder {
@@ -20,40 +15,26 @@ final class WatchDecoder {
 
   private WatchDecoder() {}
 
-  static ClientRequest decode(int xid, OpCode code, BinaryInputArchive in)
-      throws IOException, RejectedException {
-    if (code == OpCode.ADD_WATCH) {
-      AddWatchRequest request = Jute.read(in, new AddWatchRequest());
-      String path = RequestDecoder.path(request.getPath());
-      return new ClientRequest.AddWatch(xid, path, one(RECURSIVE, request.getMode()));
-    }
+  static ClientRequest decode(int xid, OpCode code, ByteReader in) throws RejectedException {
     if (code == OpCode.SET_WATCHES || code == OpCode.SET_WATCHES2) {
-      SetWatches2 all = new SetWatches2();
-      if (code == OpCode.SET_WATCHES2) {
-        all.deserialize(in, Jute.TAG);
-      } else {
-        SetWatches old = Jute.read(in, new SetWatches());
-        all.setRelativeZxid(old.getRelativeZxid());
-        all.setDataWatches(old.getDataWatches());
-        all.setExistWatches(old.getExistWatches());
-        all.setChildWatches(old.getChildWatches());
-      }
+      boolean lasting = code == OpCode.SET_WATCHES2;
       return new ClientRequest.SetWatches(
           xid,
-          all.getRelativeZxid(),
-          paths(all.getDataWatches()),
-          paths(all.getExistWatches()),
-          paths(all.getChildWatches()),
-          paths(all.getPersistentWatches()),
-          paths(all.getPersistentRecursiveWatches()));
+          in.int64(),
+          paths(in),
+          paths(in),
+          paths(in),
+          lasting ? paths(in) : List.of(),
+          lasting ? paths(in) : List.of());
     }
-    // To remove and to check have the same form.
-    CheckWatchesRequest request = Jute.read(in, new CheckWatchesRequest());
-    return new ClientRequest.RemoveWatches(
-        xid,
-        RequestDecoder.path(request.getPath()),
-        one(List.of(WatchKind.values()), request.getType() - 1),
-        code == OpCode.REMOVE_WATCHES);
+    // To add, to remove and to check have the same form.
+    String given = RequestDecoder.nullableText(in);
+    int kind = in.int32();
+    String path = RequestDecoder.path(given);
+    return code == OpCode.ADD_WATCH
+        ? new ClientRequest.AddWatch(xid, path, one(RECURSIVE, kind))
+        : new ClientRequest.RemoveWatches(
+            xid, path, one(List.of(WatchKind.values()), kind - 1), code == OpCode.REMOVE_WATCHES);
   }
 
   private static <T> T one(List<T> values, int index) throws RejectedException {
@@ -64,11 +45,11 @@ final class WatchDecoder {
   }
 
   /** A list that is null on the wire is an empty one. */
-  private static List<String> paths(@Nullable List<String> paths) throws RejectedException {
-    List<String> given = paths == null ? List.of() : paths;
-    for (String path : given) {
-      RequestDecoder.path(path);
+  private static List<String> paths(ByteReader in) throws RejectedException {
+    List<String> paths = new ArrayList<>();
+    for (int left = in.int32(); left > 0; left--) {
+      paths.add(RequestDecoder.path(RequestDecoder.nullableText(in)));
     }
-    return given;
+    return paths;
   }
 }
