@@ -58,7 +58,10 @@ public final class ByteReader {
       // What is malformed was replaced by this letter, which may also stand for itself.
       return text.indexOf('\ufffd') < 0
           ? text
-          : StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(source, at, length)).toString();
+          : StandardCharsets.UTF_8
+              .newDecoder()
+              .decode(ByteBuffer.wrap(source, at, length))
+              .toString();
     } catch (CharacterCodingException malformed) {
       throw new IllegalArgumentException(
           "no UTF-8 in the " + length + " bytes at " + at, malformed);

@@ -196,6 +196,11 @@ public final class History {
   private int index(long zxid) {
     int low = 0;
     int high = entries.size() - 1;
+    // Within the last epoch the distance of the zxids is that of the places.
+    long guess = high - (last() - zxid);
+    if (guess >= 0 && guess <= high && entries.get((int) guess).zxid() == zxid) {
+      return (int) guess;
+    }
     while (low <= high) {
       int middle = (low + high) >>> 1;
       int order = Long.compare(entries.get(middle).zxid(), zxid);

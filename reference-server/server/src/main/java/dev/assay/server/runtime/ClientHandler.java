@@ -4,14 +4,18 @@ import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.Decoded;
+import dev.assay.server.wire.FourLetterWord;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.CorruptedFrameException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,20 +29,29 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
   private static final long MAX_UNSENT_BYTES = 64 << 20;
 
+  /** A stranger may make the server hold so much. */
+  private static final int CONNECT_BYTES = 1_024;
+
   private static final RareLog COMPLAINTS = new RareLog(LOG);
 
   private final ClientCodec codec = new ClientCodec();
   private final Clients.Connection receiver;
   private final Channel channel;
-  private final Outbox out;
+  private final NodeLoop loop;
+  private final Inbox in;
+  final Outbox out;
   private final RequestMemory all;
   private final ClientView view;
-  private final int strangerMillis;
+  private final ServerConfig.Limits limits;
   private final Runnable later = this::readOn;
   private int counted;
   private boolean connectSeen;
   private boolean connectAnswered;
   private boolean wordSeen;
+  private boolean reading;
+
+  /** A word in the place of the first frame; {@code argument} is the number behind it, or 0. */
+  record Asked(FourLetterWord word, long argument) {}
 
   /**
    * For one connection.
@@ -46,25 +59,27 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
    * @param receiver is told what the client does
    * @param all what this client and all others have asked for
    * @param view is told what goes on
-   * @param strangerMillis it is ended when it says nothing for so long
    */
   ClientHandler(
       Clients.Connection receiver,
       Channel channel,
-      Outbox out,
+      NodeLoop loop,
       RequestMemory all,
       ClientView view,
-      int strangerMillis) {
+      ServerConfig.Limits limits) {
     this.receiver = receiver;
     this.channel = channel;
-    this.out = out;
+    this.loop = loop;
+    this.in = new Inbox(channel.alloc());
+    this.out = new Outbox(channel, loop);
     this.all = all;
     this.view = view;
-    this.strangerMillis = strangerMillis;
+    this.limits = limits;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
+    loop.reads.offer(channel);
     var _ =
         context
             .executor()
@@ -74,43 +89,54 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                     var _ = context.close();
                   }
                 },
-                strangerMillis,
+                limits.strangerMillis(),
                 TimeUnit.MILLISECONDS);
     context.fireChannelActive();
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    view.received();
-    if (message instanceof ClientFrameDecoder.Asked word) {
-      wordSeen = true;
-      receiver.word(word);
-      return;
+    in.add((ByteBuf) message);
+    ByteBuf first = in.unread();
+    if (!connectSeen && first.readableBytes() >= Integer.BYTES) {
+      Optional<FourLetterWord> word = FourLetterWord.of(first.getInt(first.readerIndex()));
+      if (word.isPresent()) {
+        wordSeen = true;
+        view.received();
+        boolean number = first.skipBytes(Integer.BYTES).readableBytes() >= Long.BYTES;
+        receiver.word(new Asked(word.get(), number ? first.readLong() : 0));
+        in.close();
+      }
     }
-    switch (codec.decode((byte[]) message)) {
+    readOn();
+  }
+
+  /** Returns whether there was a whole frame. */
+  private boolean takeFrame() {
+    byte[] frame =
+        in.next(connectSeen ? limits.frameBytes() : Math.min(limits.frameBytes(), CONNECT_BYTES));
+    if (frame == null) {
+      return false;
+    }
+    view.received();
+    switch (codec.decode(frame)) {
       case Decoded.Request(ClientRequest request) -> {
         connectSeen = true;
         ClientRequest known =
-            request instanceof ClientRequest.Connect connect ? known(context, connect) : request;
+            request instanceof ClientRequest.Connect connect ? known(connect) : request;
         view.asked(known);
         receiver.request(known);
-        readOn();
       }
-      case Decoded.Sasl(byte[] answer) -> {
-        out.add(answer);
-        readOn();
-      }
-      case Decoded.Malformed(String reason) -> {
-        complain(reason);
-        var _ = context.close();
-      }
+      case Decoded.Sasl(byte[] answer) -> out.add(answer);
+      case Decoded.Malformed(String reason) -> throw new CorruptedFrameException(reason);
     }
+    return true;
   }
 
   /** With what its connection says of the client. */
-  private static ClientRequest known(ChannelHandlerContext context, ClientRequest.Connect connect) {
-    List<String> identities = new ArrayList<>(Tls.identities(context.channel()));
-    if (context.channel().remoteAddress() instanceof InetSocketAddress address) {
+  private ClientRequest known(ClientRequest.Connect connect) {
+    List<String> identities = new ArrayList<>(Tls.identities(channel));
+    if (channel.remoteAddress() instanceof InetSocketAddress address) {
       // Without the interface that an address of IPv6 may name.
       identities.add("ip:" + address.getAddress().getHostAddress().replaceAll("%.*", ""));
     }
@@ -150,6 +176,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    in.close();
     all.forget(later);
     count(0);
     receiver.closed();
@@ -157,6 +184,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    in.close();
     if (cause instanceof IOException) {
       LOG.debug("closing {}", context.channel(), cause);
     } else {
@@ -171,18 +199,33 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     all.changed(bytes - before);
   }
 
+  /** Takes the frames that have come, as long as the client may go on. */
   private void readOn() {
-    if (channel.isActive()) {
-      count(codec.outstandingBytes());
+    // To take a frame may lead here again, as when its answer fills the socket.
+    if (reading || !channel.isActive()) {
+      return;
     }
-    boolean mayGoOn =
-        connectSeen == connectAnswered
-            && !codec.saturated()
-            && channel.isWritable()
-            && all.mayGoOn(later);
-    if (channel.config().isAutoRead() != mayGoOn) {
-      channel.config().setAutoRead(mayGoOn);
+    reading = true;
+    try {
+      boolean mayGoOn = mayGoOn();
+      while (mayGoOn && takeFrame()) {
+        mayGoOn = mayGoOn();
+      }
+      if (channel.config().isAutoRead() != mayGoOn) {
+        channel.config().setAutoRead(mayGoOn);
+      }
+    } catch (RuntimeException e) {
+      channel.pipeline().fireExceptionCaught(e);
+    } finally {
+      reading = false;
+      in.keepRest();
     }
+  }
+
+  private boolean mayGoOn() {
+    count(codec.outstandingBytes());
+    return !connectSeen
+        || (connectAnswered && !codec.saturated() && channel.isWritable() && all.mayGoOn(later));
   }
 
   private void complain(String why) {

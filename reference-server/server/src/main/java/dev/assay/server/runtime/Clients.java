@@ -9,7 +9,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.CharsetUtil;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ final class Clients {
   private final Network network;
   private final NodeLoop loop;
   private final Consumer<Event> events;
-  private final BiConsumer<ClientFrameDecoder.Asked, Consumer<String>> words;
+  private final BiConsumer<ClientHandler.Asked, Consumer<String>> words;
   private final Map<Long, Connection> known = new HashMap<>();
   private final RequestMemory requests = new RequestMemory(Runtime.getRuntime().maxMemory() / 16);
   private final Map<Channel, ClientView> open = new LinkedHashMap<>();
@@ -54,7 +53,7 @@ final class Clients {
       Network network,
       NodeLoop loop,
       Consumer<Event> events,
-      BiConsumer<ClientFrameDecoder.Asked, Consumer<String>> words) {
+      BiConsumer<ClientHandler.Asked, Consumer<String>> words) {
     this.limits = limits;
     this.network = network;
     this.loop = loop;
@@ -85,7 +84,7 @@ final class Clients {
   void close(long connection) {
     Connection ended = known.remove(connection);
     if (ended != null) {
-      ended.out.flush();
+      ended.handler.out.flush();
       closeAfter(ended.channel, "");
     }
   }
@@ -120,12 +119,7 @@ final class Clients {
       var _ = channel.close();
       return;
     }
-    channel
-        .pipeline()
-        .addLast(new ClientFrameDecoder(limits.frameBytes()))
-        // Holds back what was decoded before reading was paused.
-        .addLast(new FlowControlHandler())
-        .addLast(new Connection(++lastId, channel, view, onlyWords).handler);
+    channel.pipeline().addLast(new Connection(++lastId, channel, view, onlyWords).handler);
   }
 
   private static void closeAfter(Channel channel, String lastWords) {
@@ -144,7 +138,6 @@ final class Clients {
   final class Connection {
     private final long id;
     private final Channel channel;
-    private final Outbox out;
     private final ClientHandler handler;
     private final boolean onlyWords;
     private boolean introduced;
@@ -153,8 +146,7 @@ final class Clients {
       this.id = id;
       this.channel = channel;
       this.onlyWords = onlyWords;
-      this.out = new Outbox(channel, loop);
-      this.handler = new ClientHandler(this, channel, out, requests, view, limits.strangerMillis());
+      this.handler = new ClientHandler(this, channel, loop, requests, view, limits);
     }
 
     void request(ClientRequest request) {
@@ -173,7 +165,7 @@ final class Clients {
       });
     }
 
-    void word(ClientFrameDecoder.Asked word) {
+    void word(ClientHandler.Asked word) {
       words.accept(word, answer -> closeAfter(channel, answer));
     }
 

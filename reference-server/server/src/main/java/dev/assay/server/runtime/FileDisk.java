@@ -11,15 +11,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -45,7 +48,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private static final long MAX_BYTES_BEFORE_SYNC = 4 << 20;
 
   /** The last task of the thread. */
-  private static final Task END = new Task("sync", () -> {});
+  private static final Task END = new Task("sync of", "all", () -> {});
 
   private final Path directory;
   private final DataDirectory.Folders folders;
@@ -53,10 +56,14 @@ final class FileDisk implements Disk, AutoCloseable {
   private final Executor later;
   private final Consumer<Event> events;
   private final long backlogLimit;
-  private final LinkedBlockingQueue<Task> queue = new LinkedBlockingQueue<>();
+  private final Queue<Task> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong backlog = new AtomicLong();
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Thread thread;
+
+  // Only on the caller's thread: what it has asked for and not handed over.
+  private final Queue<Supplier<Task>> asked = new ArrayDeque<>();
+  private final Runnable handOver = this::handOver;
 
   // Only on the disk's thread: its open files, and the syncs that wait, by their tokens.
   private final Map<String, FileChannel> open = new LinkedHashMap<>();
@@ -65,7 +72,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private boolean ended;
 
   /** What the thread is asked to do, and what that is called when it fails. */
-  private record Task(String what, Step step) {}
+  private record Task(String what, String file, Step step) {}
 
   private interface Step {
     void run() throws IOException;
@@ -106,10 +113,10 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public void append(String file, Supplier<byte[]> bytes) {
     String name = checked(file);
-    later.execute(() -> write(name, bytes.get()));
+    ask(() -> write(name, bytes.get()));
   }
 
-  private void write(String file, byte[] bytes) {
+  private Task write(String file, byte[] bytes) {
     if (backlog.addAndGet(bytes.length) > backlogLimit) {
       fail("the disk is too slow: %d MiB wait to be written".formatted(backlogLimit >> 20));
     }
@@ -122,13 +129,14 @@ final class FileDisk implements Disk, AutoCloseable {
             channel.write(left);
           }
         };
-    queue.add(new Task("append to " + file, write));
+    return new Task("append to", file, write);
   }
 
   @Override
   public void truncate(String file, long size) {
     change(
-        "truncate of " + checked(file),
+        "truncate of",
+        checked(file),
         () -> {
           FileChannel channel = channel(file);
           if (size > channel.size()) {
@@ -143,7 +151,8 @@ final class FileDisk implements Disk, AutoCloseable {
   public void rename(String from, String to) {
     Path target = folders.resolve(checked(to));
     change(
-        "rename of " + checked(from),
+        "rename of",
+        checked(from),
         () -> {
           forget(from);
           discard(to);
@@ -158,7 +167,8 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public void delete(String file) {
     change(
-        "delete of " + checked(file),
+        "delete of",
+        checked(file),
         () -> {
           discard(file);
           Files.deleteIfExists(folders.resolve(file));
@@ -168,7 +178,8 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public long sync(String file) {
     long token = tokens.getAsLong();
-    ask(new Task("sync of " + checked(file), () -> waiting.put(token, file)));
+    Task task = new Task("sync of", checked(file), () -> waiting.put(token, file));
+    ask(() -> task);
     return token;
   }
 
@@ -176,7 +187,8 @@ final class FileDisk implements Disk, AutoCloseable {
   public long syncDirectory() {
     long token = tokens.getAsLong();
     change(
-        "sync of the directory",
+        "sync of",
+        "the directory",
         () -> {
           try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
@@ -231,6 +243,7 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public void close() {
     queue.add(END);
+    LockSupport.unpark(thread);
     try {
       if (!thread.join(Duration.ofSeconds(10))) {
         events.accept(new Event.DiskFailed("the disk did not answer within 10 s at the end"));
@@ -248,17 +261,28 @@ final class FileDisk implements Disk, AutoCloseable {
   }
 
   /** Names and sizes change only when what was to be durable before is durable. */
-  private void change(String what, Step step) {
+  private void change(String what, String file, Step step) {
     Step inTurn =
         () -> {
           finishSyncs();
           step.run();
         };
-    ask(new Task(what, inTurn));
+    ask(() -> new Task(what, file, inTurn));
   }
 
-  private void ask(Task task) {
-    later.execute(() -> queue.add(task));
+  private void ask(Supplier<Task> task) {
+    asked.add(task);
+    if (asked.size() == 1) {
+      later.execute(handOver);
+    }
+  }
+
+  /** The thread is woken once, when a write and its sync are both there. */
+  private void handOver() {
+    while (!asked.isEmpty()) {
+      queue.add(asked.remove().get());
+    }
+    LockSupport.unpark(thread);
   }
 
   /** Reports a failure, unless one was reported before. Any thread. */
@@ -282,12 +306,18 @@ final class FileDisk implements Disk, AutoCloseable {
   }
 
   private void work() {
-    String what = "sync";
+    Task next = queue.poll();
+    // Syncs wait only as long as there is more to do right away.
+    if (next == null && waiting.isEmpty()) {
+      LockSupport.park(this);
+      if (Thread.currentThread().isInterrupted()) {
+        fail("the disk's thread was interrupted");
+        ended = true;
+      }
+      return;
+    }
     try {
-      // Syncs wait only as long as there is more to do right away.
-      Task next = waiting.isEmpty() ? queue.take() : queue.poll();
       if (next != null && !failed.get()) {
-        what = next.what();
         next.step().run();
       }
       ended = END.equals(next);
@@ -298,21 +328,24 @@ final class FileDisk implements Disk, AutoCloseable {
         finishSyncs();
       }
     } catch (IOException e) {
+      String what = next == null || ended ? "sync" : next.what() + " " + next.file();
       fail("%s in %s: %s".formatted(what, directory, e));
-    } catch (InterruptedException e) {
-      fail("the disk's thread was interrupted");
-      Thread.currentThread().interrupt();
-      ended = true;
     }
   }
 
   private void finishSyncs() throws IOException {
     bytesSinceSync = 0;
     if (!failed.get()) {
-      for (String file : new LinkedHashSet<>(waiting.values())) {
-        channel(file).force(false);
+      List<String> forced = new ArrayList<>();
+      for (String file : waiting.values()) {
+        if (!forced.contains(file)) {
+          channel(file).force(false);
+          forced.add(file);
+        }
       }
-      waiting.keySet().forEach(token -> events.accept(new Event.Synced(token)));
+      for (long token : waiting.keySet()) {
+        events.accept(new Event.Synced(token));
+      }
     }
     waiting.clear();
   }

@@ -2,7 +2,7 @@ package dev.assay.server.runtime;
 
 import dev.assay.server.broadcast.AtomicBroadcast.Status;
 import dev.assay.server.node.Node;
-import dev.assay.server.runtime.ClientFrameDecoder.Asked;
+import dev.assay.server.runtime.ClientHandler.Asked;
 import dev.assay.server.runtime.ClientView.Traffic;
 import dev.assay.server.tree.Session;
 import dev.assay.server.tree.State;

@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -100,6 +101,11 @@ final class Network implements AutoCloseable {
               pipeline.accept(channel);
             }))
         .connect(address.unresolved());
+  }
+
+  /** Whether nothing stands between a connection's one handler and its socket, as TLS does. */
+  static boolean plain(Channel channel) {
+    return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
   }
 
   /** When the loop has ended. */

@@ -31,6 +31,8 @@ final class NodeLoop {
 
   private static final long END_SECONDS = 30;
 
+  final Inbox.Shared reads = new Inbox.Shared();
+
   private final Listener listener;
   private final EventLoop thread;
   private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
@@ -137,9 +139,11 @@ final class NodeLoop {
 
   private void end() {
     try {
-      thread
+      if (thread
           .shutdownGracefully(0, 2, TimeUnit.SECONDS)
-          .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
+          .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS)) {
+        reads.release();
+      }
       listener.ended(crash);
     } finally {
       ended.countDown();

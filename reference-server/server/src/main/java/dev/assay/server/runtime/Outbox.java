@@ -1,7 +1,13 @@
 package dev.assay.server.runtime;
 
+import dev.assay.server.bytes.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.nio.AbstractNioChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,15 +15,13 @@ import org.jspecify.annotations.Nullable;
  * one write. Only on the loop's thread.
  */
 final class Outbox {
-  private static final int FIRST_BYTES = 512;
-
   /** So much does not wait for the end of the turn. */
-  private static final int FULL_BYTES = 64 << 10;
+  private static final int FULL_BYTES = 16 << 10;
 
   private final Channel channel;
   private final NodeLoop loop;
   private final Runnable flush = this::flush;
-  private @Nullable ByteBuf frames;
+  private @Nullable ByteWriter frames;
 
   Outbox(Channel channel, NodeLoop loop) {
     this.channel = channel;
@@ -25,11 +29,16 @@ final class Outbox {
   }
 
   void add(byte[] frame) {
+    if (frame.length >= FULL_BYTES) {
+      flush();
+      queue(buffer(Integer.BYTES + frame.length).writeInt(frame.length).writeBytes(frame));
+      return;
+    }
     if (frames == null) {
-      frames = channel.alloc().ioBuffer(Math.max(FIRST_BYTES, Integer.BYTES + frame.length));
+      frames = new ByteWriter();
       loop.atEndOfTurn(flush);
     }
-    if (frames.writeInt(frame.length).writeBytes(frame).readableBytes() >= FULL_BYTES) {
+    if (frames.bytes(frame).size() >= FULL_BYTES) {
       flush();
     }
   }
@@ -40,11 +49,39 @@ final class Outbox {
   }
 
   void flush() {
-    ByteBuf written = frames;
-    if (written != null) {
+    if (frames != null) {
+      ByteBuffer bytes = frames.view();
       frames = null;
-      var _ = channel.writeAndFlush(written, channel.voidPromise());
+      writeAtOnce(bytes);
+      if (bytes.hasRemaining()) {
+        queue(buffer(bytes.remaining()).writeBytes(bytes));
+      }
     }
+  }
+
+  /** As much as the kernel takes, where neither TLS nor earlier bytes stand in the way. */
+  private void writeAtOnce(ByteBuffer bytes) {
+    ChannelOutboundBuffer earlier = channel.unsafe().outboundBuffer();
+    if (earlier != null
+        && earlier.totalPendingWriteBytes() == 0
+        && Network.plain(channel)
+        && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe inner
+        && inner.ch() instanceof SocketChannel socket) {
+      try {
+        socket.write(bytes);
+      } catch (IOException e) {
+        bytes.position(bytes.limit());
+        channel.pipeline().fireExceptionCaught(e);
+      }
+    }
+  }
+
+  private ByteBuf buffer(int bytes) {
+    return channel.alloc().ioBuffer(bytes);
+  }
+
+  private void queue(ByteBuf bytes) {
+    var _ = channel.writeAndFlush(bytes, channel.voidPromise());
   }
 
   /** Ends the connection behind what the kernel takes at once. */

@@ -1,6 +1,7 @@
 package dev.assay.server.runtime;
 
 import dev.assay.server.runtime.Hello.Purpose;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +28,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
   private static final byte[] RECEIPT = {};
 
   private final Role role;
-  private final FrameDecoder decoder = new FrameDecoder(Hello.BYTES);
+  private final Inbox in;
   private final NodeLoop loop;
   private final Receiver receiver;
   private final Outbox out;
@@ -55,21 +57,22 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private PeerHandler(Role role, Outbox out, NodeLoop loop, Receiver receiver) {
+  private PeerHandler(Channel channel, Role role, NodeLoop loop, Receiver receiver) {
     this.role = role;
-    this.out = out;
+    this.in = new Inbox(channel.alloc());
+    this.out = new Outbox(channel, loop);
     this.loop = loop;
     this.receiver = receiver;
   }
 
   /** Makes a channel a connection between nodes; the receiver is told by tasks of the loop. */
   static void fill(Channel channel, Role role, NodeLoop loop, Receiver receiver) {
-    PeerHandler handler = new PeerHandler(role, new Outbox(channel, loop), loop, receiver);
-    channel.pipeline().addLast(handler.decoder, handler);
+    channel.pipeline().addLast(new PeerHandler(channel, role, loop, receiver));
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
+    loop.reads.offer(context.channel());
     var _ =
         context
             .executor()
@@ -81,19 +84,30 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    byte[] frame = (byte[]) message;
-    if (open) {
-      message(frame);
-      return;
+    in.add((ByteBuf) message);
+    for (byte[] frame = next(); frame != null; frame = next()) {
+      if (open) {
+        message(frame);
+      } else {
+        greeted(context, frame);
+      }
     }
+    in.keepRest();
+  }
+
+  private byte @Nullable [] next() {
+    return in.next(open ? MAX_FRAME_BYTES : Hello.BYTES);
+  }
+
+  private void greeted(ChannelHandlerContext context, byte[] frame) {
     Optional<Hello> hello = Hello.decode(frame).filter(this::expected);
     if (hello.isEmpty()) {
       complain(context, "no greeting that fits " + role);
+      in.close();
       var _ = context.close();
       return;
     }
     open = true;
-    decoder.allow(MAX_FRAME_BYTES);
     if (role instanceof Role.Acceptor(Purpose purpose, int node, Set<Integer> _)) {
       out.add(new Hello(purpose, node, hello.get().from()).encode());
     }
@@ -109,11 +123,13 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    in.close();
     loop.post(receiver::closed);
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    in.close();
     if (cause instanceof IOException) {
       LOG.debug("closing {}", context.channel(), cause);
     } else {

@@ -224,7 +224,7 @@ public final class ServerProcess implements AutoCloseable {
     node.on(event);
   }
 
-  private void told(ClientFrameDecoder.Asked word, Consumer<String> answer) {
+  private void told(ClientHandler.Asked word, Consumer<String> answer) {
     monitor.answer(word, answer);
   }
 

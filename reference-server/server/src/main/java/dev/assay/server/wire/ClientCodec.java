@@ -43,7 +43,8 @@ public final class ClientCodec {
     } catch (IllegalArgumentException e) {
       return new Decoded.Malformed(
           "a frame of %s bytes that is no %s: %s"
-              .formatted(frame.length, connectSeen ? "request" : "connect request", e.getMessage()));
+              .formatted(
+                  frame.length, connectSeen ? "request" : "connect request", e.getMessage()));
     }
   }
 
