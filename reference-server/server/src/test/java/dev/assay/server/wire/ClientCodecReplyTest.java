@@ -59,6 +59,8 @@ import org.junit.jupiter.api.Test;
 class ClientCodecReplyTest {
   private static final byte[] DATA = {1, 2, 3};
   private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+  private static final org.apache.zookeeper.data.Stat THEIR_STAT =
+      new org.apache.zookeeper.data.Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
   private final ClientCodec codec = new ClientCodec();
 
   @Test
@@ -95,22 +97,27 @@ class ClientCodecReplyTest {
   @Test
   void answersInTheFormThatWasAskedFor() throws IOException {
     connect();
-    org.apache.zookeeper.data.Stat stat = ReplyEncoder.stat(STAT);
     Result created = new Result.Created("/a", STAT, false);
     Result children = new Result.Children(List.of("x", "y"), STAT);
     CreateRequest create = new CreateRequest("/a", DATA, Ids.OPEN_ACL_UNSAFE, 0);
 
     assertAnswer(1, create, created, new CreateResponse("/a"));
-    assertAnswer(15, create, created, new Create2Response("/a", stat));
+    assertAnswer(15, create, created, new Create2Response("/a", THEIR_STAT));
     assertAnswer(
-        5, new SetDataRequest("/a", DATA, 0), new Result.DataSet(STAT), new SetDataResponse(stat));
+        5,
+        new SetDataRequest("/a", DATA, 0),
+        new Result.DataSet(STAT),
+        new SetDataResponse(THEIR_STAT));
     assertAnswer(
-        3, new ExistsRequest("/a", false), new Result.Existing(STAT), new ExistsResponse(stat));
+        3,
+        new ExistsRequest("/a", false),
+        new Result.Existing(STAT),
+        new ExistsResponse(THEIR_STAT));
     assertAnswer(
         4,
         new GetDataRequest("/a", false),
         new Result.Data(DATA, STAT),
-        new GetDataResponse(DATA, stat));
+        new GetDataResponse(DATA, THEIR_STAT));
     assertAnswer(
         8,
         new GetChildrenRequest("/a", false),
@@ -120,7 +127,7 @@ class ClientCodecReplyTest {
         12,
         new GetChildren2Request("/a", false),
         children,
-        new GetChildren2Response(List.of("x", "y"), stat));
+        new GetChildren2Response(List.of("x", "y"), THEIR_STAT));
     assertAnswer(
         104,
         new GetAllChildrenNumberRequest("/a"),
@@ -143,14 +150,13 @@ class ClientCodecReplyTest {
   @Test
   void tellsWhoMayWhatAndWhoTheClientIs() throws IOException {
     connect();
-    org.apache.zookeeper.data.Stat stat = ReplyEncoder.stat(STAT);
     Acl acl = new Acl(List.of(new Acl.Entry(5, "digest:ben:x=")));
 
     assertAnswer(
         6,
         new GetACLRequest("/a"),
         new Result.AclRead(acl, STAT),
-        new GetACLResponse(List.of(new ACL(5, new Id("digest", "ben:x="))), stat));
+        new GetACLResponse(List.of(new ACL(5, new Id("digest", "ben:x="))), THEIR_STAT));
     assertAnswer(
         107,
         new GetEphemeralsRequest("/a"),
@@ -180,12 +186,11 @@ class ClientCodecReplyTest {
                     new Result.Deleted(),
                     new Result.Checked())));
 
-    org.apache.zookeeper.data.Stat stat = ReplyEncoder.stat(STAT);
     assertThat(response.getResultList())
         .containsExactly(
             new OpResult.CreateResult("/a"),
-            new OpResult.CreateResult("/b", stat),
-            new OpResult.SetDataResult(stat),
+            new OpResult.CreateResult("/b", THEIR_STAT),
+            new OpResult.SetDataResult(THEIR_STAT),
             new OpResult.DeleteResult(),
             new OpResult.CheckResult());
   }
