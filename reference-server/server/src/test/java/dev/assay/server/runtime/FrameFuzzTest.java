@@ -6,7 +6,6 @@ import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.Decoded;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,40 +68,41 @@ final class FrameFuzzTest {
   }
 
   private void connection() {
-    EmbeddedChannel channel = new EmbeddedChannel();
-    channel.config().setAllocator(memory);
-    channel.pipeline().addLast(new ClientFrameDecoder(ClientCodec.MAX_FRAME_BYTES));
+    Inbox in = new Inbox(memory);
     ClientCodec codec = new ClientCodec();
     byte[] connect = random.nextInt(4) == 0 ? mutated(samples.getFirst()) : samples.getFirst();
-    boolean open = take(channel, codec, framed(connect, connect.length));
+    boolean open = take(in, codec, framed(connect, connect.length));
     for (int i = 0; i < FRAMES_OF_A_CONNECTION && open; i++) {
       byte[] frame = mutated(samples.get(random.nextInt(samples.size())));
       int length = random.nextInt(50) == 0 ? odd() : frame.length;
-      open = take(channel, codec, framed(frame, length));
+      open = take(in, codec, framed(frame, length));
     }
-    channel.finishAndReleaseAll();
+    in.close();
   }
 
   /** In pieces, as TCP likes; false when the connection ends. */
-  private boolean take(EmbeddedChannel channel, ClientCodec codec, byte[] bytes) {
+  private boolean take(Inbox in, ClientCodec codec, byte[] bytes) {
     int cut = random.nextInt(bytes.length + 1);
     try {
-      channel.writeInbound(buffer(bytes, 0, cut));
-      channel.writeInbound(buffer(bytes, cut, bytes.length - cut));
+      return take(in, codec, buffer(bytes, 0, cut))
+          && take(in, codec, buffer(bytes, cut, bytes.length - cut));
     } catch (CorruptedFrameException tooLong) {
       ended++;
       return false;
     }
-    for (Object read = channel.readInbound(); read != null; read = channel.readInbound()) {
-      if (!(read instanceof byte[] frame)) {
-        return false;
-      }
+  }
+
+  private boolean take(Inbox in, ClientCodec codec, ByteBuf piece) {
+    in.add(piece);
+    int most = ClientCodec.MAX_FRAME_BYTES;
+    for (byte[] frame = in.next(most); frame != null; frame = in.next(most)) {
       if (codec.decode(frame) instanceof Decoded.Malformed) {
         refused++;
         return false;
       }
       requests++;
     }
+    in.keepRest();
     return true;
   }
 
