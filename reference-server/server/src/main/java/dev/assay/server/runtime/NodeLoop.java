@@ -5,6 +5,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,8 @@ final class NodeLoop {
 
   final Inbox.Shared reads = new Inbox.Shared();
 
+  private final SystemClock clock = new SystemClock();
+  private final Pace pace = new Pace(Path.of("/proc/stat"), clock.nanos());
   private final Listener listener;
   private final EventLoop thread;
   private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
@@ -156,8 +160,10 @@ final class NodeLoop {
   }
 
   private void turn() {
+    long began = clock.nanos();
+    int tasks = 0;
     try {
-      for (int i = 0; i < TURN && !stopped.get() && !mailbox.isEmpty(); i++) {
+      for (; tasks < TURN && !stopped.get() && !mailbox.isEmpty(); tasks++) {
         mailbox.remove().run();
         listener.afterEach();
       }
@@ -171,6 +177,10 @@ final class NodeLoop {
     if (stopped.get()) {
       mailbox.clear();
       return;
+    }
+    long pause = pace.nanos(tasks, began);
+    if (pause > 0 && mailbox.isEmpty()) {
+      LockSupport.parkNanos(began + pause - clock.nanos());
     }
     due.set(false);
     if (!mailbox.isEmpty()) {

@@ -1,0 +1,96 @@
+package dev.assay.server.runtime;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * How long the loop rests after a turn, so that more comes together for the next one. A turn costs
+ * nearly the same for one request and for ten, and where no core is free, what is saved so is worth
+ * more to everybody than the wait.
+ *
+ * <p>So it rests only behind several tasks, which a client that is alone does not bring, and only
+ * while the machine's cores are busy. They may be busy with other things, so it compares periods
+ * with rests and without, and keeps to the better kind for twice as long each time.
+ */
+final class Pace {
+  static final long PERIOD_NANOS = 200_000_000;
+
+  private static final int SEVERAL = 4;
+  private static final long NANOS_PER_TASK = 250_000;
+  private static final long LONGEST_NANOS = 3_000_000;
+
+  /** It goes on or pauses for so many periods at most, before it tries the other. */
+  private static final int MOST_PERIODS = 16;
+
+  private final Path times;
+  private long periodBegan;
+  private long done;
+  private double rateWithout;
+  private boolean resting;
+  private int periodsLeft;
+  private int nextRest = 1;
+  private int nextPause = 1;
+  private long idleTicks;
+  private long allTicks;
+
+  /**
+   * Begins without resting.
+   *
+   * @param times Linux's {@code /proc/stat}; where there is none, the loop never rests
+   */
+  Pace(Path times, long nowNanos) {
+    this.times = times;
+    this.periodBegan = nowNanos;
+  }
+
+  /** From the beginning of a turn of so many tasks to the earliest one of the next. */
+  long nanos(int tasks, long nowNanos) {
+    done += tasks;
+    if (tasks < SEVERAL) {
+      return 0;
+    }
+    if (nowNanos - periodBegan >= PERIOD_NANOS) {
+      decide((double) done / (nowNanos - periodBegan));
+      periodBegan = nowNanos;
+      done = 0;
+    }
+    return resting ? Math.min(tasks * NANOS_PER_TASK, LONGEST_NANOS) : 0;
+  }
+
+  private void decide(double rate) {
+    boolean crowded = crowded();
+    boolean over = --periodsLeft <= 0;
+    if (!resting) {
+      rateWithout = rate;
+      resting = over && crowded;
+      periodsLeft = resting ? nextRest : Math.max(0, periodsLeft);
+      return;
+    }
+    boolean worse = rate < 0.75 * rateWithout;
+    if (worse || over || !crowded) {
+      resting = false;
+      periodsLeft = worse ? nextPause : 1;
+      nextPause = worse ? Math.min(2 * nextPause, MOST_PERIODS) : 1;
+      nextRest = worse ? 1 : Math.min(2 * nextRest, MOST_PERIODS);
+    }
+  }
+
+  /** Whether the cores were idle for less than a tenth of the time since the last look. */
+  private boolean crowded() {
+    try (var lines = Files.newBufferedReader(times, StandardCharsets.US_ASCII)) {
+      // cpu, user, nice, system, idle, waiting for a disk, two kinds of interrupts, stolen
+      String[] words = String.valueOf(lines.readLine()).split(" +", -1);
+      long[] ticks = Arrays.stream(words).skip(1).limit(8).mapToLong(Long::parseLong).toArray();
+      long idle = Arrays.stream(ticks).skip(3).limit(2).sum() - idleTicks;
+      long all = Arrays.stream(ticks).sum() - allTicks;
+      idleTicks += idle;
+      allTicks += all;
+      return idle * 10 < all;
+    } catch (IOException | NumberFormatException _) {
+      return false;
+    }
+  }
+}
