@@ -9,6 +9,8 @@ import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
 import dev.assay.systems.zookeeper.client.ZooKeeperSession;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -159,7 +161,21 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public Command command(NodePlan plan) {
-    return command(plan, System.getProperty("java.home"), linkedClasses(classPath), classPath);
+    List<String> options = new ArrayList<>(linkedClasses(classPath));
+    if (!plan.settings().getOrDefault(ServerJvm.HEAP, "").isEmpty()) {
+      options.addAll(largePages(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")));
+    }
+    return command(plan, System.getProperty("java.home"), options, classPath);
+  }
+
+  /** As the launcher does: asks for them where Linux gives them only to those who ask. */
+  static List<String> largePages(Path policy) {
+    try {
+      boolean asked = Files.readString(policy).contains("[madvise]");
+      return asked ? List.of("-XX:+UseTransparentHugePages") : List.of();
+    } catch (IOException _) {
+      return List.of();
+    }
   }
 
   /**
