@@ -158,7 +158,7 @@ final class WatchTable {
     SortedSet<Long> watching(String path, boolean use) {
       Map<Long, Integer> them = watchers.get(path);
       TreeSet<Long> watching = them == null ? new TreeSet<>() : new TreeSet<>(them.keySet());
-      if (use) {
+      if (use && them != null) {
         watching.forEach(connection -> find(connection, path, STANDARD, true));
       }
       for (String at = path; recursive > 0 && at.length() > 1; ) {

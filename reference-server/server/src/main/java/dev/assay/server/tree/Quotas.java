@@ -48,8 +48,11 @@ final class Quotas {
       return recounted(tree, path);
     }
     String root = root(tree, path);
+    if (root == null) {
+      return tree;
+    }
     String counts = ZnodePath.QUOTA + root + COUNTS;
-    Znode node = root == null ? null : tree.find(counts);
+    Znode node = tree.find(counts);
     return node == null
         ? tree
         : tree.replaced(

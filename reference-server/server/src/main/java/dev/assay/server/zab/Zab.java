@@ -144,7 +144,9 @@ public class Zab implements AtomicBroadcast {
       withRole(each -> each.linkDown(link));
       return;
     }
-    withRole(each -> each.received(link, message));
+    if (role != null) {
+      role.received(link, message);
+    }
   }
 
   private void notified(byte[] bytes) {
@@ -162,8 +164,8 @@ public class Zab implements AtomicBroadcast {
 
   @Override
   public void submit(byte[] request) {
-    if (active) {
-      withRole(each -> each.submit(request));
+    if (active && role != null) {
+      role.submit(request);
     }
   }
 
