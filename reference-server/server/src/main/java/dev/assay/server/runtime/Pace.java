@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.StringTokenizer;
 
 /**
  * How long the loop rests after a turn, so that more comes together for the next one. A turn costs
@@ -13,7 +13,7 @@ import java.util.Arrays;
  *
  * <p>So it rests only behind several tasks, which a client that is alone does not bring, and only
  * while the machine's cores are busy. They may be busy with other things, so it compares periods
- * with rests and without, and keeps to the better kind for twice as long each time.
+ * with rests and without, and keeps to the better kind four times as long each time.
  */
 final class Pace {
   static final long PERIOD_NANOS = 200_000_000;
@@ -23,7 +23,7 @@ final class Pace {
   private static final long LONGEST_NANOS = 3_000_000;
 
   /** It goes on or pauses for so many periods at most, before it tries the other. */
-  private static final int MOST_PERIODS = 16;
+  private static final int MOST_PERIODS = 64;
 
   private final Path times;
   private long periodBegan;
@@ -73,8 +73,8 @@ final class Pace {
     if (worse || over || !crowded) {
       resting = false;
       periodsLeft = worse ? nextPause : 1;
-      nextPause = worse ? Math.min(2 * nextPause, MOST_PERIODS) : 1;
-      nextRest = worse ? 1 : Math.min(2 * nextRest, MOST_PERIODS);
+      nextPause = worse ? Math.min(4 * nextPause, MOST_PERIODS) : 1;
+      nextRest = worse ? 1 : Math.min(4 * nextRest, MOST_PERIODS);
     }
   }
 
@@ -82,10 +82,15 @@ final class Pace {
   private boolean crowded() {
     try (var lines = Files.newBufferedReader(times, StandardCharsets.US_ASCII)) {
       // cpu, user, nice, system, idle, waiting for a disk, two kinds of interrupts, stolen
-      String[] words = String.valueOf(lines.readLine()).split(" +", -1);
-      long[] ticks = Arrays.stream(words).skip(1).limit(8).mapToLong(Long::parseLong).toArray();
-      long idle = Arrays.stream(ticks).skip(3).limit(2).sum() - idleTicks;
-      long all = Arrays.stream(ticks).sum() - allTicks;
+      StringTokenizer words = new StringTokenizer(String.valueOf(lines.readLine()));
+      long idle = -idleTicks;
+      long all = -allTicks;
+      for (int column = 0; column <= 8 && words.hasMoreTokens(); column++) {
+        String word = words.nextToken();
+        long ticks = column == 0 ? 0 : Long.parseLong(word);
+        idle += column == 4 || column == 5 ? ticks : 0;
+        all += ticks;
+      }
       idleTicks += idle;
       allTicks += all;
       return idle * 10 < all;

@@ -24,12 +24,12 @@ final class PaceTest {
 
   @Test
   void restsLongerAndLongerWhereTheCoresAreBusyAndItPays() throws IOException {
-    assertThat(periods(20, 0, 0, 1_200)).isEqualTo("r.rr.rrrr.rrrrrrrr.r");
+    assertThat(periods(26, 0, 0, 1_200)).isEqualTo("r.rrrr.rrrrrrrrrrrrrrrr.rr");
   }
 
   @Test
   void triesLessAndLessOftenWhereLessGetsDone() throws IOException {
-    assertThat(periods(20, 0, 0, 700)).isEqualTo("r.r..r....r........r");
+    assertThat(periods(26, 0, 0, 700)).isEqualTo("r.r....r................r.");
   }
 
   @Test
@@ -39,7 +39,7 @@ final class PaceTest {
 
   @Test
   void ceasesAtOnceWhenCoresFallIdle() throws IOException {
-    assertThat(periods(11, 0, 0, 1_200) + periods(3, 10, 0, 1_200)).endsWith(".r...");
+    assertThat(periods(11, 0, 0, 1_200) + periods(3, 10, 0, 1_200)).endsWith("rr...");
   }
 
   @Test
