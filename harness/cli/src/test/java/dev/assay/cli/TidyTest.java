@@ -45,6 +45,7 @@ final class TidyTest {
       Map.of(
           "dev.assay.cluster.Deadline", "the pause between two looks at a state",
           "dev.assay.cluster.proxy.Pump", "the delay of a link, which is time and nothing else",
+          "dev.assay.server.runtime.NodeLoop", "a rest, whose use is that no signal ends it",
           "dev.assay.cluster.fault.Pause", "what the dice put between two faults of a test",
           "dev.assay.cluster.process.FakeServer", "a server's traffic, one byte every 20 ms");
 

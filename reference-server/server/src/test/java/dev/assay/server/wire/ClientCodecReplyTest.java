@@ -98,7 +98,6 @@ class ClientCodecReplyTest {
   void answersInTheFormThatWasAskedFor() throws IOException {
     connect();
     Result created = new Result.Created("/a", STAT, false);
-    Result children = new Result.Children(List.of("x", "y"), STAT);
     CreateRequest create = new CreateRequest("/a", DATA, Ids.OPEN_ACL_UNSAFE, 0);
 
     assertAnswer(1, create, created, new CreateResponse("/a"));
@@ -118,6 +117,14 @@ class ClientCodecReplyTest {
         new GetDataRequest("/a", false),
         new Result.Data(DATA, STAT),
         new GetDataResponse(DATA, THEIR_STAT));
+    assertAnswer(9, new SyncRequest("/a"), new Result.Synced("/a"), new SyncResponse("/a"));
+  }
+
+  @Test
+  void tellsOfChildrenInTheFormThatWasAskedFor() throws IOException {
+    connect();
+    Result children = new Result.Children(List.of("x", "y"), STAT);
+
     assertAnswer(
         8,
         new GetChildrenRequest("/a", false),
@@ -133,7 +140,6 @@ class ClientCodecReplyTest {
         new GetAllChildrenNumberRequest("/a"),
         new Result.Count(2),
         new GetAllChildrenNumberResponse(2));
-    assertAnswer(9, new SyncRequest("/a"), new Result.Synced("/a"), new SyncResponse("/a"));
   }
 
   @Test
