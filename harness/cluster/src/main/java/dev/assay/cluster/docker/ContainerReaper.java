@@ -2,12 +2,14 @@ package dev.assay.cluster.docker;
 
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ public final class ContainerReaper {
 
   private static final Path NAMESPACE = Path.of("/proc/self/ns/pid");
   private static final int FIELDS = 3;
+  private static final Duration OTHERS_TIME = Duration.ofSeconds(20);
 
   private ContainerReaper() {}
 
@@ -71,15 +74,25 @@ public final class ContainerReaper {
     try (ContainerEngine engine = ContainerEngine.open()) {
       for (Container container : containers(engine)) {
         if (ownerIsDead(container.getLabels())) {
-          remove(engine, container.getId());
+          String id = container.getId();
+          beside(
+              () -> remove(engine, id),
+              () -> containers(engine).stream().noneMatch(each -> each.getId().equals(id)),
+              OTHERS_TIME);
           String names = String.join(" ", container.getNames());
           done.add("removed container " + names + " of a dead run");
         }
       }
       for (Network network : networks(engine)) {
         if (ownerIsDead(network.getLabels())) {
-          release(engine, network.getId());
-          removeNetwork(engine, network.getId());
+          String id = network.getId();
+          beside(
+              () -> {
+                release(engine, id);
+                removeNetwork(engine, id);
+              },
+              () -> networks(engine).stream().noneMatch(each -> each.getId().equals(id)),
+              OTHERS_TIME);
           done.add("removed network " + network.getName() + " of a dead run");
         }
       }
@@ -89,6 +102,31 @@ public final class ContainerReaper {
       }
     }
     return done;
+  }
+
+  /** What takes a thing away. */
+  interface Removal {
+    void run() throws IOException;
+  }
+
+  /**
+   * Removes a thing that another run may be removing at the same time. The engine refuses the
+   * second one, which is a failure only if the thing stays.
+   */
+  static void beside(Removal removal, Deadline.Condition gone, Duration patience)
+      throws IOException {
+    try {
+      removal.run();
+    } catch (IOException refused) {
+      try {
+        if (!Deadline.in(patience).poll(gone)) {
+          removal.run();
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw refused;
+      }
+    }
   }
 
   /** The names of all containers and networks that a harness on this machine has now. */
