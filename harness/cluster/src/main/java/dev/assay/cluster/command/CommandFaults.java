@@ -107,7 +107,8 @@ public final class CommandFaults implements FaultFamily, AutoCloseable {
     // If the node stays away, the command may be to blame, and not the server.
     return seen.proven()
         ? seen
-        : new Evidence(false, seen.proof(), Map.of(Events.HARNESS_FAILED, true));
+        : new Evidence(
+            false, seen.proof(), Map.of(Events.HARNESS_FAILED, true, Events.HEAL_FAILED, true));
   }
 
   private ShellCommand run(Broken node, String part, Deadline deadline)

@@ -307,6 +307,7 @@ public final class NodeFaults implements FaultFamily {
         } catch (IOException e) {
           seen.add(node.name() + " cannot be started: " + e.getMessage());
           details.put(Events.HARNESS_FAILED, true);
+          details.put(Events.HEAL_FAILED, true);
         }
       }
     }

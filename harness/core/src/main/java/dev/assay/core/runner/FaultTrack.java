@@ -1,6 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.Nemesis;
@@ -17,7 +18,8 @@ import java.util.function.Consumer;
  * Works off the plan of faults: begins each at its time, ends it when it has lasted, and writes
  * both down. A fault that began late ends late, so that it is in effect as long as planned; one
  * whose beginning was never answered is ended all the same, since it may be in effect. In a
- * {@linkplain PlanStep stepwise} plan each beginning and end waits for the one before.
+ * {@linkplain PlanStep stepwise} plan each beginning and end waits for the one before. After a
+ * {@linkplain Events#HEAL_FAILED failed heal} no new fault begins.
  */
 final class FaultTrack {
   private final RunnerTasks turns;
@@ -25,6 +27,7 @@ final class FaultTrack {
   private final Journal journal;
   private final long deadlineNanos;
   private final Begun begun;
+  private final Runnable healFailed;
   private final List<Running> running = new ArrayList<>();
   private final List<Runnable> whenHealed = new ArrayList<>();
   private final Steps steps = new Steps();
@@ -50,13 +53,20 @@ final class FaultTrack {
     void begun(String kind, boolean proven);
   }
 
-  /** One that tells of every beginning. */
-  FaultTrack(RunnerTasks turns, Nemesis nemesis, Journal journal, long deadlineNanos, Begun begun) {
+  /** Calls {@code begun} for every fault that began, and {@code healFailed} after a failed heal. */
+  FaultTrack(
+      RunnerTasks turns,
+      Nemesis nemesis,
+      Journal journal,
+      long deadlineNanos,
+      Begun begun,
+      Runnable healFailed) {
     this.turns = turns;
     this.nemesis = nemesis;
     this.journal = journal;
     this.deadlineNanos = deadlineNanos;
     this.begun = begun;
+    this.healFailed = healFailed;
   }
 
   /** Counts the times of the plan from now. */
@@ -234,6 +244,11 @@ final class FaultTrack {
       Map<String, Object> value = value(fault, phase);
       answer.forEach(value::putIfAbsent);
       write(value, "");
+      // Also when the answer came after the deadline.
+      if (Boolean.TRUE.equals(answer.get(Events.HEAL_FAILED))) {
+        closed = true;
+        healFailed.run();
+      }
     }
 
     private void failed(String error) {

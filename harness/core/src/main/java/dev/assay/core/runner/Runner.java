@@ -92,7 +92,13 @@ public final class Runner {
     this.exercise =
         new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), parts.plan());
     this.faults =
-        new FaultTrack(turns, parts.nemesis(), journal, settings.nemesisNanos(), exercise::begun);
+        new FaultTrack(
+            turns,
+            parts.nemesis(),
+            journal,
+            settings.nemesisNanos(),
+            exercise::begun,
+            this::stopMain);
   }
 
   /**

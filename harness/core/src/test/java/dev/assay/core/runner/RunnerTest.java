@@ -166,6 +166,17 @@ class RunnerTest {
   }
 
   @Test
+  void aFailedHealStartsNoNewFaultAndEndsTheMainPhase() {
+    World world = new World(1);
+    world.lost = 0;
+    world.nemesis.healFails = true;
+    world.plan = World.faults(3);
+    assertThat(world.run(TEN_SECONDS, 60 * SECOND)).isEqualTo(new RunCompletion.Completed());
+    assertThat(world.nemesis.calls).containsExactly("begin 0", "end 0");
+    assertThat(world.history.getLast().time()).isLessThan(5 * SECOND);
+  }
+
+  @Test
   void writesEachLeaderOnce() {
     World world = new World(1);
     world.plan = World.faults(3);

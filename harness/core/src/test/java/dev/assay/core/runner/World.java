@@ -121,6 +121,7 @@ final class World {
   final class FakeNemesis implements Nemesis {
     boolean hangs;
     boolean throwsAtBegin;
+    boolean healFails;
     final List<String> calls = new ArrayList<>();
 
     @Override
@@ -137,7 +138,11 @@ final class World {
     @Override
     public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
       calls.add("end " + fault.id());
-      answer(done);
+      if (healFails) {
+        done.accept(Map.of("applied", true, "proven", false, "healFailed", true));
+      } else {
+        answer(done);
+      }
     }
 
     private void answer(Consumer<Map<String, Object>> done) {

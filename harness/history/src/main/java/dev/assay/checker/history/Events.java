@@ -79,6 +79,13 @@ public final class Events {
    */
   public static final String HARNESS_FAILED = "harnessFailed";
 
+  /**
+   * A field of an answer of the nemesis: {@code true} when the fault could not be undone. No new
+   * fault starts after it. A server of the harness's own that was restarted and then crashes is not
+   * a failed heal.
+   */
+  public static final String HEAL_FAILED = "healFailed";
+
   private static final Set<String> OF_RUNNER = Set.of(RUN, PHASE, HEALED, SERVING, END);
 
   /** The field of {@link #RUN} that names the consistency model which transactions are held to. */
