@@ -88,6 +88,24 @@ class EndpointOptionsTest {
         .doesNotContain("\n");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --endpoints a:1 --client x --fault-set kubectl --faults kill | a graceful stop
+          --endpoints a:1 --fault-timeout 1m | goes with --fault-command
+          --connect tls=true                | goes with --endpoints
+          --endpoints a:1 --connect tls=no  | tls can only be true
+          --endpoints a:1 --connect password=x | give password-file=FILE
+          --endpoints a:1 --connect cacert=x | cacert
+          --endpoints a:1 --connect cert=x  | both cert and key
+          --endpoints a:1 --connect user=x  | user needs password-file
+          """)
+  void wrongFaultAndConnectionOptionsAreRefusedInOneLine(String arguments, String message) {
+    wrongUsageIsSaidInOneLine(arguments, message);
+  }
+
   @Test
   void faultCommandsAreRepeatedOnTheSameClusterOnly() throws IOException {
     RunSpec spec =
@@ -99,13 +117,38 @@ class EndpointOptionsTest {
             "--fault-set",
             "kubectl",
             "--node-names",
-            "pod-0");
-    assertThat(spec.faults()).contains("kill").doesNotContain("pause", "kill-leader");
+            "pod-0",
+            "--fault-timeout",
+            "90s",
+            "--connect",
+            "ca=ca.pem");
+    assertThat(spec.own().connect().get("ca")).startsWith("/");
+    assertThat(spec.faults()).contains("stop").doesNotContain("pause", "kill");
     assertThat(spec(spec.own().options().toArray(String[]::new)).own()).isEqualTo(spec.own());
     Path file = folder.resolve("run.json");
     RunSpecJson.write(file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of()));
     assertThat(spec("--from", file.toString())).isEqualTo(spec);
-    assertThat(spec("--from", file.toString(), "--endpoints", "c:3").own().faultCommands())
-        .isEmpty();
+    RunSpec.Own other = spec("--from", file.toString(), "--endpoints", "c:3").own();
+    assertThat(other.faultCommands()).isEmpty();
+    assertThat(other.connect()).isEmpty();
+  }
+
+  @Test
+  void aKillOfTheUsersOwnIsHealedAndProvenByTheKubectlSet() throws IOException {
+    RunSpec spec =
+        spec(
+            "--endpoints",
+            "a:1",
+            "--client",
+            "true",
+            "--fault-set",
+            "kubectl",
+            "--fault-command",
+            "kill=x",
+            "--faults",
+            "kill");
+    assertThat(spec.own().faultCommands())
+        .containsEntry("kill", "x")
+        .containsKeys("kill.heal", "kill.proof");
   }
 }

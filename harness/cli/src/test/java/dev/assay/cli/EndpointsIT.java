@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.output.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +73,25 @@ class EndpointsIT {
         Integer.toString(port),
         "--data",
         folder.resolve("data").toString());
+  }
+
+  @Test
+  void aSecuritySettingThatCannotBeHonouredStopsTheStart() throws Exception {
+    Files.writeString(folder.resolve("text"), "no certificate");
+    try (ServerSocket node = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+      Map<String, String> refusals =
+          Map.of(
+              "tls=true", "has no TLS or credentials",
+              "ca=text", "certificates in PEM format",
+              "password-file=missing", "must name a readable text file");
+      for (var each : refusals.entrySet()) {
+        AssayProcess assay =
+            run("--endpoints", "127.0.0.1:" + node.getLocalPort(), "--connect", each.getKey());
+        assertThat(assay.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(assay.err()).contains(each.getValue());
+      }
+    }
+    assertThat(folder.resolve("results")).doesNotExist();
   }
 
   @Test

@@ -44,7 +44,11 @@ public final class AvailableFaults {
     boolean leader = (tested == null || tested.saysWhoLeads());
     Capabilities can =
         UsageException.unlessGiven(() -> RingRuns.capabilities(here, settings))
-            .without(tested == null ? Map.of() : NodeVersions.unsupportedActions(settings, tested));
+            .without(
+                tested == null
+                    ? Map.of()
+                    : NodeVersions.unsupportedActions(
+                        settings, UsageException.unlessGiven(() -> tested.configured(settings))));
     return new FaultKinds.Means(can.actions(), can.lacking(), peers, leader);
   }
 

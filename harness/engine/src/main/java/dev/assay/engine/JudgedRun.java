@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.verdict.FailureDot;
@@ -13,6 +14,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.StillBroken;
 import dev.assay.engine.system.Versions;
 import dev.assay.report.JUnitXml;
 import dev.assay.report.ReportInput;
@@ -70,7 +72,8 @@ public record JudgedRun(
             unavailable,
             logs(description.started()),
             messages(),
-            judgement.worth());
+            judgement.worth(),
+            stillBroken());
     try {
       Files.writeString(files.verdict(), JudgementJson.toLine(judgement, unavailable) + "\n");
       Files.writeString(files.summary(), RunMarkdown.of(input));
@@ -92,6 +95,23 @@ public record JudgedRun(
         .filter(lines -> !lines.isEmpty())
         .findFirst()
         .orElse(List.of());
+  }
+
+  /** Whether a heal failed on a running cluster, so that no further run may inject faults there. */
+  public boolean healFailed() {
+    return !spec().own().endpoints().isEmpty()
+        && (!stillBroken().isEmpty()
+            || judgement.guarantees().stream()
+                .anyMatch(each -> each.details().containsKey(Events.HEAL_FAILED)));
+  }
+
+  /** The faults that the run left in a running cluster. */
+  public List<StillBroken> stillBroken() {
+    try {
+      return StillBroken.read(files.stillBroken());
+    } catch (IOException unreadable) {
+      throw NoInputException.of(files.stillBroken(), unreadable);
+    }
   }
 
   private List<NodeMessage> messages() {

@@ -7,14 +7,10 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cluster.EnvironmentException;
-import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.docker.DockerCluster;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.fault.NodeVersions;
-import dev.assay.cluster.node.Endpoint;
-import dev.assay.cluster.node.EndpointCluster;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
@@ -48,7 +44,6 @@ import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.nemesis.StepwiseNemesis;
-import dev.assay.plugin.OwnSystem;
 import dev.assay.report.history.RunProgress;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
@@ -96,6 +91,7 @@ public final class RealRun {
   private final RunSpec spec;
   private final Path out;
   private final RunListener listener;
+  private final EndpointRun outside;
   private final ProgressLines progress = new ProgressLines();
 
   RealRun(ChosenRun chosen, Path out, RunListener listener) {
@@ -103,15 +99,15 @@ public final class RealRun {
     this.spec = chosen.spec();
     this.out = out;
     this.listener = listener;
+    this.outside = new EndpointRun(spec, listener);
   }
 
   JudgedRun run() throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
-    SystemUnderTest system = Systems.of(chosen);
-    List<Endpoint> endpoints = UserSystem.parsed(spec.own().endpoints());
-    Map<String, String> versions = Versions.with(spec.system(), version(system));
-    var _ = claimed(system);
-    requireReachable(endpoints);
+    SystemUnderTest configured = Systems.of(chosen);
+    Map<String, String> versions = Versions.with(spec.system(), version(configured));
+    var _ = claimed(configured);
+    SystemUnderTest system = outside.attach(configured);
     List<PlannedFault> drawn = FaultPlans.drawn(spec);
     List<PlannedFault> plan = chosen.plan() == null ? drawn : chosen.plan();
     Reaper.clean(out).forEach(listener::tell);
@@ -150,8 +146,8 @@ public final class RealRun {
     Judgement found =
         Judge.judge(
             history.entries(), WorkloadCheckers.of(spec.workload()).orElseThrow(), Limits.DEFAULT);
-    String version = described.versions().getOrDefault(spec.system(), "");
-    Judgement judgement = KnownHoles.told(found, system, version);
+    Judgement judgement =
+        KnownHoles.explained(found, described, history.entries(), system::knownCause);
     boolean drawn = described.plan().equals(FaultPlans.drawn(spec));
     JudgedRun judged =
         new JudgedRun(chosen, files, judgement, watch.millis(), drawn, described.unavailable());
@@ -200,19 +196,6 @@ public final class RealRun {
     return spec.cluster().equals(DOCKER) && image != null
         ? "image " + image
         : system.version(settings);
-  }
-
-  /** Before anything is written: whether there is whom to speak to, and who shall speak. */
-  private void requireReachable(List<Endpoint> endpoints) throws IOException, InterruptedException {
-    EndpointCluster.require(endpoints);
-    String client = spec.own().client();
-    String wrong =
-        client.isEmpty() || endpoints.isEmpty()
-            ? ""
-            : OwnSystem.tryClient(client, endpoints.getFirst().toString());
-    if (!wrong.isEmpty()) {
-      throw new EnvironmentException("--client " + client + ": " + wrong);
-    }
   }
 
   private void drive(
@@ -275,10 +258,11 @@ public final class RealRun {
 
   private RunnerSettings settings(SystemUnderTest system) {
     return RunnerSettings.of(
-        spec.timeLimitMillis(),
-        graceMillis(),
-        system.recoveryMillis(),
-        system.failoverMillis(spec.settings()));
+            spec.timeLimitMillis(),
+            graceMillis(),
+            system.recoveryMillis(),
+            system.failoverMillis(spec.settings()))
+        .withSlowerNemesis(outside.commandTime().toNanos());
   }
 
   private HistorySink watched(HistorySink sink, CompletableFuture<Guarantee> broken) {
@@ -334,12 +318,7 @@ public final class RealRun {
       return DockerCluster.borrow(system, users, files.folder());
     }
     if (spec.cluster().equals(ENDPOINTS)) {
-      return EndpointCluster.open(
-          system,
-          UserSystem.parsed(spec.own().endpoints()),
-          files.folder(),
-          new FaultCommands(spec.own().faultCommands()),
-          spec.own().nodeNames());
+      return outside.open(system, files);
     }
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
     if (spec.cluster().equals(DOCKER)) {
@@ -379,7 +358,8 @@ public final class RealRun {
   private RunCompletion await(CompletableFuture<RunCompletion> end)
       throws IOException, InterruptedException {
     try (ProgressLines.Ticker _ = progress.tick(listener)) {
-      long limit = spec.timeLimitMillis() + graceMillis() + ALLOWANCE.toMillis();
+      long limit =
+          spec.timeLimitMillis() + graceMillis() + ALLOWANCE.plus(outside.commandTime()).toMillis();
       return end.get(limit, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof OutputException full) {

@@ -4,6 +4,7 @@ import dev.assay.checker.txn.Consistency;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.node.Endpoint;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.ClientSecurity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,12 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
    */
   RunSpec.Own chosen(RunSpec.Own base) {
     RunSpec.Own speaker = given.client().isEmpty() && given.plugin().isEmpty() ? base : given;
-    // Commands are meant for one cluster: they do not come along to another.
+    // Commands and credentials belong to one cluster and must not be used on another.
     RunSpec.Own place = given.endpoints().isEmpty() && given.server().isEmpty() ? base : given;
     Map<String, String> commands = new TreeMap<>(place.faultCommands());
     commands.putAll(given.faultCommands());
+    Map<String, String> connect = new TreeMap<>(place.connect());
+    connect.putAll(given.connect());
     RunSpec.Own own =
         new RunSpec.Own(
             texts(parsed(place.endpoints())),
@@ -48,7 +51,15 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
             place.server(),
             given.consistency().isEmpty() ? base.consistency() : known(given.consistency()),
             commands,
-            given.nodeNames().isEmpty() ? place.nodeNames() : given.nodeNames());
+            given.nodeNames().isEmpty() ? place.nodeNames() : given.nodeNames(),
+            (given.faultTimeoutMillis() == 0 ? place : given).faultTimeoutMillis(),
+            UsageException.unlessGiven(() -> ClientSecurity.checked(connect)));
+    requireConsistent(own);
+    requireCommands(own);
+    return own;
+  }
+
+  private static void requireConsistent(RunSpec.Own own) {
     boolean client = !own.client().isEmpty();
     boolean server = !own.server().isEmpty();
     boolean endpoints = !own.endpoints().isEmpty();
@@ -61,21 +72,27 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     refuse(
         server && endpoints, "--server says how to start servers, and with --endpoints they run");
     refuse(server && !client, "--server goes with --client, which speaks to it");
-    requireCommands(own);
-    return own;
+    refuse(!own.connect().isEmpty() && !endpoints, "--connect goes with --endpoints");
+  }
+
+  /** The nodes' names in fault commands, one for each endpoint. */
+  static List<String> names(RunSpec.Own own) {
+    return own.nodeNames().isEmpty()
+        ? parsed(own.endpoints()).stream().map(Endpoint::host).toList()
+        : own.nodeNames();
   }
 
   private static void requireCommands(RunSpec.Own own) {
     if (own.faultCommands().isEmpty()) {
       refuse(!own.nodeNames().isEmpty(), "--node-names goes with --fault-command or --fault-set");
+      refuse(
+          own.faultTimeoutMillis() != 0,
+          "--fault-timeout goes with --fault-command or --fault-set");
       return;
     }
     refuse(own.endpoints().isEmpty(), "--fault-command and --fault-set go with --endpoints");
     var _ = UsageException.unlessGiven(() -> new FaultCommands(own.faultCommands()));
-    List<String> names =
-        own.nodeNames().isEmpty()
-            ? parsed(own.endpoints()).stream().map(Endpoint::host).toList()
-            : own.nodeNames();
+    List<String> names = names(own);
     refuse(
         names.size() != own.endpoints().size() || Set.copyOf(names).size() < names.size(),
         "commands must tell the nodes apart: give --node-names, another one for each endpoint");

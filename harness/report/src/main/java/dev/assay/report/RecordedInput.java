@@ -75,7 +75,8 @@ public final class RecordedInput {
         Map.of(),
         List.of(),
         List.of(),
-        judgement.worth());
+        judgement.worth(),
+        List.of());
   }
 
   /** Not when the recorder gave no times, or all the same. */

@@ -5,6 +5,7 @@ import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StillBroken;
 import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.NodeMessage;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param logs what the nodes logged around a violation
  * @param messages what the nodes told each other around a violation
  * @param worth what a valid run is worth, where that is known
+ * @param stillBroken the faults that the run left in a running cluster
  */
 public record ReportInput(
     RunSpec spec,
@@ -40,7 +42,8 @@ public record ReportInput(
     Map<String, String> unavailable,
     List<LogExcerpt> logs,
     List<NodeMessage> messages,
-    Optional<Worth> worth) {
+    Optional<Worth> worth,
+    List<StillBroken> stillBroken) {
   /** The name of the version of the harness that has judged, in {@code versions}. */
   public static final String JUDGE = "judge";
 
@@ -51,11 +54,19 @@ public record ReportInput(
     unavailable = new TreeMap<>(unavailable);
     logs = List.copyOf(logs);
     messages = List.copyOf(messages);
+    stillBroken = List.copyOf(stillBroken);
   }
 
   /** Whether it is valid, and such a run finds little. */
   public boolean thin() {
     return worth.map(Worth::thin).orElse(false);
+  }
+
+  /** The detection rate was measured on the reference server; others get only the thin warning. */
+  public Optional<String> worthText() {
+    return spec.system().equals("reference")
+        ? worth.map(Worth::text)
+        : worth.flatMap(Worth::warning);
   }
 
   /** The promises that were broken. */

@@ -6,6 +6,7 @@ import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StillBroken;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Markdown;
@@ -35,10 +36,13 @@ public final class RunMarkdown {
   private String written() {
     String verdict = input.verdict().word().toUpperCase(Locale.ROOT);
     out.paragraph("## Assay run: " + verdict + (input.thin() ? ", but thin" : ""));
-    out.paragraph(Markdown.text(input.reason()));
-    if (input.worth().isPresent()) {
-      out.paragraph(Markdown.text(input.worth().get().text()));
+    for (StillBroken each : input.stillBroken()) {
+      out.paragraph(
+          "**Still broken:** %s. To heal it: %s"
+              .formatted(Markdown.text(each.text()), Markdown.code(each.heal())));
     }
+    out.paragraph(Markdown.text(input.reason()));
+    input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
     out.paragraph(Markdown.text(about(input.spec())) + ". Again: " + again());
     out.line("| | promise | what was found |");
     out.line("|---|---|---|");

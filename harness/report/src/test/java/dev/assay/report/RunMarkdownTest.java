@@ -3,7 +3,11 @@ package dev.assay.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.judge.Worth;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunSpec;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +25,31 @@ final class RunMarkdownTest {
         .containsPattern("Operations&#58; [\\d,]+ ok, [\\d,]+ failed, [\\d,]+ unknown. Faults")
         .contains("proven.");
     assertThat(RunMarkdown.of(Samples.valid(500))).contains("run: VALID").doesNotContain("###");
+  }
+
+  @Test
+  void anotherSystemGetsTheThinWarningButNoDetectionRate() {
+    assertThat(RunMarkdown.of(ofEtcd(new Worth(9_000, OptionalInt.of(7), 10))))
+        .doesNotContain("seeded bugs");
+    assertThat(RunMarkdown.of(ofEtcd(new Worth(40, OptionalInt.of(2), 10))))
+        .contains("but thin", "40 operations succeeded under faults")
+        .doesNotContain("seeded bugs");
+  }
+
+  private static ReportInput ofEtcd(Worth worth) {
+    return new ReportInput(
+        new RunSpec("etcd", "process", 3, "register", List.of(), 1, 0, 1, 1, "", Map.of()),
+        List.of(),
+        Verdict.VALID,
+        "Fine.",
+        List.of(),
+        "",
+        Map.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        Optional.of(worth),
+        List.of());
   }
 
   @Test

@@ -150,7 +150,8 @@ public final class Samples {
         unavailable,
         input.logs(),
         input.messages(),
-        input.worth());
+        input.worth(),
+        input.stillBroken());
   }
 
   /** The same, with what stood in the logs and what nodes told each other. */
@@ -167,7 +168,8 @@ public final class Samples {
         input.unavailable(),
         logs,
         messages,
-        input.worth());
+        input.worth(),
+        input.stillBroken());
   }
 
   /** The same, which is worth something. */
@@ -183,7 +185,8 @@ public final class Samples {
         input.unavailable(),
         input.logs(),
         input.messages(),
-        Optional.of(worth));
+        Optional.of(worth),
+        List.of());
   }
 
   private static List<Guarantee> held() {
@@ -246,6 +249,7 @@ public final class Samples {
         Map.of(),
         List.of(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 }

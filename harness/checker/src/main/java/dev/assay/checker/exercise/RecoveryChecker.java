@@ -4,14 +4,17 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
+import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +27,10 @@ public final class RecoveryChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
+    List<Entry> unhealed = marked(history, Events.HEAL_FAILED);
+    if (!unhealed.isEmpty()) {
+      return List.of(unhealed(unhealed.getFirst()));
+    }
     List<Entry> healings = Events.of(history, Events.HEALED).toList();
     List<Entry> servings = Events.of(history, Events.SERVING).toList();
     boolean complete = Events.of(history, Events.END).findAny().isPresent();
@@ -52,6 +59,14 @@ public final class RecoveryChecker implements Checker {
             Map.of("millis", slowest)));
   }
 
+  private static Guarantee unhealed(Entry failed) {
+    String reason =
+        "The heal of the fault %s failed, so no further fault was started: %s."
+            .formatted(failed.f(), Events.fields(failed).get("proof"));
+    Map<String, Object> details = Map.of(Events.HEAL_FAILED, true);
+    return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, List.of(), List.of(), details);
+  }
+
   private static Guarantee neverHealed(List<Entry> history) {
     boolean faultless =
         Events.of(history, Events.RUN).findAny().isPresent()
@@ -72,7 +87,7 @@ public final class RecoveryChecker implements Checker {
     Set<String> left = FaultTally.notOver(history);
     // Of these it is looked for whether they are over: whether a node answers again.
     left.removeIf(word -> FaultKind.of(word).filter(kind -> kind.overByAnswer).isPresent());
-    List<Entry> failed = harnessFailed(history);
+    List<Entry> failed = marked(history, Events.HARNESS_FAILED);
     if (!failed.isEmpty()) {
       Entry last = failed.getLast();
       return Guarantee.unknown(
@@ -88,10 +103,10 @@ public final class RecoveryChecker implements Checker {
                 .formatted(invalid.reason(), String.join(", ", left)));
   }
 
-  private static List<Entry> harnessFailed(List<Entry> history) {
+  private static List<Entry> marked(List<Entry> history, String field) {
     return history.stream()
         .filter(entry -> entry.actor() instanceof Actor.Nemesis)
-        .filter(entry -> Boolean.TRUE.equals(Events.fields(entry).get(Events.HARNESS_FAILED)))
+        .filter(entry -> Boolean.TRUE.equals(Events.fields(entry).get(field)))
         .toList();
   }
 
@@ -117,6 +132,7 @@ public final class RecoveryChecker implements Checker {
     story.add("Everything was healed at %d ms.".formatted(atMillis(healed)));
     story.add(
         "However, never after that did all nodes serve together and answer an operation each.");
+    story.addAll(silentEndpoints(history, healed));
     return Guarantee.invalid(
             NAME,
             ANOMALY,
@@ -126,6 +142,25 @@ public final class RecoveryChecker implements Checker {
             evidence)
         .knowing(
             List.of(KnownThen.breaks(healed, "it must serve%s, and never did".formatted(within))));
+  }
+
+  /** Without processes to observe, only the final reads show which nodes did not recover. */
+  private static List<String> silentEndpoints(List<Entry> history, Entry healed) {
+    if (Events.ours(history)) {
+      return List.of();
+    }
+    Map<String, Boolean> served = new TreeMap<>();
+    for (Entry entry : history) {
+      if (entry.index() > healed.index()
+          && entry.actor() instanceof Actor.Client
+          && entry.node() != null) {
+        served.merge(entry.node(), entry.type() == EntryType.OK, Boolean::logicalOr);
+      }
+    }
+    served.values().removeIf(ok -> ok);
+    return served.isEmpty()
+        ? List.of()
+        : List.of("No final read succeeded on %s.".formatted(String.join(", ", served.keySet())));
   }
 
   /** The nodes whose process ended, and was not started again, each with its end. */

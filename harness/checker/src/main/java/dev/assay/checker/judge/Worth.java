@@ -45,10 +45,20 @@ public record Worth(long density, OptionalInt found, int bugs) {
     return found.isEmpty() || found.getAsInt() * 2 < bugs;
   }
 
-  /** In one sentence. */
+  /** The warning for a thin run. Unlike {@link #text}, it holds for every system. */
+  public Optional<String> warning() {
+    return thin()
+        ? Optional.of("Thin: %s, so a bug is easily missed.".formatted(operations()))
+        : Optional.empty();
+  }
+
+  private String operations() {
+    return "%,d operation%s succeeded under faults".formatted(density, density == 1 ? "" : "s");
+  }
+
+  /** The measured detection rate in one sentence; it holds for the reference server only. */
   public String text() {
-    String operations =
-        "%,d operation%s succeeded under faults".formatted(density, density == 1 ? "" : "s");
+    String operations = operations();
     if (found.isEmpty()) {
       return "Thin: %s, fewer than is usual in the thinnest runs that were measured."
           .formatted(operations);

@@ -15,6 +15,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.judge.OperationTally;
+import dev.assay.checker.judge.Worth;
 import dev.assay.checker.recorded.Remarks;
 import dev.assay.checker.stream.StreamingChecker;
 import dev.assay.checker.stream.StreamingCheckers;
@@ -341,7 +342,7 @@ public final class CheckCommand implements Callable<Integer> {
             .flatMap(guarantee -> guarantee.story().stream())
             .forEach(each -> System.out.println("    " + named(each)));
       }
-      judgement.worth().ifPresent(worth -> System.out.println("  " + worth.text()));
+      judgement.worth().flatMap(Worth::warning).ifPresent(text -> System.out.println("  " + text));
       assumed.ifPresent(each -> System.out.println("    assumed " + named(each)));
       hints.forEach(each -> System.out.println("    hint: " + named(each)));
     }

@@ -7,6 +7,7 @@ import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.run.RunJson;
+import dev.assay.core.run.StillBroken;
 import dev.assay.engine.JudgedRun;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.text.TerminalText;
@@ -43,7 +44,7 @@ public final class VerdictText {
             + (thin ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
             + ": "
             + TerminalText.line(judgement.reason()));
-    judgement.worth().ifPresent(worth -> out.println("  " + worth.text()));
+    judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
     GuaranteeText.print(judgement.guarantees(), false, out, screen);
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
@@ -66,6 +67,12 @@ public final class VerdictText {
     if (judged.replayCommand().isPresent()) {
       out.println("  anew:   " + TerminalText.line(judged.repeatCommand()));
     }
+    stillBroken(judged.stillBroken(), out);
+  }
+
+  /** Prints what a run has left broken; nothing else should follow on the terminal. */
+  public static void stillBroken(List<StillBroken> broken, PrintStream out) {
+    broken.forEach(each -> each.lines().forEach(line -> out.println(TerminalText.line(line))));
   }
 
   /** Lists the promises that were judged, each with its verdict and its story. */

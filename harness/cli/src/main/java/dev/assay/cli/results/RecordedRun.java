@@ -28,9 +28,7 @@ public record RecordedRun(
     Judgement judged =
         Judge.judge(
             history.entries(), checkers(files, description.spec().workload()), Limits.DEFAULT);
-    RunSpec spec = description.spec();
-    String version = description.versions().getOrDefault(spec.system(), "");
-    return new RecordedRun(files, description, history, KnownHoles.told(judged, spec, version));
+    return new RecordedRun(files, description, history, KnownHoles.explained(judged, description, history.entries()));
   }
 
   /** Whether its plan of faults is the one that its seed gives. */

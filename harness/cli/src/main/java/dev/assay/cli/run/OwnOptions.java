@@ -1,13 +1,14 @@
 package dev.assay.cli.run;
 
+import dev.assay.cli.output.Durations;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -62,17 +63,29 @@ public final class OwnOptions {
       description = "What {node} stands for, one for each endpoint (their hosts).")
   private List<String> nodeNames = List.of();
 
+  @Option(
+      names = "--fault-timeout",
+      paramLabel = "TIME",
+      converter = Durations.class,
+      description = "How long a fault command and its proof may take (25s; kubectl: 3m).")
+  private @Nullable Duration faultTimeout;
+
+  @Option(
+      names = "--connect",
+      paramLabel = "KEY=VALUE",
+      description = "With --endpoints: tls=true, ca, cert, key, user or password-file.")
+  private Map<String, String> connect = Map.of();
+
   /** Throws {@link UsageException} for an option that says nothing. */
   public UserSystem request() {
     if (endpoints != null && endpoints.isEmpty()) {
       throw new UsageException("--endpoints is empty");
     }
     String set = given("--fault-set", faultSet);
-    Map<String, String> commands = new TreeMap<>();
-    if (!set.isEmpty()) {
-      commands.putAll(UsageException.unlessGiven(() -> FaultCommands.readySet(set)));
-    }
-    commands.putAll(faultCommands);
+    Map<String, String> commands =
+        set.isEmpty()
+            ? faultCommands
+            : UsageException.unlessGiven(() -> FaultCommands.readySet(set, faultCommands));
     return new UserSystem(
         new RunSpec.Own(
             endpoints == null ? List.of() : endpoints,
@@ -81,7 +94,9 @@ public final class OwnOptions {
             given("--server", server),
             given("--consistency", consistency),
             commands,
-            nodeNames),
+            nodeNames,
+            faultTimeout == null ? 0 : faultTimeout.toMillis(),
+            connect),
         null);
   }
 

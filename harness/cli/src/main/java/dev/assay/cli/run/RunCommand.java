@@ -66,6 +66,9 @@ public final class RunCommand implements Callable<Integer> {
       VerdictText.print(judged, json);
       gitHub.summarize(Files.readString(judged.files().summary()));
       codes.add(ExitCode.of(judged.judgement().verdict()));
+      if (judged.healFailed()) {
+        break;
+      }
     }
     return ExitCode.gravest(codes);
   }

@@ -100,6 +100,10 @@ final class ShrinkTrial implements RealRunShrinker.Trial {
           "shrink: the run is broken: " + TerminalText.line(String.valueOf(broken.getMessage())));
       return RealRunShrinker.Tried.ELSE;
     }
+    if (judged.healFailed()) {
+      throw new EnvironmentException(
+          "a heal failed, so no further run starts; see " + judged.files().report());
+    }
     return seen(judged);
   }
 

@@ -4,6 +4,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.cli.output.Durations;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.TerminalListener;
+import dev.assay.cli.output.VerdictText;
 import dev.assay.cli.results.ResultsIndex;
 import dev.assay.cli.shard.PartFile;
 import dev.assay.cli.shard.Shard;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -108,6 +110,7 @@ public final class SuiteCommand implements Callable<Integer> {
 
   private @Nullable PartFile part;
   private final List<SuiteRun> ended = new ArrayList<>();
+  private final List<JudgedRun> unhealed = new CopyOnWriteArrayList<>();
 
   private final Stopwatch watch = new Stopwatch();
   private final GitHubActions gitHub = new GitHubActions(System.getenv());
@@ -222,7 +225,7 @@ public final class SuiteCommand implements Callable<Integer> {
         new SuiteRunner(
             order,
             waivers,
-            new SuiteTrial(out, options.parallel() == 1),
+            new SuiteTrial(out, options.parallel() == 1, unhealed),
             watch::nanos,
             run -> told(run, ++done[0], planned.size()));
     interruption.then(runner::cancel);
@@ -273,6 +276,7 @@ public final class SuiteCommand implements Callable<Integer> {
         watch.seconds());
     done.notes().forEach(text::println);
     text.printf("report: %s%nagain:  %s%n", files.page(), done.command());
+    unhealed.forEach(run -> VerdictText.stillBroken(run.stillBroken(), text));
   }
 
   private String again(long from) {
@@ -361,13 +365,21 @@ public final class SuiteCommand implements Callable<Integer> {
    *
    * @param alone whether no other run is done at the same time; else nothing is said of how it
    *     goes, since their output could not be told apart
+   * @param unhealed receives a run whose heal failed on a running cluster; no run starts after it
    */
-  record SuiteTrial(Path out, boolean alone) implements SuiteRunner.Trial {
+  record SuiteTrial(Path out, boolean alone, List<JudgedRun> unhealed)
+      implements SuiteRunner.Trial {
     @Override
     public RunResult run(PlannedRun planned) throws InterruptedException {
+      if (!unhealed.isEmpty()) {
+        return new RunResult.NotRun("A heal failed in an earlier run.");
+      }
       ChosenRun chosen = new ChosenRun(planned.spec(), planned.faultWords());
       try {
         JudgedRun judged = chosen.run(out, alone ? new TerminalListener() : new OneOfMany());
+        if (judged.healFailed()) {
+          unhealed.add(judged);
+        }
         return new RunResult.Judged(
             judged.judgement(), judged.files().folder(), judged.repeatCommand(), judged.millis());
       } catch (InterruptedRunException interrupted) {

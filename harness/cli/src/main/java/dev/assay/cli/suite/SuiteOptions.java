@@ -108,6 +108,11 @@ final class SuiteOptions {
 
   /** How many runs are done at a time. */
   int parallel() {
+    if (!own.request().given().faultCommands().isEmpty()) {
+      // Concurrent runs would break more nodes than either of them planned.
+      return UsageException.within(
+          "with fault commands, --parallel", parallel == null ? 1 : parallel, 1, 1);
+    }
     int cores = Runtime.getRuntime().availableProcessors();
     int chosen =
         parallel != null ? parallel : Math.max(1, simulated() ? cores : cores / CORES_OF_A_RUN);

@@ -40,7 +40,10 @@ final class VerdictTextTest {
     assertThat(text(worth(new Worth(18, OptionalInt.empty(), 10))))
         .startsWith("\nvalid, but thin: Fine.\n  Thin: 18 operations succeeded under faults");
     assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10))))
-        .startsWith("\nvalid: Fine.\n  Runs as dense as this one find 7 of the 10 seeded bugs");
+        .startsWith("\nvalid: Fine.\n  0 operations ok");
+    assertThat(text(worth(new Worth(40, OptionalInt.of(2), 10))))
+        .contains("Thin: 40 operations")
+        .doesNotContain("seeded bugs");
   }
 
   private static Judgement worth(Worth worth) {

@@ -1,14 +1,23 @@
 package dev.assay.cluster.command;
 
+import static dev.assay.cluster.command.FaultCommands.HEAL;
+import static dev.assay.cluster.command.FaultCommands.ID;
+import static dev.assay.cluster.command.FaultCommands.IN_EFFECT;
+import static dev.assay.cluster.command.FaultCommands.NOT_IN_EFFECT;
+import static dev.assay.cluster.command.FaultCommands.PROOF;
+
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.StillBroken;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,26 +29,37 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Breaks and heals nodes by {@link FaultCommands}. A fault is proven when its proof says no before
- * the command and yes after it: one that always says yes proves nothing. What is still broken at
- * the end is healed then, since the cluster outlives the run.
+ * Injects and heals faults by {@link FaultCommands}. A fault is proven when its proof changes from
+ * "not in effect" to "in effect", or when the server's id changes. The cluster outlives the run, so
+ * {@link #healRemaining} must be called at the end.
  */
-public final class CommandFaults implements FaultFamily, AutoCloseable {
+public final class CommandFaults implements FaultFamily {
   private static final Logger LOG = LoggerFactory.getLogger(CommandFaults.class);
   private static final Duration BETWEEN_PROOFS = Duration.ofMillis(200);
-  private static final int YES = 0;
-  private static final int NO = 1;
+
+  /** After Ctrl-C the process lives for 30 s, of which the runner takes 5. */
+  private static final Duration CLOSING_LIMIT = Duration.ofSeconds(15);
+
+  private static final Duration LAST_PROOF_LIMIT = Duration.ofSeconds(5);
+  private static final String NOT_HEALED = "the run ended before it was healed";
 
   private final FaultCommands commands;
   private final Map<String, String> names;
   private final Duration limit;
-  private final Set<Broken> broken = ConcurrentHashMap.newKeySet();
+  private final UnaryOperator<String> unreachable;
 
-  private record Broken(ActionKind kind, String name) {}
+  /** The faults that may be in effect, each with the reason why it is not healed. */
+  private final Map<Broken, String> broken = new ConcurrentHashMap<>();
+
+  /** Those whose heal command succeeded. It is not run again, since it may start a process. */
+  private final Set<Broken> restarted = ConcurrentHashMap.newKeySet();
+
+  private record Broken(ActionKind kind, String node, String name) {}
 
   private interface Step {
     Evidence on(Broken node) throws IOException, InterruptedException;
@@ -48,13 +68,19 @@ public final class CommandFaults implements FaultFamily, AutoCloseable {
   /**
    * Runs nothing yet.
    *
-   * @param names what the commands call each node
+   * @param names each node's name in the commands
    * @param limit for one command together with its proof
+   * @param unreachable returns why clients cannot connect to a node, or the empty string
    */
-  public CommandFaults(FaultCommands commands, Map<String, String> names, Duration limit) {
+  public CommandFaults(
+      FaultCommands commands,
+      Map<String, String> names,
+      Duration limit,
+      UnaryOperator<String> unreachable) {
     this.commands = commands;
     this.names = Map.copyOf(names);
     this.limit = limit;
+    this.unreachable = unreachable;
   }
 
   @Override
@@ -64,74 +90,149 @@ public final class CommandFaults implements FaultFamily, AutoCloseable {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    return atOnce(targets(action), this::strike);
+    return atOnce(targets(action), this::injectOne);
   }
 
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
-    return atOnce(targets(action), this::mend);
+    return atOnce(targets(action), node -> healOne(node, Deadline.in(limit)));
   }
 
   private List<Broken> targets(FaultAction action) {
     return action.nodes().stream()
-        .map(node -> new Broken(action.kind(), Objects.requireNonNull(names.get(node))))
+        .map(node -> new Broken(action.kind(), node, Objects.requireNonNull(names.get(node))))
         .toList();
   }
 
-  private Evidence strike(Broken node) throws IOException, InterruptedException {
+  private Evidence injectOne(Broken node) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(limit);
-    String proof = commands.line(node.kind(), FaultCommands.PROOF, node.name());
-    if (!proof.isEmpty()) {
-      ShellCommand before = ShellCommand.run(proof, deadline.left());
-      if (before.status() != NO) {
-        return new Evidence(
-            false,
-            "nothing was done: %s before the fault, and must end with 1".formatted(before.told()),
-            Map.of());
+    if (has(node, PROOF)) {
+      ShellCommand before = run(node, PROOF, deadline);
+      if (before.status() != NOT_IN_EFFECT) {
+        return unproven(
+            "nothing was done: %s before the fault, and must end with 1".formatted(before.text()));
       }
     }
-    broken.add(node);
-    return proven(node, run(node, "", deadline), YES, deadline);
+    String id = id(node, deadline);
+    broken.put(node, NOT_HEALED);
+    ShellCommand done = run(node, "", deadline);
+    if (done.status() != 0) {
+      return unproven(done.text());
+    }
+    Evidence seen = await(node, IN_EFFECT, id, deadline);
+    return new Evidence(seen.proven(), done.text() + ", then " + seen.proof(), Map.of());
   }
 
-  private Evidence mend(Broken node) throws IOException, InterruptedException {
-    if (!broken.contains(node)) {
+  private Evidence healOne(Broken node, Deadline deadline) throws InterruptedException {
+    if (!broken.containsKey(node)) {
       return new Evidence(true, node.name() + " needed no healing", Map.of());
     }
-    Deadline deadline = Deadline.in(limit);
-    ShellCommand healed = run(node, FaultCommands.HEAL, deadline);
-    if (healed.status() == 0) {
-      broken.remove(node);
+    try {
+      String done = "";
+      if (!restarted.contains(node)) {
+        ShellCommand healed = run(node, HEAL, deadline);
+        if (healed.status() != 0) {
+          return failed(node, healed.text());
+        }
+        restarted.add(node);
+        done = healed.text() + ", then ";
+      }
+      Evidence seen = await(node, NOT_IN_EFFECT, "", deadline);
+      if (!seen.proven() && has(node, PROOF)) {
+        return failed(node, done + seen.proof() + "; if it needs longer, raise --fault-timeout");
+      }
+      String refused = awaitEndpoint(node, deadline);
+      if (!refused.isEmpty()) {
+        return failed(node, refused);
+      }
+      forget(node);
+      // Without a proof, a node that stays away may be the command's fault and not the server's.
+      Map<String, Object> blame = seen.proven() ? Map.of() : Map.of(Events.HARNESS_FAILED, true);
+      return new Evidence(seen.proven(), done + seen.proof(), blame);
+    } catch (IOException e) {
+      return failed(node, "a command cannot be run: " + e.getMessage());
     }
-    Evidence seen = proven(node, healed, NO, deadline);
-    // If the node stays away, the command may be to blame, and not the server.
-    return seen.proven()
-        ? seen
-        : new Evidence(
-            false, seen.proof(), Map.of(Events.HARNESS_FAILED, true, Events.HEAL_FAILED, true));
+  }
+
+  private String awaitEndpoint(Broken node, Deadline deadline)
+      throws IOException, InterruptedException {
+    String refused = unreachable.apply(node.node());
+    while (!refused.isEmpty() && pause(deadline)) {
+      refused = unreachable.apply(node.node());
+    }
+    return refused.isEmpty()
+        ? ""
+        : "the heal command succeeded, but %s; an endpoint must stay the same across a restart"
+            .formatted(refused);
+  }
+
+  private Evidence failed(Broken node, String reason) {
+    broken.put(node, reason);
+    return new Evidence(
+        false,
+        "%s is not healed: %s".formatted(node.node(), reason),
+        Map.of(Events.HARNESS_FAILED, true, Events.HEAL_FAILED, true));
+  }
+
+  private void forget(Broken node) {
+    broken.remove(node);
+    restarted.remove(node);
+  }
+
+  /**
+   * Polls the proof until it exits with the expected status. A supervisor may restart a server
+   * before the proof sees it down; a change of {@code idBefore}, unless empty, proves that too.
+   */
+  private Evidence await(Broken node, int expected, String idBefore, Deadline deadline)
+      throws IOException, InterruptedException {
+    if (!has(node, PROOF)) {
+      return unproven("there is no command %s.proof".formatted(node.kind()));
+    }
+    ShellCommand proof = run(node, PROOF, deadline);
+    while (proof.status() != expected) {
+      String id = idBefore.isEmpty() ? "" : id(node, deadline);
+      if (!id.isEmpty() && !id.equals(idBefore)) {
+        String text = "%s was restarted at once: its id changed from %s to %s";
+        return new Evidence(true, text.formatted(node.name(), idBefore, id), Map.of());
+      }
+      if (!pause(deadline)) {
+        break;
+      }
+      ShellCommand again = run(node, PROOF, deadline);
+      proof = again.status() < 0 ? proof : again;
+    }
+    return new Evidence(proof.status() == expected, proof.text(), Map.of());
+  }
+
+  /** Empty if unknown. Warnings of ssh are no part of it. */
+  private String id(Broken node, Deadline deadline) throws IOException, InterruptedException {
+    if (!has(node, ID)) {
+      return "";
+    }
+    ShellCommand id = ShellCommand.run("exec 2>/dev/null; " + line(node, ID), deadline.left());
+    return id.status() == 0 ? id.said() : "";
+  }
+
+  /** Sleeps between two attempts; false if the deadline has passed. */
+  private static boolean pause(Deadline deadline) throws IOException, InterruptedException {
+    return !Deadline.in(BETWEEN_PROOFS).poll(deadline::passed);
+  }
+
+  private static Evidence unproven(String why) {
+    return new Evidence(false, why, Map.of());
+  }
+
+  private boolean has(Broken node, String part) {
+    return !line(node, part).isEmpty();
+  }
+
+  private String line(Broken node, String part) {
+    return commands.line(node.kind(), part, node.name());
   }
 
   private ShellCommand run(Broken node, String part, Deadline deadline)
       throws IOException, InterruptedException {
-    return ShellCommand.run(commands.line(node.kind(), part, node.name()), deadline.left());
-  }
-
-  private Evidence proven(Broken node, ShellCommand done, int expected, Deadline deadline)
-      throws IOException, InterruptedException {
-    if (done.status() != 0) {
-      return new Evidence(false, done.told(), Map.of());
-    }
-    if (commands.line(node.kind(), FaultCommands.PROOF, node.name()).isEmpty()) {
-      return new Evidence(
-          false, "%s; there is no command %s.proof".formatted(done.told(), node.kind()), Map.of());
-    }
-    ShellCommand proof = run(node, FaultCommands.PROOF, deadline);
-    while (proof.status() != expected && !Deadline.in(BETWEEN_PROOFS).poll(deadline::passed)) {
-      ShellCommand again = run(node, FaultCommands.PROOF, deadline);
-      proof = again.status() < 0 ? proof : again;
-    }
-    return new Evidence(
-        proof.status() == expected, done.told() + ", then " + proof.told(), Map.of());
+    return ShellCommand.run(line(node, part), deadline.left());
   }
 
   private static Evidence atOnce(List<Broken> nodes, Step step)
@@ -153,19 +254,42 @@ public final class CommandFaults implements FaultFamily, AutoCloseable {
     return new Evidence(proven, String.join("; ", seen), details);
   }
 
-  @Override
-  public void close() {
+  /**
+   * Tries once more to heal every fault that may be in effect, and returns those that still are.
+   */
+  public List<StillBroken> healRemaining() {
     try {
-      var _ = atOnce(List.copyOf(broken), this::mend);
+      var _ = atOnce(List.copyOf(broken.keySet()), this::healLast);
     } catch (IOException e) {
       LOG.warn("{}", e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    broken.forEach(node ->
-        LOG.warn(
-            "{} may still be broken; heal it: {}",
-            node.name(),
-            commands.line(node.kind(), FaultCommands.HEAL, node.name())));
+    List<StillBroken> left = new ArrayList<>();
+    broken.forEach((node, reason) ->
+        left.add(
+            new StillBroken(node.node(), node.name(), node.kind().word(), reason, cure(node))));
+    left.sort(Comparator.comparing(StillBroken::node));
+    return left;
+  }
+
+  private Evidence healLast(Broken node) throws IOException, InterruptedException {
+    Evidence seen = healOne(node, Deadline.in(Collections.min(List.of(limit, CLOSING_LIMIT))));
+    // The heal command fails, but the fault may have failed too, or a supervisor has undone it.
+    if (broken.containsKey(node)
+        && !restarted.contains(node)
+        && has(node, PROOF)
+        && run(node, PROOF, Deadline.in(LAST_PROOF_LIMIT)).status() == NOT_IN_EFFECT) {
+      forget(node);
+    }
+    return seen;
+  }
+
+  /** The heal command {@code true} stands for a controller that restarts the node. */
+  private String cure(Broken node) {
+    if (!line(node, HEAL).equals("true")) {
+      return line(node, HEAL);
+    }
+    return "# no command: its controller must restart " + node.name();
   }
 }

@@ -4,6 +4,7 @@ import dev.assay.checker.KnownNames;
 import dev.assay.cluster.Capabilities;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.PastedCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,13 +12,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The user's commands by their names: {@code kill} breaks, {@code kill.heal} heals, and {@code
- * kill.proof} ends with 0 while the fault is in effect, with 1 while it is not, and otherwise if it
- * cannot tell.
+ * The user's commands by name. {@code kill} injects the fault and {@code kill.heal} undoes it.
+ * {@code kill.proof} exits with 0 while the fault is in effect, with 1 while it is not, and with
+ * another status if it cannot tell. {@code kill.id} prints something that changes when the server
+ * restarts, such as its pid.
  */
 public record FaultCommands(Map<String, String> commands) {
   static final String HEAL = ".heal";
   static final String PROOF = ".proof";
+  static final String ID = ".id";
+  static final int IN_EFFECT = 0;
+  static final int NOT_IN_EFFECT = 1;
+  static final String SSH_PREFIX = "ssh -o BatchMode=yes {node}";
+  static final String DELETE_POD = "kubectl delete pod ";
+
+  private static final Duration USUAL_LIMIT = Duration.ofSeconds(25);
+
+  /** Readiness probes commonly begin a minute after the pod's start. */
+  private static final Duration POD_LIMIT = Duration.ofMinutes(3);
 
   /** What commands can do. */
   private static final List<ActionKind> POSSIBLE =
@@ -36,13 +48,17 @@ public record FaultCommands(Map<String, String> commands) {
       pause.proof=s=$(docker inspect -f '{{.State.Paused}}' {node}) || exit 2; [ $s = true ]
       """;
 
-  /** A pod's controller starts it again; and its first process ignores SIGSTOP from inside. */
+  /**
+   * Deleting a pod sends SIGTERM whatever the grace period, so it is a stop. The pod's first
+   * process ignores SIGKILL and SIGSTOP from inside, so there is no kill and no pause.
+   */
   private static final String KUBECTL =
       """
-      kill=kubectl delete pod {node} --grace-period=1 --wait=false
-      kill.heal=true
-      kill.proof=s=$(kubectl get pod {node} --ignore-not-found \
+      stop=kubectl delete pod {node} --grace-period=1 --wait=false
+      stop.heal=true
+      stop.proof=s=$(kubectl get pod {node} --ignore-not-found \
       -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}') || exit 2; [ "$s" != True ]
+      stop.id=kubectl get pod {node} -o 'jsonpath={.status.containerStatuses[*].containerID}'
       """;
 
   private static final String SSH =
@@ -50,21 +66,24 @@ public record FaultCommands(Map<String, String> commands) {
       kill=SSH pkill -KILL -x NAME
       kill.heal=SSH systemctl start NAME
       kill.proof=SSH '! ps -o stat= -C NAME | grep -qv ^Z'
+      kill.id=SSH pgrep -o -x NAME
       stop=SSH pkill -TERM -x NAME
       stop.heal=SSH systemctl start NAME
       stop.proof=SSH '! ps -o stat= -C NAME | grep -qv ^Z'
+      stop.id=SSH pgrep -o -x NAME
       pause=SSH pkill -STOP -x NAME
       pause.heal=SSH pkill -CONT -x NAME
       pause.proof=SSH 'ps -o stat= -C NAME | grep -q ^T'
       """
-          .replace("SSH", "ssh -o BatchMode=yes {node}");
+          .replace("SSH", SSH_PREFIX);
 
   /** Throws {@link IllegalArgumentException} for an unknown name, and for a missing counterpart. */
   public FaultCommands {
     commands = new TreeMap<>(commands);
     List<String> names =
         POSSIBLE.stream()
-            .flatMap(kind -> Stream.of("", HEAL, PROOF).map(part -> kind + part))
+            .flatMap(kind -> Stream.of("", HEAL, PROOF, ID).map(part -> kind + part))
+            .filter(name -> !name.equals(ActionKind.PAUSE + ID))
             .toList();
     for (String name : commands.keySet()) {
       if (!names.contains(name)) {
@@ -80,12 +99,17 @@ public record FaultCommands(Map<String, String> commands) {
     }
   }
 
-  /** A ready set; throws {@link IllegalArgumentException} if there is none of this name. */
-  public static Map<String, String> readySet(String name) {
+  /**
+   * A built-in set in which the user's own commands replace those of the same name.
+   *
+   * @throws IllegalArgumentException if there is no set of this name
+   */
+  public static Map<String, String> readySet(String name, Map<String, String> own) {
     String lines =
         switch (name) {
           case "docker" -> DOCKER;
-          case "kubectl" -> KUBECTL;
+          case "kubectl" ->
+              KUBECTL + (own.containsKey("kill") ? KUBECTL.replaceAll("(?m)^stop", "kill") : "");
           case String ssh when ssh.matches("ssh:\\w[\\w.-]{0,14}") ->
               SSH.replace("NAME", ssh.substring("ssh:".length()));
           default ->
@@ -94,6 +118,7 @@ public record FaultCommands(Map<String, String> commands) {
         };
     Map<String, String> commands = new TreeMap<>();
     lines.lines().map(line -> line.split("=", 2)).forEach(pair -> commands.put(pair[0], pair[1]));
+    commands.putAll(own);
     return commands;
   }
 
@@ -103,7 +128,29 @@ public record FaultCommands(Map<String, String> commands) {
     POSSIBLE.stream()
         .filter(kind -> !commands.containsKey(kind.word()))
         .forEach(kind -> lacking.put(kind, "no --fault-command does that to this cluster"));
+    if (deletesPods()) {
+      lacking.replace(
+          ActionKind.KILL,
+          "deleting a pod is a graceful stop; use --faults stop, or give --fault-command"
+              + " kill=COMMAND");
+    }
     return new Capabilities(Set.copyOf(POSSIBLE), lacking);
+  }
+
+  /**
+   * How long a command and its proof may take together.
+   *
+   * @param chosenMillis the user's choice; 0 for the default
+   */
+  public Duration limit(long chosenMillis) {
+    if (chosenMillis > 0) {
+      return Duration.ofMillis(chosenMillis);
+    }
+    return deletesPods() ? POD_LIMIT : USUAL_LIMIT;
+  }
+
+  private boolean deletesPods() {
+    return commands.values().stream().anyMatch(line -> line.startsWith(DELETE_POD));
   }
 
   /** Empty if the user has named none. */

@@ -52,11 +52,13 @@ record ShellCommand(String line, int status, String said) {
     }
   }
 
-  String told() {
-    return "`%s` %s%s"
-        .formatted(
-            line,
-            status < 0 ? "did not end in time" : "ended with " + status,
-            said.isEmpty() ? "" : " (" + said + ")");
+  /** The command and its outcome. */
+  String text() {
+    return "`%s` %s".formatted(line, outcome());
+  }
+
+  String outcome() {
+    return (status < 0 ? "did not end in time" : "ended with " + status)
+        + (said.isEmpty() ? "" : " (" + said + ")");
   }
 }

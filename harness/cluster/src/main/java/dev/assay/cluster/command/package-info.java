@@ -1,6 +1,7 @@
 /**
  * Faults of a cluster that runs already, by commands that its user names: {@link
- * dev.assay.cluster.command.FaultCommands} holds them, and {@link
+ * dev.assay.cluster.command.FaultCommands} holds them, {@link
+ * dev.assay.cluster.command.CommandChecks} checks them before the first fault, and {@link
  * dev.assay.cluster.command.CommandFaults} runs and proves them.
  */
 @NullMarked

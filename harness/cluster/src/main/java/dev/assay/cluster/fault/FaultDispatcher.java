@@ -27,10 +27,15 @@ public final class FaultDispatcher implements AutoCloseable {
   public static final String CLOSED = "the cluster is closed";
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
+  private static final Evidence HALTED =
+      new Evidence(false, "nothing was done, because an earlier heal failed", Map.of());
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<Integer, CompletableFuture<Evidence>> injections = new ConcurrentHashMap<>();
+
+  /** Faults that were queued, or are part of a rolling restart, must not start after it either. */
+  private volatile boolean healFailed;
 
   public FaultDispatcher(List<FaultFamily> families) {
     this.families = List.copyOf(families);
@@ -61,7 +66,7 @@ public final class FaultDispatcher implements AutoCloseable {
     injections.put(action.id(), injected);
     FaultFamily family = family(action);
     execute(
-        () -> injected.complete(evidence(action, family::inject)),
+        () -> injected.complete(healFailed ? HALTED : evidence(action, family::inject)),
         () -> injected.complete(new Evidence(false, CLOSED, Map.of())));
     var _ = injected.thenAccept(done);
   }
@@ -73,13 +78,20 @@ public final class FaultDispatcher implements AutoCloseable {
     Runnable healing =
         () ->
             execute(
-                () -> done.accept(evidence(action, family::heal)),
+                () -> done.accept(noted(evidence(action, family::heal))),
                 () -> done.accept(new Evidence(false, CLOSED, Map.of())));
     if (injected == null) {
       healing.run();
     } else {
       var _ = injected.thenRun(healing);
     }
+  }
+
+  private Evidence noted(Evidence healed) {
+    if (healed.details().containsKey(Events.HEAL_FAILED)) {
+      healFailed = true;
+    }
+    return healed;
   }
 
   private FaultFamily family(FaultAction action) {

@@ -12,12 +12,14 @@ import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,49 +44,55 @@ public final class EndpointCluster extends RealCluster {
   private static final int CONNECT_MILLIS = 3_000;
   private static final Duration LOOK_LIMIT = Duration.ofSeconds(8);
 
-  /** Below the time that the runner gives a fault to begin or to end. */
-  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(25);
+  /** A port forwarder without a backend accepts a connection, and closes it within this time. */
+  private static final int HANG_UP_MILLIS = 300;
 
   private final SystemUnderTest system;
   private final CommandFaults commands;
   private final Map<String, Endpoint> nodes;
   private final RunRecord run;
   private final FaultDispatcher dispatcher;
+  private final Consumer<List<StillBroken>> left;
 
   private EndpointCluster(
       SystemUnderTest system,
       Map<String, Endpoint> nodes,
       LinkProxy proxy,
       RunRecord run,
-      CommandFaults commands) {
+      CommandFaults commands,
+      Consumer<List<StillBroken>> left) {
     super(proxy);
     this.system = system;
     this.nodes = nodes;
     this.run = run;
     this.commands = commands;
+    this.left = left;
     this.dispatcher = new FaultDispatcher(List.of(new LinkFaults(proxy), commands));
   }
 
   /**
-   * Puts the proxy before them, and writes down that the run lives; nothing is asked of the nodes
-   * yet.
+   * Opens the proxy in front of the endpoints and registers the run. The nodes are not contacted.
    *
    * @param folder of the run
-   * @param names what the commands call the nodes; empty for their hosts
+   * @param names the nodes' names in the commands, one for each endpoint
+   * @param limit for a fault command together with its proof
+   * @param left is called by {@link #close} with the faults that could not be healed, if any
    */
   public static EndpointCluster open(
       SystemUnderTest system,
       List<Endpoint> endpoints,
       Path folder,
       FaultCommands commands,
-      List<String> names)
+      List<String> names,
+      Duration limit,
+      Consumer<List<StillBroken>> left)
       throws IOException {
     Map<String, Endpoint> nodes = new LinkedHashMap<>();
     Map<String, String> called = new TreeMap<>();
     List<Route> routes = new ArrayList<>();
     for (Endpoint endpoint : endpoints) {
       String name = "n" + (nodes.size() + 1);
-      called.put(name, names.isEmpty() ? endpoint.host() : names.get(nodes.size()));
+      called.put(name, names.get(nodes.size()));
       nodes.put(name, endpoint);
       Link link = new Link(FaultAction.CLIENTS, name);
       routes.add(new Route(link, CLIENT_PORT, endpoint.host(), endpoint.port()));
@@ -95,10 +104,33 @@ public final class EndpointCluster extends RealCluster {
           nodes,
           proxy,
           RunRecord.open(folder),
-          new CommandFaults(commands, called, COMMAND_LIMIT));
+          new CommandFaults(
+              commands,
+              called,
+              limit,
+              node -> unreachable(Objects.requireNonNull(nodes.get(node)))),
+          left);
     } catch (IOException e) {
       proxy.close();
       throw e;
+    }
+  }
+
+  /** Why a client cannot connect to the endpoint; empty if it can. */
+  private static String unreachable(Endpoint endpoint) {
+    String problem = "the endpoint " + endpoint + " is unreachable (%s)";
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_MILLIS);
+      socket.setSoTimeout(HANG_UP_MILLIS);
+      try {
+        return socket.getInputStream().read() < 0 ? problem.formatted("it hangs up at once") : "";
+      } catch (SocketTimeoutException _) {
+        return "";
+      }
+    } catch (UnknownHostException _) {
+      return problem.formatted("no such host");
+    } catch (IOException e) {
+      return problem.formatted(e.getMessage());
     }
   }
 
@@ -186,11 +218,14 @@ public final class EndpointCluster extends RealCluster {
     return () -> system.statusOf(endpoint.host(), endpoint.port());
   }
 
-  /** The nodes go on. */
+  /** Heals what it can. The nodes keep running. */
   @Override
   public void close() {
     dispatcher.close();
-    commands.close();
+    List<StillBroken> broken = commands.healRemaining();
+    if (!broken.isEmpty()) {
+      left.accept(broken);
+    }
     proxy().close();
     run.close();
   }

@@ -6,6 +6,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.StillBroken;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,27 +25,35 @@ class CommandFaultsTest {
   private static final String PROOF = "test -e {node}";
 
   @TempDir private Path folder;
+  private volatile String unreachable = "";
 
   private Path node() {
     return folder.resolve("it's a node");
   }
 
   private CommandFaults faults(String kill, String heal, String proof) {
+    return faults(kill, heal, proof, "");
+  }
+
+  private CommandFaults faults(String kill, String heal, String proof, String id) {
     Map<String, String> commands =
-        new TreeMap<>(Map.of("kill", kill, "kill.heal", heal, "kill.proof", proof));
-    commands.values().remove("");
+        new TreeMap<>(Map.of("kill", kill, "kill.heal", heal, "kill.proof", proof, "kill.id", id));
+    commands.values().removeIf(String::isEmpty);
     return new CommandFaults(
-        new FaultCommands(commands), Map.of("n1", node().toString()), Duration.ofSeconds(3));
+        new FaultCommands(commands),
+        Map.of("n1", node().toString()),
+        Duration.ofSeconds(3),
+        _ -> unreachable);
   }
 
   @Test
   void aFaultIsProvenWhenItsProofChanges() throws Exception {
-    try (CommandFaults faults = faults("(sleep 0.3; touch {node}) &", "rm {node}", PROOF)) {
-      assertThat(faults.inject(KILL).proven()).isTrue();
-      assertThat(node()).exists();
-      assertThat(faults.heal(KILL).proven()).isTrue();
-      assertThat(node()).doesNotExist();
-    }
+    CommandFaults faults = faults("(sleep 0.3; touch {node}) &", "rm {node}", PROOF);
+    assertThat(faults.inject(KILL).proven()).isTrue();
+    assertThat(node()).exists();
+    assertThat(faults.heal(KILL).proven()).isTrue();
+    assertThat(node()).doesNotExist();
+    assertThat(faults.healRemaining()).isEmpty();
   }
 
   @ParameterizedTest
@@ -59,19 +69,64 @@ class CommandFaultsTest {
           sleep 60            | false    | did not end in time
           """)
   void nothingElseIsAProof(String kill, String proof, String why) throws Exception {
-    try (CommandFaults faults = faults(kill, "rm -f {node}", proof)) {
-      Evidence seen = faults.inject(KILL);
-      assertThat(seen.proven()).isFalse();
-      assertThat(seen.proof()).contains(why);
-    }
+    CommandFaults faults = faults(kill, "rm -f {node}", proof, "echo 7; echo warning $$ >&2");
+    Evidence seen = faults.inject(KILL);
+    assertThat(seen.proven()).isFalse();
+    assertThat(seen.proof()).contains(why);
+    assertThat(faults.healRemaining()).isEmpty();
     assertThat(node()).as("healed at the end").doesNotExist();
   }
 
   @Test
-  void theServerIsNotBlamedForACommandThatDoesNotHeal() throws Exception {
-    try (CommandFaults faults = faults("touch {node}", "exit 5", PROOF)) {
-      assertThat(faults.inject(KILL).proven()).isTrue();
-      assertThat(faults.heal(KILL).details()).containsEntry(Events.HARNESS_FAILED, true);
-    }
+  void aKillThatIsUndoneAtOnceIsProvenByTheChangeOfTheId() throws Exception {
+    Files.writeString(node(), "7");
+    Evidence seen = faults("echo 8 >{node}", "true", "false", "cat {node}").inject(KILL);
+    assertThat(seen.proven()).isTrue();
+    assertThat(seen.proof()).contains("from 7 to 8");
+  }
+
+  @Test
+  void aFailingHealCommandIsListedAndTheServerIsNotBlamed() throws Exception {
+    CommandFaults faults = faults("touch {node}", "exit 5", PROOF);
+    assertThat(faults.inject(KILL).proven()).isTrue();
+    assertThat(faults.heal(KILL).details()).containsKeys(Events.HARNESS_FAILED, Events.HEAL_FAILED);
+    assertThat(faults.healRemaining())
+        .containsExactly(
+            new StillBroken("n1", node().toString(), "kill", "`exit 5` ended with 5", "exit 5"));
+  }
+
+  @Test
+  void aNodeThatComesBackLateIsNotListed() throws Exception {
+    CommandFaults faults = faults("touch {node}", "exit 5", PROOF);
+    assertThat(faults.inject(KILL).proven()).isTrue();
+    assertThat(faults.heal(KILL).proven()).isFalse();
+    Files.delete(node());
+    assertThat(faults.healRemaining()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatStaysDownIsListedAndNotStartedTwice() throws Exception {
+    CommandFaults faults = faults("touch {node}", "echo started >>{node}", PROOF);
+    assertThat(faults.inject(KILL).proven()).isTrue();
+    assertThat(faults.heal(KILL).details()).containsKey(Events.HEAL_FAILED);
+    assertThat(faults.healRemaining()).hasSize(1);
+    assertThat(node()).hasContent("started");
+  }
+
+  @Test
+  void anEndpointThatDoesNotFollowTheRestartIsNotTheServersFault() throws Exception {
+    CommandFaults faults = faults("touch {node}", "rm {node}", PROOF);
+    assertThat(faults.inject(KILL).proven()).isTrue();
+    unreachable = "the endpoint a:1 is unreachable";
+    Evidence healed = faults.heal(KILL);
+    assertThat(healed.details()).containsKey(Events.HEAL_FAILED);
+    assertThat(healed.proof()).contains("n1", "a:1", "must stay the same across a restart");
+  }
+
+  @Test
+  void aHealWithoutAProofDoesNotStopTheFaults() throws Exception {
+    CommandFaults faults = faults("touch {node}", "rm {node}", "");
+    assertThat(faults.inject(KILL).proven()).isFalse();
+    assertThat(faults.heal(KILL).details()).containsOnlyKeys(Events.HARNESS_FAILED);
   }
 }

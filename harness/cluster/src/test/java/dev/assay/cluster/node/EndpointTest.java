@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,13 @@ class EndpointTest {
     List<Endpoint> nodes = List.of(new Endpoint("127.0.0.1", 1));
     try (EndpointCluster _ =
         EndpointCluster.open(
-            new FakeSystem(), nodes, run, new FaultCommands(Map.of()), List.of())) {
+            new FakeSystem(),
+            nodes,
+            run,
+            new FaultCommands(Map.of()),
+            List.of("a"),
+            Duration.ofSeconds(1),
+            _ -> {})) {
       assertThat(Reaper.lives(run)).isTrue();
     }
     assertThat(Reaper.lives(run)).isFalse();

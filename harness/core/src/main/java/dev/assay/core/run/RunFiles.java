@@ -172,6 +172,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("messages.jsonl");
   }
 
+  /** Exists only if the run left a fault in a running cluster: {@link StillBroken}. */
+  public Path stillBroken() {
+    return folder.resolve("still-broken.json");
+  }
+
   public Path trace() {
     return folder.resolve("trace.json");
   }

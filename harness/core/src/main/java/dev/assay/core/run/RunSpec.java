@@ -79,6 +79,8 @@ public record RunSpec(
    * @param consistency the model that transactions are held to, in place of the system's own claim
    * @param faultCommands the commands that break and heal the endpoints' nodes, by what they do
    * @param nodeNames what those commands call the nodes
+   * @param faultTimeoutMillis how long such a command and its proof may take; 0 for the default
+   * @param connect TLS and credentials for the endpoints: paths and user names, never a secret
    */
   public record Own(
       List<String> endpoints,
@@ -87,13 +89,27 @@ public record RunSpec(
       String server,
       String consistency,
       Map<String, String> faultCommands,
-      List<String> nodeNames) {
+      List<String> nodeNames,
+      long faultTimeoutMillis,
+      Map<String, String> connect) {
     public static final Own NONE = new Own(List.of(), "", "");
 
     public Own {
       endpoints = List.copyOf(endpoints);
       faultCommands = new TreeMap<>(faultCommands);
       nodeNames = List.copyOf(nodeNames);
+      connect = new TreeMap<>(connect);
+    }
+
+    public Own(
+        List<String> endpoints,
+        String client,
+        String plugin,
+        String server,
+        String consistency,
+        Map<String, String> faultCommands,
+        List<String> nodeNames) {
+      this(endpoints, client, plugin, server, consistency, faultCommands, nodeNames, 0, Map.of());
     }
 
     public Own(List<String> endpoints, String client, String plugin) {
@@ -112,6 +128,8 @@ public record RunSpec(
       option.accept("--node-names", String.join(",", nodeNames));
       faultCommands.forEach(
           (name, command) -> option.accept("--fault-command", name + "=" + command));
+      option.accept("--fault-timeout", faultTimeoutMillis == 0 ? "" : faultTimeoutMillis + "ms");
+      connect.forEach((key, value) -> option.accept("--connect", key + "=" + value));
       option.accept("--consistency", consistency);
       return words;
     }
@@ -185,6 +203,8 @@ public record RunSpec(
             own.server,
             other,
             own.faultCommands,
-            own.nodeNames));
+            own.nodeNames,
+            own.faultTimeoutMillis,
+            own.connect));
   }
 }

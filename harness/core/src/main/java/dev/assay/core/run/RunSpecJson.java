@@ -59,7 +59,9 @@ public final class RunSpecJson {
     json.put("consistency", own.consistency());
     json.put("faultCommands", own.faultCommands());
     json.put("nodeNames", own.nodeNames());
-    json.values().removeAll(List.of("", List.of(), Map.of()));
+    json.put("faultTimeoutMillis", own.faultTimeoutMillis());
+    json.put("connect", own.connect());
+    json.values().removeAll(List.of("", List.of(), Map.of(), 0L));
     return json;
   }
 
@@ -71,7 +73,9 @@ public final class RunSpecJson {
         json.has("server") ? text(json, "server") : "",
         json.has("consistency") ? text(json, "consistency") : "",
         json.has("faultCommands") ? textMap(json, "faultCommands") : Map.of(),
-        json.has("nodeNames") ? texts(json, "nodeNames") : List.of());
+        json.has("nodeNames") ? texts(json, "nodeNames") : List.of(),
+        json.has("faultTimeoutMillis") ? number(json, "faultTimeoutMillis") : 0,
+        json.has("connect") ? textMap(json, "connect") : Map.of());
   }
 
   private static Map<String, Object> fault(PlannedFault fault) {

@@ -243,12 +243,12 @@ final class FaultTrack {
     private void came(Map<String, Object> answer) {
       Map<String, Object> value = value(fault, phase);
       answer.forEach(value::putIfAbsent);
-      write(value, "");
       // Also when the answer came after the deadline.
       if (Boolean.TRUE.equals(answer.get(Events.HEAL_FAILED))) {
         closed = true;
         healFailed.run();
       }
+      write(value, "");
     }
 
     private void failed(String error) {

@@ -54,6 +54,9 @@ public final class Runner {
   private static final long FIRST_PAUSE_NANOS = 20_000_000;
   private static final long MOST_PAUSE_NANOS = 500_000_000;
 
+  /** The limit for the recovery, and for the final reads, after a failed heal. */
+  private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
+
   /** So many keys are read on each node in the final phase. */
   private static final int MOST_FINAL_KEYS = 500;
 
@@ -69,6 +72,7 @@ public final class Runner {
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
   private Stage stage = Stage.WAITING;
   private @Nullable ClientStage clients;
+  private long mostWaitNanos = Long.MAX_VALUE;
 
   private enum Stage {
     WAITING,
@@ -98,7 +102,7 @@ public final class Runner {
             journal,
             settings.nemesisNanos(),
             exercise::begun,
-            this::stopMain);
+            this::healFailed);
   }
 
   /**
@@ -250,6 +254,12 @@ public final class Runner {
     }
   }
 
+  /** The verdict cannot be valid any more, and the user should soon learn what is still broken. */
+  private void healFailed() {
+    mostWaitNanos = UNHEALED_WAIT_NANOS;
+    stopMain();
+  }
+
   private void enterHealing() {
     stage = Stage.HEALING;
     faults.healAll(this::enterRecovery);
@@ -275,7 +285,7 @@ public final class Runner {
       clients.start();
     });
     turns.after(
-        settings.recoveryNanos(),
+        Math.min(settings.recoveryNanos(), mostWaitNanos),
         () -> {
           if (stage == Stage.RECOVERING) {
             watch.giveUpWaiting();
@@ -306,7 +316,7 @@ public final class Runner {
     clients = reads;
     reads.start();
     turns.after(
-        settings.finalNanos(),
+        Math.min(settings.finalNanos(), mostWaitNanos),
         () -> {
           if (stage == Stage.READING) {
             reads.stop();

@@ -40,6 +40,20 @@ public record RunnerSettings(
     }
   }
 
+  /** The same with more time for the beginning and the end of a fault. */
+  public RunnerSettings withSlowerNemesis(long extraNanos) {
+    return new RunnerSettings(
+        timeLimitNanos,
+        graceNanos,
+        operationNanos,
+        nemesisNanos + extraNanos,
+        startNanos,
+        recoveryNanos,
+        failoverMillis,
+        finalNanos,
+        interruptNanos);
+  }
+
   /** The usual ones, for a main phase and a promise of recovery of these lengths. */
   public static RunnerSettings of(long timeLimitMillis, long recoveryMillis) {
     return of(timeLimitMillis, 0, recoveryMillis, -1);

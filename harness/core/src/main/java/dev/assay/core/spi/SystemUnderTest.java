@@ -40,6 +40,22 @@ public interface SystemUnderTest {
     return this;
   }
 
+  /**
+   * The system as a client of a cluster that is already running. Called once, after {@link
+   * #configured} and before the first operation. May contact the nodes for some seconds.
+   *
+   * @throws IllegalArgumentException if the options do not fit this system or this cluster; by
+   *     default, for any TLS setting or credential
+   * @throws IOException if a node refuses the connection or the credentials
+   */
+  default SystemUnderTest attached(RunningCluster cluster) throws IOException {
+    if (!cluster.security().none()) {
+      throw new IllegalArgumentException(
+          "the system %s has no TLS or credentials: leave --connect out".formatted(name()));
+    }
+    return this;
+  }
+
   /** The names of the ports that nodes reach each other by ({@code quorum}, {@code election}). */
   List<String> peerPorts();
 
@@ -193,6 +209,14 @@ public interface SystemUnderTest {
    */
   default Map<String, String> knownHoles(String version) {
     return knownHoles();
+  }
+
+  /**
+   * The known cause that can explain a violation under the circumstances of its run; empty if there
+   * is none. By default, the entry of {@link #knownHoles(String)} for its guarantee.
+   */
+  default String knownCause(Violation violation) {
+    return knownHoles(violation.version()).getOrDefault(violation.guarantee().name(), "");
   }
 
   /**

@@ -1,45 +1,63 @@
 package dev.assay.engine.system;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.Violation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Adds to a broken guarantee what is documented about the system; the verdict stays as it is. */
+/** Adds a system's known cause to each violation that it can explain. Verdicts do not change. */
 public final class KnownHoles {
   private KnownHoles() {}
 
-  /**
-   * The judgement of a run that was recorded; a system that is not here has nothing to say.
-   *
-   * @param version of the system, as it was recorded; empty when it is not known
-   */
-  public static Judgement told(Judgement judgement, RunSpec spec, String version)
+  /** For a recorded run. Nothing is added if its system is not one of Assay's. */
+  public static Judgement explained(Judgement judgement, RunDescription run, List<Entry> history)
       throws IOException {
+    RunSpec spec = run.spec();
     boolean ours = spec.own().client().isEmpty() && spec.own().plugin().isEmpty();
     boolean here = ours && !spec.cluster().equals("sim") && Systems.names().contains(spec.system());
-    return here ? told(judgement, Systems.named(spec.system()), version) : judgement;
+    return here
+        ? explained(judgement, run, history, Systems.named(spec.system())::knownCause)
+        : judgement;
   }
 
-  public static Judgement told(Judgement judgement, SystemUnderTest system, String version) {
-    return told(judgement, system.name(), system.knownHoles(version));
-  }
-
-  /**
-   * The same judgement with longer stories.
-   *
-   * @param holes what is known, by the name of the guarantee
-   */
-  public static Judgement told(Judgement judgement, String system, Map<String, String> holes) {
+  /** The cause becomes the last line of the violation's explanation. */
+  public static Judgement explained(
+      Judgement judgement,
+      RunDescription run,
+      List<Entry> history,
+      Function<Violation, String> knownCause) {
+    RunSpec spec = run.spec();
+    List<Guarantee> guarantees = new ArrayList<>();
+    for (Guarantee each : judgement.guarantees()) {
+      String cause =
+          each.verdict() != Verdict.INVALID
+              ? ""
+              : knownCause.apply(
+                  new Violation(
+                      each,
+                      run.versions().getOrDefault(spec.system(), ""),
+                      spec.settings(),
+                      spec.nodes(),
+                      faultsBefore(each, history),
+                      Events.of(history, Events.LEADER).count() > 1));
+      guarantees.add(cause.isEmpty() ? each : with(each, spec.system(), cause));
+    }
     return new Judgement(
         judgement.verdict(),
         judgement.reason(),
-        judgement.guarantees().stream().map(each -> told(each, system, holes)).toList(),
+        guarantees,
         judgement.operations(),
         judgement.faultsAskedFor(),
         judgement.faults(),
@@ -47,11 +65,16 @@ public final class KnownHoles {
         judgement.worth());
   }
 
-  private static Guarantee told(Guarantee guarantee, String system, Map<String, String> holes) {
-    String hole = holes.get(guarantee.name());
-    if (hole == null || guarantee.verdict() != Verdict.INVALID) {
-      return guarantee;
-    }
+  private static Set<String> faultsBefore(Guarantee violated, List<Entry> history) {
+    long last = violated.evidence().stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
+    return history.stream()
+        .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.index() <= last)
+        .filter(entry -> entry.type() == EntryType.INVOKE)
+        .map(Entry::f)
+        .collect(Collectors.toSet());
+  }
+
+  private static Guarantee with(Guarantee guarantee, String system, String hole) {
     List<String> story = new ArrayList<>(guarantee.story());
     if (story.isEmpty()) {
       story.add(guarantee.reason());

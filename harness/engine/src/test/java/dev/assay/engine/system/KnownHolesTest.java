@@ -2,9 +2,14 @@ package dev.assay.engine.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunSpec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,6 +17,14 @@ import org.junit.jupiter.api.Test;
 final class KnownHolesTest {
   private static final Map<String, String> HOLES =
       Map.of("linearizable", "sync asks no quorum.", "durable", "never seen.");
+
+  private static final RunDescription RUN =
+      new RunDescription(
+          new RunSpec("zookeeper", "process", 3, "register", List.of(), 1, 0, 1, 1, "", Map.of()),
+          List.of(),
+          "now",
+          Map.of(),
+          List.of());
 
   private static final Guarantee BROKEN =
       Guarantee.invalid(
@@ -28,9 +41,28 @@ final class KnownHolesTest {
         List.of());
   }
 
+  private static Judgement explained(Judgement judgement) {
+    return KnownHoles.explained(
+        judgement, RUN, List.of(), each -> HOLES.getOrDefault(each.guarantee().name(), ""));
+  }
+
+  @Test
+  void aFaultThatBeganAfterTheEvidenceIsNoCause() {
+    Entry read = Entry.line(1, EntryType.OK, new Actor.Client(0), "read", 1L);
+    List<Entry> history =
+        List.of(
+            Entry.line(0, EntryType.INVOKE, new Actor.Nemesis(), "kill", Map.of()),
+            read,
+            Entry.line(2, EntryType.INVOKE, new Actor.Nemesis(), "power-loss", Map.of()));
+    Guarantee stale = Guarantee.invalid("linearizable", "stale", "", List.of(), List.of(read));
+    Judgement explained =
+        KnownHoles.explained(judgement(stale), RUN, history, each -> each.faults().toString());
+    assertThat(explained.guarantees().getFirst().story()).endsWith("Known of zookeeper: [kill]");
+  }
+
   @Test
   void theStoryOfABrokenGuaranteeEndsWithWhatIsKnownAndTheVerdictStays() {
-    Judgement told = KnownHoles.told(judgement(BROKEN), "zookeeper", HOLES);
+    Judgement told = explained(judgement(BROKEN));
     assertThat(told.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(told.guarantees().getFirst().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(told.guarantees().getFirst().story())
@@ -41,8 +73,8 @@ final class KnownHolesTest {
   void aStoryThatWasNotToldBeginsWithItsReason() {
     Guarantee bare =
         Guarantee.invalid("linearizable", "stale", "r0 has no order.", List.of(), List.of());
-    assertThat(KnownHoles.told(judgement(bare), "z", HOLES).guarantees().getFirst().story())
-        .containsExactly("r0 has no order.", "Known of z: sync asks no quorum.");
+    assertThat(explained(judgement(bare)).guarantees().getFirst().story())
+        .containsExactly("r0 has no order.", "Known of zookeeper: sync asks no quorum.");
   }
 
   @Test
@@ -52,6 +84,6 @@ final class KnownHolesTest {
             Guarantee.valid("durable", "all there.", Map.of()),
             Guarantee.unknown("linearizable", "cut off."),
             Guarantee.invalid("survives", "died", "n1 died.", List.of(), List.of()));
-    assertThat(KnownHoles.told(judgement, "z", HOLES)).isEqualTo(judgement);
+    assertThat(explained(judgement)).isEqualTo(judgement);
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.report.history;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -137,7 +138,12 @@ public final class RunProgress {
       return;
     }
     turning.remove(id);
-    if (ends) {
+    if (Boolean.TRUE.equals(value.get(Events.HEAL_FAILED))) {
+      faults.put(id, entry.f() + " (not healed)");
+      if (value.get("nodes") instanceof List<?> nodes && nodes.contains(leader)) {
+        leader = "";
+      }
+    } else if (ends) {
       faults.remove(id);
     } else if (Boolean.TRUE.equals(value.get("applied"))) {
       faults.put(id, entry.f());

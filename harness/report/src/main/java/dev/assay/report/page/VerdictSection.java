@@ -2,6 +2,7 @@ package dev.assay.report.page;
 
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.StillBroken;
 import dev.assay.report.RecordedInput;
 import dev.assay.report.ReportInput;
 import dev.assay.report.history.RunHistory;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 /** The verdict in words, how sure it is, and the command that repeats the run. */
 record VerdictSection(PageModel picture) {
   void write(Html html) {
+    stillBroken(html);
     Verdict verdict = picture.input().verdict();
     boolean thin = picture.input().thin();
     html.open("div", "class", "verdict " + verdict.word() + (thin ? " thin" : ""));
@@ -23,7 +25,7 @@ record VerdictSection(PageModel picture) {
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
     html.text(" ").leaf("span", (thin ? "but thin; " : "") + headline(verdict)).close();
     html.leaf("p", picture.input().reason(), "class", "reason");
-    picture.input().worth().ifPresent(worth -> html.leaf("p", worth.text(), "class", "worth"));
+    picture.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
     if (verdict == Verdict.INVALID) {
       promises(html);
     }
@@ -34,6 +36,14 @@ record VerdictSection(PageModel picture) {
     html.close(2);
     facts(html);
     repeat(html);
+  }
+
+  private void stillBroken(Html html) {
+    for (StillBroken each : picture.input().stillBroken()) {
+      html.open("div", "class", "still-broken", "role", "alert");
+      html.open("p").leaf("b", "Still broken:").text(" " + each.text()).close();
+      html.open("p").text("To heal it: ").leaf("code", each.heal()).close(2);
+    }
   }
 
   /** What was promised: the names alone say little to those who do not know them. */

@@ -4,6 +4,7 @@ import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +38,7 @@ final class Attachment {
 
   private static final long NO_LEASE = 0;
 
-  private final Function<String, String> address;
+  private final Function<String, ClientBuilder> clients;
   private final long timeToLiveSeconds;
   private final Consumer<Notice> listener;
   private final SessionWatches watching;
@@ -55,12 +56,12 @@ final class Attachment {
    * @param later has something done by the thread that uses this, after what it does now
    */
   Attachment(
-      Function<String, String> address,
+      Function<String, ClientBuilder> clients,
       String node,
       long timeoutMillis,
       Consumer<Notice> listener,
       Consumer<Runnable> later) {
-    this.address = address;
+    this.clients = clients;
     this.node = node;
     this.timeToLiveSeconds = Math.max(1, Math.ceilDiv(timeoutMillis, 1_000));
     this.listener = listener;
@@ -152,8 +153,8 @@ final class Attachment {
   }
 
   private Client open() {
-    return Client.builder()
-        .endpoints("http://" + address.apply(node))
+    return clients
+        .apply(node)
         .retryMaxAttempts(0)
         .waitForReady(true)
         .interceptor(new KeptLease())

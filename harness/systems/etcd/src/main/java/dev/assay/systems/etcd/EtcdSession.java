@@ -1,6 +1,7 @@
 package dev.assay.systems.etcd;
 
 import dev.assay.core.spi.Coordination;
+import io.etcd.jetcd.ClientBuilder;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +32,10 @@ final class EtcdSession implements Coordination {
     record News(Runnable news) implements Work {}
   }
 
-  private EtcdSession(Function<String, String> address, String node, long timeoutMillis) {
+  private EtcdSession(Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
     attachment =
         new Attachment(
-            address,
+            clients,
             node,
             timeoutMillis,
             notice -> listener.accept(notice),
@@ -45,10 +46,11 @@ final class EtcdSession implements Coordination {
   /**
    * A session that connects with its first request.
    *
-   * @param address where clients reach a node
+   * @param clients configures a client of a node
    */
-  static Coordination open(Function<String, String> address, String node, long timeoutMillis) {
-    EtcdSession session = new EtcdSession(address, node, timeoutMillis);
+  static Coordination open(
+      Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
+    EtcdSession session = new EtcdSession(clients, node, timeoutMillis);
     session.worker.start();
     return session;
   }

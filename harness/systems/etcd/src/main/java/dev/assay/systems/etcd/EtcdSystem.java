@@ -4,8 +4,12 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.InstalledServer;
+import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SettingNumber;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.Violation;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,6 +27,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * etcd's released server. Its members announce one address each, to which the others connect by
@@ -56,6 +61,9 @@ public final class EtcdSystem implements SystemUnderTest {
           "snapshot-count", "1000",
           "logger", "zap",
           "log-outputs", "stderr");
+
+  /** Set for a running cluster with TLS or credentials. */
+  private volatile @Nullable SecuredMembers secured;
 
   /** For {@link java.util.ServiceLoader}. */
   public EtcdSystem() {}
@@ -148,14 +156,22 @@ public final class EtcdSystem implements SystemUnderTest {
   }
 
   @Override
-  public Map<String, String> knownHoles() {
-    return knownHoles("");
+  public String knownCause(Violation violation) {
+    boolean applies =
+        violation.of("linearizable")
+            && violation.after("pause", "pause-leader")
+            && violation.mayBeReadFromOldLeader();
+    return applies ? StaleReads.known(violation.version()) : "";
   }
 
   @Override
-  public Map<String, String> knownHoles(String version) {
-    String known = StaleReads.known(version);
-    return known.isEmpty() ? Map.of() : Map.of("linearizable", known);
+  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+    if (!cluster.security().none()) {
+      SecuredMembers members = new SecuredMembers(cluster);
+      members.check();
+      secured = members;
+    }
+    return this;
   }
 
   @Override
@@ -245,12 +261,22 @@ public final class EtcdSystem implements SystemUnderTest {
 
   @Override
   public NodeStatus statusOf(String host, int port) {
+    SecuredMembers members = secured;
+    if (members != null) {
+      return members.status(host, port);
+    }
     return MemberStatus.ask(url(host.contains(":") ? "[" + host + "]" : host, port));
   }
 
   @Override
   public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    return node -> EtcdSession.open(address, node, timeoutMillis);
+    SecuredMembers members = secured;
+    Function<String, ClientBuilder> clients =
+        node ->
+            members == null
+                ? Client.builder().endpoints("http://" + address.apply(node))
+                : members.client(members.cluster().host(node), address.apply(node));
+    return node -> EtcdSession.open(clients, node, timeoutMillis);
   }
 
   /** What a member says of itself by the JSON form of its maintenance service. */

@@ -3,14 +3,21 @@ package dev.assay.systems.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.spi.Violation;
 import dev.assay.systems.etcd.EtcdSystem.MemberStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,9 +149,7 @@ final class EtcdSystemTest {
         "3.3.27, upgraded to 3.4.41"
       })
   void staleReadsAreKnownOfTheVersionsThatHaveThem(String version) {
-    assertThat(new EtcdSystem().knownHoles(version).get("linearizable"))
-        .contains("issue 20418")
-        .doesNotContain("not known");
+    assertThat(cause(version, "pause")).contains("issue 20418").doesNotContain("not known");
   }
 
   @ParameterizedTest
@@ -163,7 +168,7 @@ final class EtcdSystemTest {
         "3.5.28, upgraded to 3.6.10"
       })
   void theyAreNotKnownOfOthers(String version) {
-    assertThat(new EtcdSystem().knownHoles(version)).isEmpty();
+    assertThat(cause(version, "pause")).isEmpty();
   }
 
   @ParameterizedTest
@@ -178,9 +183,21 @@ final class EtcdSystemTest {
         "image etcd, upgraded to image etcd:v3.6.9"
       })
   void whereNobodyKnowsTheVersionThatIsSaid(String version) {
-    assertThat(new EtcdSystem().knownHoles(version).get("linearizable"))
+    assertThat(cause(version, "pause"))
         .contains("3.5.0 to 3.5.27")
         .contains("which version ran here is not known");
+  }
+
+  @Test
+  void staleReadsAreNotTheCauseWithoutAPause() {
+    assertThat(cause("3.5.27", "partition")).isEmpty();
+  }
+
+  private static String cause(String version, String fault) {
+    Entry read = Entry.line(0, EntryType.OK, new Actor.Client(0), "read", 1L);
+    Guarantee stale = Guarantee.invalid("linearizable", "stale-read", "", List.of(), List.of(read));
+    return new EtcdSystem()
+        .knownCause(new Violation(stale, version, Map.of(), 3, Set.of(fault), true));
   }
 
   private static NodeStatus said(String leader) {

@@ -9,6 +9,7 @@ import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.KeyValueEntry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class BucketCalls {
   private static final String BUCKET = "assay";
   private static final String ABSENT = "-";
-  private static final int WRONG_REVISION = 10071;
+
+  /** The bucket's stream. */
+  static final String STREAM = "KV_" + BUCKET;
+
+  /**
+   * The errors that refuse an update before it is proposed: its revision is wrong (10071), or, from
+   * 2.11 on, another update of the key is in flight (10164).
+   */
+  private static final Set<Integer> CONFLICTS = Set.of(10071, 10164);
+
   private static final int MOST_ATTEMPTS = 5;
 
   private final Connection connection;
@@ -74,7 +84,7 @@ final class BucketCalls {
   }
 
   /** Returns the value that was replaced. Every attempt before the last was refused for certain. */
-  private static String update(KeyValue bucket, String key, UnaryOperator<String> change)
+  static String update(KeyValue bucket, String key, UnaryOperator<String> change)
       throws IOException, JetStreamApiException {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
       KeyValueEntry entry = get(bucket, key);
@@ -83,7 +93,7 @@ final class BucketCalls {
         bucket.update(key, change.apply(old), entry == null ? 0 : entry.getRevision());
         return old;
       } catch (JetStreamApiException refused) {
-        if (refused.getApiErrorCode() != WRONG_REVISION) {
+        if (!CONFLICTS.contains(refused.getApiErrorCode())) {
           throw refused;
         }
       }

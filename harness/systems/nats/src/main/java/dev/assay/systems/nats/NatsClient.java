@@ -1,5 +1,6 @@
 package dev.assay.systems.nats;
 
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.plugin.OperationClient;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
@@ -9,6 +10,7 @@ import io.nats.client.Options;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to one server, which is never made again and repeats nothing. */
@@ -27,21 +29,37 @@ final class NatsClient implements OperationClient {
           "enqueue",
           "dequeue");
   static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
 
   private final Connection connection;
   private final BucketCalls bucket;
   private final StreamCalls stream;
+  private final Consumer<String> used;
 
-  NatsClient(String address, int replicas) throws IOException, InterruptedException {
-    connection =
-        Nats.connect(
-            Options.builder()
-                .server("nats://" + address)
-                .noReconnect()
-                .ignoreDiscoveredServers()
-                .connectionTimeout(LIMIT)
-                .errorListener(new ErrorListener() {})
-                .build());
+  /**
+   * Connects.
+   *
+   * @param host the name in the server's certificate
+   * @param used receives the name of the stream that each operation uses
+   */
+  NatsClient(
+      String address, int replicas, ClientSecurity security, String host, Consumer<String> used)
+      throws IOException, InterruptedException {
+    Options.Builder options =
+        Options.builder()
+            .server("nats://" + address)
+            .noReconnect()
+            .ignoreDiscoveredServers()
+            .connectionTimeout(LIMIT)
+            .errorListener(new ErrorListener() {});
+    security.tls().ifPresent(tls -> TlsPort.use(options, tls, host));
+    if (!security.user().isEmpty()) {
+      options.userInfo(security.user(), security.password());
+    } else if (!security.password().isEmpty()) {
+      options.token(security.password().toCharArray());
+    }
+    this.used = used;
+    connection = Nats.connect(options.build());
     bucket = new BucketCalls(connection, replicas);
     stream = new StreamCalls(connection, replicas);
   }
@@ -49,10 +67,9 @@ final class NatsClient implements OperationClient {
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException, InterruptedException {
-    return switch (f) {
-      case "add", "elements", "enqueue", "dequeue" -> stream.call(f, key, value);
-      default -> bucket.call(f, key, value);
-    };
+    boolean streamed = OF_STREAMS.contains(f);
+    used.accept(streamed ? StreamCalls.STREAM : BucketCalls.STREAM);
+    return streamed ? stream.call(f, key, value) : bucket.call(f, key, value);
   }
 
   @Override

@@ -1,11 +1,16 @@
 package dev.assay.systems.nats;
 
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
+import dev.assay.core.spi.RunningCluster;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.Violation;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster of {@code nats-server} with JetStream. */
 public final class NatsSystem extends InstalledSystem {
@@ -21,10 +27,12 @@ public final class NatsSystem extends InstalledSystem {
   private static final String JETSTREAM = "jetstream.";
   private static final int MOST_REPLICAS = 5;
 
+  private static final String SYNC_INTERVAL = JETSTREAM + "sync_interval";
+
   private static final String UNSYNCED =
-      "JetStream acknowledges a write before it is on the disk, and syncs every two minutes: a loss"
-          + " of power can take acknowledged writes, or the whole stream. From 2.10 on there is"
-          + " --set jetstream.sync_interval=always.";
+      "JetStream acknowledges a write before it is on the disk, and by default syncs every minute"
+          + " (from 2.10, every two): a power loss can take acknowledged writes, or the whole"
+          + " stream. From 2.10 on there is --set jetstream.sync_interval=always.";
 
   private static final String SAME_REVISION =
       "Up to 2.9.20 a cluster checks the expected revision before it replicates a write and not"
@@ -34,8 +42,14 @@ public final class NatsSystem extends InstalledSystem {
   private static final Pattern UP_TO_2_9_20 =
       Pattern.compile("(?<![\\d.])2\\.([0-8]\\.\\d+|9\\.(1?\\d|20))\\b");
 
-  /** As many as there are nodes; of a cluster that runs already, the usual number. */
+  /** One for each node; on a running cluster 3, or 1 if the server is not clustered. */
   private volatile int replicas = 3;
+
+  private volatile boolean syncsAlways;
+  private volatile @Nullable RunningCluster running;
+
+  /** The stream that the workload uses. */
+  private volatile String stream = StreamCalls.STREAM;
 
   /** For {@link java.util.ServiceLoader}. */
   public NatsSystem() {
@@ -67,33 +81,58 @@ public final class NatsSystem extends InstalledSystem {
   public Map<String, String> unsupportedActions() {
     Map<String, String> unsupported =
         withoutClocks("NATS, written in Go, asks the kernel for the time, past every library");
-    unsupported.put(
-        ActionKind.DISK_ERROR.word(),
-        "it may wait for a sync, and JetStream syncs every two minutes");
+    if (!syncsAlways) {
+      unsupported.put(
+          ActionKind.DISK_ERROR.word(),
+          "it may wait for a sync, and JetStream syncs rarely without --set "
+              + SYNC_INTERVAL
+              + "=always");
+    }
     return unsupported;
   }
 
   @Override
-  public Map<String, String> knownHoles() {
-    return knownHoles("");
+  public SystemUnderTest configured(Map<String, String> settings) {
+    syncsAlways = syncsAlways(settings);
+    return this;
+  }
+
+  private static boolean syncsAlways(Map<String, String> settings) {
+    return settings.getOrDefault(SYNC_INTERVAL, "").replace("\"", "").equalsIgnoreCase("always");
   }
 
   /** A version that cannot be read may be an old one. */
   @Override
-  public Map<String, String> knownHoles(String version) {
+  public String knownCause(Violation violation) {
+    String version = violation.version();
     boolean old = !version.matches(".*\\d+\\.\\d+.*") || UP_TO_2_9_20.matcher(version).find();
-    String ofBuckets = old ? SAME_REVISION + " Besides, " + UNSYNCED : UNSYNCED;
-    return Map.of(
-        "linearizable",
-        ofBuckets,
-        "counter",
-        ofBuckets,
-        "append",
-        ofBuckets,
-        "durable",
-        UNSYNCED,
-        "queue",
-        UNSYNCED);
+    boolean ofBucket = violation.of("linearizable", "counter", "append");
+    List<String> causes = new ArrayList<>();
+    if (ofBucket && old && violation.nodes() > 1) {
+      causes.add(SAME_REVISION);
+    }
+    if ((ofBucket || violation.of("durable", "queue"))
+        && violation.after("power-loss")
+        && !syncsAlways(violation.settings())) {
+      causes.add(UNSYNCED);
+    }
+    return String.join(" ", causes);
+  }
+
+  @Override
+  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+    for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {
+      String host = cluster.host(node.getKey());
+      try {
+        if (!StreamStatus.clustered(host, node.getValue().getPort(), cluster.security())) {
+          replicas = 1;
+        }
+      } catch (IOException e) {
+        throw cluster.refused(node.getKey(), e);
+      }
+    }
+    running = cluster;
+    return this;
   }
 
   @Override
@@ -127,13 +166,22 @@ public final class NatsSystem extends InstalledSystem {
 
   @Override
   public NodeStatus statusOf(String host, int port) {
-    return ServerStatus.ask(host, port);
+    RunningCluster cluster = running;
+    return cluster == null
+        ? ServerStatus.ask(host, port)
+        : StreamStatus.ask(host, port, cluster.security(), stream);
   }
 
   @Override
   protected OperationClient open(String node, Function<String, String> address)
       throws IOException, InterruptedException {
-    return new NatsClient(address.apply(node), replicas);
+    RunningCluster cluster = running;
+    return new NatsClient(
+        address.apply(node),
+        replicas,
+        cluster == null ? ClientSecurity.NONE : cluster.security(),
+        cluster == null ? "" : cluster.host(node),
+        used -> stream = used);
   }
 
   private static String serverLines(String name, String host, int port) {

@@ -66,6 +66,10 @@ final class ServerStatus {
     for (JsonNode streams : answer.findValues("stream_detail")) {
       leader = streams.at("/0/cluster/leader").asString("");
     }
+    return led(own, leader);
+  }
+
+  static NodeStatus led(String own, String leader) {
     String mode = leader.isEmpty() ? "looking" : leader.equals(own) ? "leader" : "follower";
     return new NodeStatus(true, mode, -1, leader.isEmpty() ? "no leader" : leader + " leads");
   }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * of the operation, and each mark takes a queue's first element.
  */
 final class StreamCalls {
-  private static final String STREAM = "assay";
+  static final String STREAM = "assay";
   private static final String MARK = "?";
   private static final int NO_SUCH_STREAM = 10059;
 

@@ -1,12 +1,27 @@
 package dev.assay.systems.nats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.core.spi.Violation;
+import dev.assay.plugin.NotDoneException;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.KeyValue;
+import io.nats.client.api.PublishAck;
+import io.nats.client.impl.NatsMessage;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class NatsSystemTest {
+  private static final Map<String, String> ALWAYS = Map.of("jetstream.sync_interval", "always");
+
   @ParameterizedTest
   @CsvSource({
     "2.9.10,true",
@@ -18,8 +33,49 @@ class NatsSystemTest {
     "2.12.2,false"
   })
   void theHoleOfRevisionsIsToldOfVersionsThatMayHaveIt(String version, boolean has) {
-    assertThat(String.valueOf(new NatsSystem().knownHoles(version).get("counter")).contains("4320"))
-        .isEqualTo(has);
+    assertThat(cause("counter", version, "kill", Map.of()).contains("4320")).isEqualTo(has);
+  }
+
+  @Test
+  void unsyncedWritesExplainALossOnlyAfterAPowerLossWithoutSyncAlways() {
+    assertThat(cause("durable", "2.10.1", "power-loss", Map.of())).contains("power loss");
+    assertThat(cause("durable", "2.10.1", "kill", Map.of())).isEmpty();
+    assertThat(cause("durable", "2.10.1", "power-loss", ALWAYS)).isEmpty();
+  }
+
+  @Test
+  void diskErrorsArePossibleWhenEveryWriteIsSynced() {
+    assertThat(new NatsSystem().configured(Map.of()).unsupportedActions())
+        .containsKey("disk-error");
+    assertThat(new NatsSystem().configured(ALWAYS).unsupportedActions())
+        .doesNotContainKey("disk-error");
+  }
+
+  private static String cause(
+      String name, String version, String fault, Map<String, String> settings) {
+    Guarantee broken = Guarantee.invalid(name, "", "", List.of(), List.of());
+    return new NatsSystem()
+        .knownCause(new Violation(broken, version, settings, 3, Set.of(fault), true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10071,true", "10164,true", "10077,false"})
+  void aConflictingUpdateFailsAndAnotherErrorIsUnknown(int code, boolean fails) {
+    KeyValue bucket =
+        (KeyValue)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {KeyValue.class},
+                (_, method, _) -> {
+                  if (method.getName().equals("get")) {
+                    return null;
+                  }
+                  String answer = "{\"error\":{\"code\":400,\"err_code\":" + code + "}}";
+                  new PublishAck(NatsMessage.builder().subject("s").data(answer).build());
+                  throw new AssertionError("jnats accepted " + answer);
+                });
+    assertThatThrownBy(() -> BucketCalls.update(bucket, "k", old -> old))
+        .isInstanceOf(fails ? NotDoneException.class : JetStreamApiException.class);
   }
 
   @ParameterizedTest

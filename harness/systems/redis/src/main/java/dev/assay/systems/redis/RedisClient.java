@@ -1,15 +1,22 @@
 package dev.assay.systems.redis;
 
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.util.IOUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -85,19 +92,36 @@ final class RedisClient implements OperationClient {
   private final Jedis master;
   private final int awaited;
 
-  RedisClient(String address, int awaited) {
-    this.master = connect(HostAndPort.from(address), MILLIS);
+  RedisClient(Jedis master, int awaited) {
+    this.master = master;
     this.awaited = awaited;
   }
 
-  static Jedis connect(HostAndPort address, int millis) {
-    return new Jedis(
-        address,
+  static Jedis connect(String address) {
+    return connect(HostAndPort.from(address), MILLIS, ClientSecurity.NONE, "");
+  }
+
+  /** With TLS, the certificate is verified for {@code host}: the address may be the proxy's. */
+  static Jedis connect(HostAndPort address, int millis, ClientSecurity security, String host) {
+    JedisClientConfig config =
         DefaultJedisClientConfig.builder()
             .timeoutMillis(millis)
             .protocol(RedisProtocol.RESP2)
             .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
-            .build());
+            .user(security.user().isEmpty() ? null : security.user())
+            .password(security.password().isEmpty() ? null : security.password())
+            .build();
+    JedisSocketFactory plain = new DefaultJedisSocketFactory(address, config);
+    return new Jedis(() -> secured(plain.createSocket(), security, host), config);
+  }
+
+  private static Socket secured(Socket plain, ClientSecurity security, String host) {
+    try {
+      return security.tls().isEmpty() ? plain : security.tls().get().handshake(plain, host);
+    } catch (IOException e) {
+      IOUtils.closeQuietly(plain);
+      throw new JedisConnectionException("the TLS handshake failed: " + e.getMessage());
+    }
   }
 
   @Override

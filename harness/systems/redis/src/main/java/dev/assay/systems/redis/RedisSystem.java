@@ -1,8 +1,12 @@
 package dev.assay.systems.redis;
 
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
+import dev.assay.core.spi.RunningCluster;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.Violation;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
@@ -16,8 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -30,15 +33,18 @@ public final class RedisSystem extends InstalledSystem {
   private static final int STATUS_MILLIS = 500;
 
   private static final String FAILOVER =
-      "WAIT says that replicas have received a write, not that the next master is one of them. A"
-          + " Sentinel may promote another replica, and the old master goes on until it is told;"
-          + " its writes are then thrown away. A master that comes back with fewer data takes them"
-          + " from its replicas too.";
+      "WAIT confirms that replicas have received a write, not that the next master is one of them."
+          + " A Sentinel may promote another replica, and the old master accepts writes until it is"
+          + " demoted; those are then discarded.";
+
+  private static final String RESTART =
+      "A master that restarts without its unsynced writes removes them from its replicas too.";
 
   /** The nodes by the hosts that they announce. */
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
 
   private volatile int awaited;
+  private volatile @Nullable RunningRedis running;
 
   /** For {@link java.util.ServiceLoader}. */
   public RedisSystem() {
@@ -88,10 +94,10 @@ public final class RedisSystem extends InstalledSystem {
   }
 
   @Override
-  public Map<String, String> knownHoles() {
-    return Stream.concat(
-            Consistency.names().stream(),
-            Stream.of(
+  public String knownCause(Violation violation) {
+    boolean ofData =
+        Consistency.names().contains(violation.guarantee().name())
+            || violation.of(
                 "linearizable",
                 "durable",
                 "counter",
@@ -99,8 +105,27 @@ public final class RedisSystem extends InstalledSystem {
                 "queue",
                 "mutual-exclusion",
                 "fenced",
-                "one-leader"))
-        .collect(Collectors.toMap(name -> name, _ -> FAILOVER));
+                "one-leader");
+    if (!ofData || violation.nodes() == 1) {
+      return "";
+    }
+    boolean synced =
+        violation.settings().getOrDefault("appendfsync", "always").equals("always")
+            && violation.settings().getOrDefault("appendonly", "yes").equals("yes");
+    // The settings and the version of a running cluster are not known.
+    boolean mayLose = !synced || violation.version().isEmpty();
+    String restart = mayLose && violation.afterRestart() ? RESTART : "";
+    return ((violation.leaderChanged() ? FAILOVER : "") + " " + restart).strip();
+  }
+
+  /** Clients wait for a majority of the endpoints, as they do on nodes that Assay starts. */
+  @Override
+  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+    RunningRedis found = new RunningRedis(cluster);
+    found.check();
+    running = found;
+    awaited = cluster.nodes().size() / 2;
+    return this;
   }
 
   /** Both write down in their files who the master is, so these are written once. */
@@ -167,7 +192,10 @@ public final class RedisSystem extends InstalledSystem {
 
   @Override
   public NodeStatus statusOf(String host, int port) {
-    try (Jedis server = RedisClient.connect(new HostAndPort(host, port), STATUS_MILLIS)) {
+    RunningRedis outside = running;
+    ClientSecurity security = outside == null ? ClientSecurity.NONE : outside.cluster().security();
+    try (Jedis server =
+        RedisClient.connect(new HostAndPort(host, port), STATUS_MILLIS, security, host)) {
       String said = server.info("replication");
       String mode =
           said.contains("role:master")
@@ -182,17 +210,21 @@ public final class RedisSystem extends InstalledSystem {
   /** A client works with the master that its node's Sentinels have last named to that node. */
   @Override
   protected OperationClient open(String node, Function<String, String> address) throws IOException {
+    RunningRedis outside = running;
+    if (outside != null) {
+      String master = outside.master(node, address);
+      HostAndPort at = HostAndPort.from(address.apply(master));
+      return new RedisClient(outside.connect(master, at, RedisClient.MILLIS), awaited);
+    }
     List<Object> role;
-    try (Jedis own =
-        RedisClient.connect(HostAndPort.from(address.apply(node)), RedisClient.MILLIS)) {
+    try (Jedis own = RedisClient.connect(address.apply(node))) {
       role = own.role();
     }
     String master = role.getFirst().equals("master") ? node : nodes.get(role.get(1).toString());
     if (master == null) {
-      throw new IOException(
-          node + " is a replica: of a cluster that runs already, name the master alone");
+      throw new IOException(node + " is a replica of a master that is not known");
     }
-    return new RedisClient(address.apply(master), awaited);
+    return new RedisClient(RedisClient.connect(address.apply(master)), awaited);
   }
 
   private static String commonLines(String host, String announced) {

@@ -3,6 +3,7 @@ package dev.assay.systems.zookeeper;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.Violation;
 import dev.assay.systems.zookeeper.client.ServerJvm;
 import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
@@ -111,22 +112,31 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   }
 
   @Override
-  public Map<String, String> knownHoles() {
-    String unsynced =
-        "ZooKeeper does not sync the snapshot that it writes when it begins to serve. After a loss"
-            + " of power it may have entries in its log and an empty snapshot, and then it does not"
-            + " start: No snapshot found, but there are log entries (see ZOOKEEPER-3056). After a"
-            + " disk that was read-only it may not start either: it had accepted an epoch and could"
-            + " not write it (The current epoch is older than the last zxid). After a write that"
-            + " failed its log may have a gap: Committed proposal cached out of order.";
-    return Map.of(
-        "survives",
-        unsynced,
-        "recovers",
-        unsynced,
-        "linearizable",
-        "ZooKeeper's sync is no quorum operation (ZOOKEEPER-1675): a leader that was replaced and"
-            + " has not noticed answers it from what it has, so that sync + read may be stale.");
+  public String knownCause(Violation violation) {
+    if (violation.of("linearizable") && violation.mayBeReadFromOldLeader()) {
+      return "ZooKeeper's sync is not a quorum operation (ZOOKEEPER-1675): a replaced leader that"
+                 + " has not noticed answers from its own data, so sync + read may be stale.";
+    }
+    if (!violation.of("survives", "recovers")) {
+      return "";
+    }
+    List<String> causes = new ArrayList<>();
+    if (violation.after("power-loss")) {
+      causes.add(
+          "ZooKeeper does not sync the snapshot that it writes when it begins to serve, so after a"
+              + " power loss it may not start: No snapshot found, but there are log entries (see"
+              + " ZOOKEEPER-3056).");
+    }
+    if (violation.after("disk-readonly")) {
+      causes.add(
+          "A node that could not write an epoch to a read-only disk may not start: The current"
+              + " epoch is older than the last zxid.");
+    }
+    if (violation.after("disk-error", "disk-full", "disk-readonly")) {
+      causes.add(
+          "A failed write may leave a gap in the log: Committed proposal cached out of order.");
+    }
+    return String.join(" ", causes);
   }
 
   @Override

@@ -1,0 +1,203 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cluster.Ports;
+import dev.assay.cluster.linux.Program;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Fault commands, TLS and credentials on real servers; ssh, docker and kubectl are stand-ins. */
+class RunningClustersIT {
+  private static final Path SCRIPTS = Path.of("src/test/resources/servers").toAbsolutePath();
+  private static final String HOSTS = "source \"$SCRIPTS/stand-in-hosts.sh\"\n";
+  private static final String SECRET = "s3cr3t-of-the-test";
+
+  @TempDir private Path folder;
+
+  /**
+   * Runs a bash script with {@code assay} on the path and six free ports, and returns its output.
+   */
+  private String run(int exitCode, String script) throws IOException, InterruptedException {
+    Path checkout = Checkout.create(folder.toRealPath().resolve("checkout")).folder();
+    StringJoiner ports = new StringJoiner(" ");
+    try (Ports free = Ports.anywhere()) {
+      for (int i = 0; i < 6; i++) {
+        ports.add(Integer.toString(free.take()));
+      }
+    }
+    Files.writeString(folder.resolve("script"), script);
+    Map<String, String> environment =
+        Map.of(
+            "PATH",
+            checkout + ":/usr/bin:" + System.getenv("PATH"),
+            "SCRIPTS",
+            SCRIPTS.toString(),
+            "PORTS",
+            ports.toString(),
+            "SECRET",
+            SECRET);
+    Checkout.Said said = Checkout.type(folder, "bash script", environment);
+    assertThat(said.exitCode()).as(said.text()).isEqualTo(exitCode);
+    return said.text();
+  }
+
+  private static void need(String... programs) {
+    for (String program : programs) {
+      assumeTrue(Program.isThere(program), program + " is not installed");
+    }
+  }
+
+  /** Asserts that one member is down and that the last lines name it, and returns its name. */
+  private String theOnlyDeadMember(String output) throws IOException {
+    List<String> down = Files.readAllLines(folder.resolve("down"));
+    assertThat(down).as(output).hasSize(1);
+    List<String> lines = output.lines().toList();
+    assertThat(lines.get(lines.size() - 2))
+        .matches(
+            "STILL BROKEN: n. \\(%s\\) after kill: .*Access denied.*".formatted(down.getFirst()));
+    assertThat(lines.getLast())
+        .contains("to heal it: ssh -o BatchMode=yes %s systemctl start".formatted(down.getFirst()));
+    return down.getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill-leader", "rolling-restart"})
+  @Tag("runs")
+  void aFailedHealLeavesOnlyItsOwnNodeDownAndNamesIt(String fault) throws Exception {
+    need("etcd");
+    String output =
+        run(
+            2,
+            HOSTS
+                + """
+                touch refuse
+                assay run "${cluster[@]}" --workload register,set --faults %s --time-limit 20s ||
+                  { code=$?; list_down; exit $code; }
+                """
+                    .formatted(fault));
+    String member = theOnlyDeadMember(output);
+    assertThat(output).contains("no further fault was started");
+    assertThat(output.substring(output.indexOf("(not healed)"))).doesNotContain("faults: none");
+    assertThat(folder.resolve("results/latest/report.html"))
+        .content()
+        .containsSubsequence("Still broken:", member + " systemctl start", "id=\"verdict-word\"");
+    assertThat(folder.resolve("results/latest/summary.md")).content().contains("Still broken:");
+  }
+
+  @Test
+  @Tag("runs")
+  void whatIsStillBrokenIsListedAfterCtrlC() throws Exception {
+    need("etcd");
+    String output =
+        run(
+            130,
+            HOSTS
+                + """
+                touch refuse
+                set -m
+                assay run "${cluster[@]}" --faults kill-leader --time-limit 60s &
+                set +m
+                timeout 100 sh -c 'while alive h0 && alive h1 && alive h2; do sleep 0.05; done'
+                kill -INT $!
+                wait $! || { code=$?; list_down; exit $code; }
+                """);
+    assertThat(folder.resolve("results/latest/still-broken.json"))
+        .content()
+        .contains(theOnlyDeadMember(output));
+  }
+
+  @Test
+  @Tag("outside")
+  void aKillThatSystemdUndoesAtOnceIsProvenByTheNewPid() throws Exception {
+    need("etcd");
+    String script =
+        "touch supervised; assay run \"${cluster[@]}\" --faults kill-leader --time-limit 4s";
+    assertThat(run(0, HOSTS + script)).doesNotContain("STILL BROKEN");
+    assertThat(folder.resolve("results/latest/history.jsonl"))
+        .content()
+        .contains("was restarted at once");
+  }
+
+  /** The stand-in answers as a healthy host does, except for the pattern of each row. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ssh:java | *ppid*) echo 7 1 S; echo 9 1 S;; | exactly one process named java
+          ssh:etcd | *'pkill -0'*) exit 1;;           | may not signal etcd
+          ssh:etcd | *is-active*) exit 3;;            | unit etcd is not active
+          ssh:etcd | *'systemctl start'*) exit 4;;    | `systemctl start etcd` fails
+          ssh:etcd | *) exit 255;;                    | stop.proof must exit with 1
+          docker   | *AutoRemove*) echo true;;        | --rm
+          kubectl  | *owner*) echo ReplicaSet;;       | StatefulSet
+          """)
+  @Tag("runs")
+  void commandsThatWouldDoDamageAreRefusedBeforeTheFirstFault(String set, String answer, String why)
+      throws Exception {
+    try (ServerSocket node = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      String script =
+          """
+          mkdir bin
+          cat >bin/stand-in <<'END'
+          #!/bin/sh
+          echo "$*" >>calls
+          case $* in %s
+            *ppid*) echo 7 1 S; echo 8 7 S;; *'! ps'*) exit 1;;
+            *Running*) echo true;; *Ready*) echo True;;
+          esac
+          END
+          chmod +x bin/stand-in
+          for name in ssh docker kubectl; do ln -s stand-in bin/$name; done
+          PATH=$PWD/bin:$PATH assay run --endpoints 127.0.0.1:%d --fault-set %s --faults stop
+          """
+              .formatted(answer, node.getLocalPort(), set);
+      assertThat(run(ExitCode.ENVIRONMENT, script)).hasLineCount(1).contains(why);
+    }
+    assertThat(folder.resolve("calls")).content().doesNotContain("-TERM", "stop", "delete");
+  }
+
+  @Test
+  @Tag("outside")
+  void clientsFollowAFailoverOfRedis() throws Exception {
+    need("redis-server", "redis-cli");
+    assertThat(run(0, "source \"$SCRIPTS/redis-failover.sh\""))
+        .contains("all its replicas", "master alone: 64")
+        .containsPattern("recovers +valid");
+    assertThat(folder.resolve("promoted")).isNotEmptyFile();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, etcd", "nats, nats-server", "redis, redis-server"})
+  @Tag("outside")
+  void tlsAndAPasswordAreUsedVerifiedAndNeverRecorded(String system, String program)
+      throws Exception {
+    need("openssl", "curl", program);
+    assertThat(run(0, "source \"$SCRIPTS/secured.sh\"; secured_" + system))
+        .contains("leaders: 1", "password: 75", "authority: 75", "host: 75")
+        .doesNotContain(SECRET);
+    try (Stream<Path> files = Files.walk(folder.resolve("results"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+            .as("%s", file)
+            .doesNotContain(SECRET, "PRIVATE KEY");
+      }
+    }
+  }
+}

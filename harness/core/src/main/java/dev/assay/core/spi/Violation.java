@@ -1,0 +1,65 @@
+package dev.assay.core.spi;
+
+import dev.assay.checker.verdict.Guarantee;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * An invalid guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
+ *
+ * @param version as for {@link SystemUnderTest#knownHoles(String)}
+ * @param settings the nodes' settings
+ * @param nodes how many nodes the cluster has
+ * @param faults the kinds of fault that began before the end of the guarantee's evidence
+ * @param leaderChanged whether the run saw more than one leader or epoch
+ */
+public record Violation(
+    Guarantee guarantee,
+    String version,
+    Map<String, String> settings,
+    int nodes,
+    Set<String> faults,
+    boolean leaderChanged) {
+  /** The kinds of fault that only end a process and start it again. */
+  private static final Set<String> RESTARTS =
+      Set.of(
+          "kill",
+          "kill-leader",
+          "kill-all",
+          "restart",
+          "stop",
+          "rolling-restart",
+          "core",
+          "power-loss",
+          "upgrade",
+          "bit-flip",
+          "truncate");
+
+  public Violation {
+    settings = Map.copyOf(settings);
+    faults = Set.copyOf(faults);
+  }
+
+  /** Whether the guarantee has one of these names. */
+  public boolean of(String... names) {
+    return Arrays.asList(names).contains(guarantee.name());
+  }
+
+  /** Whether a fault of one of these kinds came before it. */
+  public boolean after(String... kinds) {
+    return Arrays.stream(kinds).anyMatch(faults::contains);
+  }
+
+  /** Whether a fault restarted a node before it. */
+  public boolean afterRestart() {
+    return faults.stream().anyMatch(RESTARTS::contains);
+  }
+
+  /** Whether the evidence has a read, and a replaced leader may have been running to answer it. */
+  public boolean mayBeReadFromOldLeader() {
+    return leaderChanged
+        && (faults.isEmpty() || !RESTARTS.containsAll(faults))
+        && guarantee.evidence().stream().anyMatch(entry -> entry.f().equals("read"));
+  }
+}
