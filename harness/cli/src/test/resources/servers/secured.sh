@@ -73,4 +73,6 @@ secured_redis() {
     --tls-cert-file server.pem --tls-key-file server.key --tls-ca-cert-file ca.pem \
     --user default off --user tester on ">$SECRET" '~*' +@all
   try redis pkcs8
+  assay run --system redis --endpoints "localhost:${ports[0]}" --connect cert=ec.pem --connect key=pkcs8.key 2>&1 |
+    grep 'is not the key of'
 }

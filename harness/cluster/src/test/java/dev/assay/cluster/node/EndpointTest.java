@@ -7,13 +7,20 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.process.FakeSystem;
 import dev.assay.cluster.reaper.Reaper;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.StillBroken;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +45,45 @@ class EndpointTest {
     }
     assertThat(Reaper.lives(run)).isFalse();
     assertThat(run).isEmptyDirectory();
+  }
+
+  @Test
+  void aForwarderThatHangsUpAfterARestartIsAFailedHeal(@TempDir Path run) throws Exception {
+    FaultCommands commands =
+        new FaultCommands(
+            Map.of(
+                "kill", "touch {node}", "kill.heal", "rm {node}", "kill.proof", "test -e {node}"));
+    FaultAction kill = new FaultAction(1, ActionKind.KILL, List.of("n1"), List.of(), Map.of());
+    List<StillBroken> left = new ArrayList<>();
+    try (ServerSocket forwarder = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
+        EndpointCluster cluster =
+            EndpointCluster.open(
+                new FakeSystem(),
+                List.of(new Endpoint("127.0.0.1", forwarder.getLocalPort())),
+                run,
+                commands,
+                List.of(run.resolve("pod").toString()),
+                Duration.ofSeconds(2),
+                left::addAll)) {
+      Thread.ofPlatform().daemon().start(() -> hangUp(forwarder));
+      CompletableFuture<Evidence> healed = new CompletableFuture<>();
+      cluster.inject(kill, _ -> cluster.heal(kill, healed::complete));
+      assertThat(healed.get(1, TimeUnit.MINUTES).proof()).contains("hangs up at once");
+      CompletableFuture<Evidence> next = new CompletableFuture<>();
+      cluster.inject(kill, next::complete);
+      assertThat(next.get(1, TimeUnit.MINUTES).proof()).contains("an earlier heal failed");
+    }
+    assertThat(left).extracting(StillBroken::node).containsExactly("n1");
+  }
+
+  private static void hangUp(ServerSocket forwarder) {
+    try {
+      while (true) {
+        forwarder.accept().close();
+      }
+    } catch (IOException _) {
+      // The test has ended.
+    }
   }
 
   @Test

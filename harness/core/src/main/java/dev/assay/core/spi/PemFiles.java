@@ -11,6 +11,7 @@ import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -68,11 +69,30 @@ final class PemFiles {
     if (!certFile.isEmpty()) {
       List<Certificate> chain = certificates("cert", certFile);
       PrivateKey key = key(keyFile, chain.getFirst().getPublicKey());
+      requirePair(key, chain.getFirst().getPublicKey());
       store.setKeyEntry("client", key, new char[0], chain.toArray(Certificate[]::new));
     }
     KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
     keys.init(store, new char[0]);
     return keys;
+  }
+
+  /** A server would only hang up on a key that is not the certificate's. */
+  private static void requirePair(PrivateKey key, PublicKey certified)
+      throws GeneralSecurityException {
+    Signature signature =
+        Signature.getInstance(
+            switch (key.getAlgorithm()) {
+              case "RSA" -> "SHA256withRSA";
+              case "EC" -> "SHA256withECDSA";
+              default -> key.getAlgorithm();
+            });
+    signature.initSign(key);
+    byte[] signed = signature.sign();
+    signature.initVerify(certified);
+    if (!signature.verify(signed)) {
+      throw new IllegalArgumentException("--connect key is not the key of --connect cert");
+    }
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

@@ -33,7 +33,7 @@ final class Attachment {
   private static final Logger TRANSPORT = Logger.getLogger("io.grpc");
 
   static {
-    TRANSPORT.setLevel(Level.WARNING);
+    quietTransport();
   }
 
   private static final long NO_LEASE = 0;
@@ -66,6 +66,10 @@ final class Attachment {
     this.timeToLiveSeconds = Math.max(1, Math.ceilDiv(timeoutMillis, 1_000));
     this.listener = listener;
     this.watching = new SessionWatches(listener, later);
+  }
+
+  static void quietTransport() {
+    TRANSPORT.setLevel(Level.WARNING);
   }
 
   String session() {

@@ -275,7 +275,7 @@ public final class EtcdSystem implements SystemUnderTest {
         node ->
             members == null
                 ? Client.builder().endpoints("http://" + address.apply(node))
-                : members.client(members.cluster().host(node), address.apply(node));
+                : members.client(node, address.apply(node));
     return node -> EtcdSession.open(clients, node, timeoutMillis);
   }
 

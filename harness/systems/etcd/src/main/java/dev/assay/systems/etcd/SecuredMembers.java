@@ -1,96 +1,161 @@
 package dev.assay.systems.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.RunningCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
-import io.etcd.jetcd.common.exception.EtcdException;
-import io.etcd.jetcd.maintenance.StatusResponse;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a running cluster with TLS or credentials. Their status is asked over gRPC,
  * because etcd's JSON gateway refuses client certificates once authentication is enabled.
  */
-record SecuredMembers(RunningCluster cluster) {
-  private static final AnswerTimeout LOGIN = new AnswerTimeout(10_000);
-  private static final AnswerTimeout STATUS = new AnswerTimeout(1_500);
+final class SecuredMembers {
+  private static final Duration LOGIN = Duration.ofSeconds(10);
+  private static final Duration STATUS = Duration.ofMillis(1_500);
+  private static final Metadata.Key<String> TOKEN =
+      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Logs in to every member. */
+  /** How etcd refuses a missing or expired token. */
+  private static final Set<Status.Code> NOT_LOGGED_IN =
+      Set.of(Status.Code.UNAUTHENTICATED, Status.Code.INVALID_ARGUMENT);
+
+  private final RunningCluster cluster;
+  private final ClientSecurity security;
+  private final @Nullable SslContext tls;
+
+  /** Reused, because each login costs the cluster a password hash and a log entry. */
+  private volatile String token = "";
+
+  SecuredMembers(RunningCluster cluster) throws IOException {
+    Attachment.quietTransport();
+    this.cluster = cluster;
+    this.security = cluster.security();
+    ClientSecurity.Tls given = security.tls().orElse(null);
+    this.tls =
+        given == null
+            ? null
+            : GrpcSslContexts.forClient()
+                .trustManager(given.trust())
+                .keyManager(given.keys())
+                .build();
+  }
+
+  /** Logs in to every member, and reads a key. */
   void check() throws IOException {
-    ClientSecurity security = cluster.security();
     if (security.user().isEmpty() && !security.password().isEmpty()) {
       throw new IllegalArgumentException("etcd needs --connect user=NAME with a password");
     }
+    RangeRequest read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/assay")).build();
     for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {
-      String host = cluster.host(node.getKey());
-      try (Client client = client(host, address(host, node.getValue().getPort())).build()) {
-        var _ = LOGIN.await(client.getKVClient().get(bytes("/assay")));
-      } catch (ExecutionException | TimeoutException | EtcdException | StatusRuntimeException e) {
+      ManagedChannel channel = channel(cluster.host(node.getKey()), node.getValue().getPort());
+      try {
+        logIn(channel, LOGIN);
+        var _ = KVGrpc.newBlockingStub(withToken(channel)).withDeadlineAfter(LOGIN).range(read);
+      } catch (StatusRuntimeException e) {
         throw cluster.refused(node.getKey(), e);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted");
+      } finally {
+        channel.shutdownNow();
       }
     }
   }
 
-  /** A client that connects to the address, and verifies the certificate for the host. */
-  ClientBuilder client(String host, String address) {
-    ClientSecurity security = cluster.security();
+  /** A client that connects to the address, and verifies the certificate for the node's host. */
+  ClientBuilder client(String node, String address) {
     ClientBuilder client =
-        Client.builder().endpoints(url(address)).retryMaxAttempts(0).waitForReady(false);
+        Client.builder().endpoints((tls == null ? "http://" : "https://") + address);
     if (!security.user().isEmpty()) {
       client.user(bytes(security.user())).password(bytes(security.password()));
     }
-    if (security.tls().isEmpty()) {
-      return client;
-    }
-    ClientSecurity.Tls tls = security.tls().get();
-    try {
-      return client
-          .authority(bracketed(host))
-          .sslContext(context -> context.trustManager(tls.trust()).keyManager(tls.keys()));
-    } catch (SSLException e) {
-      throw new IllegalArgumentException("--connect: TLS cannot be set up: " + e.getMessage(), e);
-    }
+    return tls == null ? client : client.authority(bracketed(cluster.host(node))).sslContext(tls);
   }
 
   NodeStatus status(String host, int port) {
-    String address = address(host, port);
-    try (Client client = client(host, address).build()) {
-      StatusResponse status =
-          STATUS.await(client.getMaintenanceClient().statusMember(url(address)));
-      long leader = status.getLeader();
-      String mode =
-          leader == 0
-              ? "looking"
-              : leader == status.getHeader().getMemberId() ? "leader" : "follower";
-      return new NodeStatus(true, mode, status.getRaftTerm(), status.getVersion());
-    } catch (ExecutionException | TimeoutException | EtcdException | StatusRuntimeException e) {
-      return new NodeStatus(false, "", -1, e.toString());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return new NodeStatus(false, "", -1, "interrupted");
+    ManagedChannel channel = channel(host, port);
+    try {
+      try {
+        return status(channel);
+      } catch (StatusRuntimeException e) {
+        if (!NOT_LOGGED_IN.contains(e.getStatus().getCode())) {
+          throw e;
+        }
+        logIn(channel, STATUS);
+        return status(channel);
+      }
+    } catch (StatusRuntimeException e) {
+      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+    } finally {
+      channel.shutdownNow();
     }
   }
 
-  private String url(String address) {
-    return (cluster.security().tls().isPresent() ? "https://" : "http://") + address;
+  private NodeStatus status(Channel channel) {
+    StatusResponse status =
+        MaintenanceGrpc.newBlockingStub(withToken(channel))
+            .withDeadlineAfter(STATUS)
+            .status(StatusRequest.getDefaultInstance());
+    long leader = status.getLeader();
+    String mode =
+        leader == 0
+            ? "looking"
+            : leader == status.getHeader().getMemberId() ? "leader" : "follower";
+    return new NodeStatus(true, mode, status.getRaftTerm(), status.getVersion());
   }
 
-  private static String address(String host, int port) {
-    return bracketed(host) + ":" + port;
+  private void logIn(Channel channel, Duration limit) {
+    if (!security.user().isEmpty()) {
+      AuthenticateRequest request =
+          AuthenticateRequest.newBuilder()
+              .setName(security.user())
+              .setPassword(security.password())
+              .build();
+      token =
+          AuthGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(limit)
+              .authenticate(request)
+              .getToken();
+    }
+  }
+
+  private Channel withToken(Channel channel) {
+    Metadata headers = new Metadata();
+    if (!token.isEmpty()) {
+      headers.put(TOKEN, token);
+    }
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  private ManagedChannel channel(String host, int port) {
+    NettyChannelBuilder channel =
+        NettyChannelBuilder.forAddress(host, port).proxyDetector(_ -> null);
+    return (tls == null ? channel.usePlaintext() : channel.sslContext(tls)).build();
   }
 
   private static String bracketed(String host) {
