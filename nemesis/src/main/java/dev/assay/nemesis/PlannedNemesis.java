@@ -217,17 +217,24 @@ public final class PlannedNemesis implements Nemesis {
   }
 
   /**
-   * A reset needs connections that it can reset, and right now there may be none, say while the
-   * node comes up again; damage needs a file. It is tried again, as a part of the same fault. Links
-   * are mended before, since their proof compares with what they were like.
+   * Retries a fault that was not proven, as part of the same fault. A reset needs connections and
+   * damage needs a file, which a starting node may not have yet. A cut of idle links, such as those
+   * between followers, moves to other links. Links are healed first, since their proof compares
+   * with their earlier state.
    */
   private boolean injectAgain(Active begun, FaultAction action, Evidence evidence) {
+    Object idle = evidence.details().get(Events.IDLE);
+    boolean futile = Events.IDLE_ALL.equals(idle) || evidence.details().containsKey(Events.BYPASS);
     boolean again =
-        !evidence.proven() && !begun.ending && ++begun.attempts < begun.kind.mostAttempts();
+        !evidence.proven()
+            && !futile
+            && !begun.ending
+            && ++begun.attempts < begun.kind.mostAttempts();
     if (again) {
       begun.failed = evidence;
+      FaultAction retry = idle == null ? action : elsewhere(begun, action);
       Runnable next =
-          () -> driver.at(driver.now() + ATTEMPT_PAUSE_NANOS, () -> injectOnceMore(begun, action));
+          () -> driver.at(driver.now() + ATTEMPT_PAUSE_NANOS, () -> injectOnceMore(begun, retry));
       if (begun.kind.worsensLinks()) {
         cluster.heal(action, _ -> driver.post(next));
       } else {
@@ -237,8 +244,18 @@ public final class PlannedNemesis implements Nemesis {
     return again;
   }
 
+  /** The same cut with the nodes shifted by one place, unless it is aimed at a role. */
+  private FaultAction elsewhere(Active begun, FaultAction action) {
+    if (begun.kind.hitsLeader()) {
+      return action;
+    }
+    begun.cast = Targets.rotated(begun.cast, cluster.nodes());
+    return Targets.resolve(begun.cast, begun.kind, cluster.nodes(), cluster.reachesPeers(), "");
+  }
+
   private void injectOnceMore(Active begun, FaultAction action) {
     if (!begun.ending) {
+      begun.action = action;
       cluster.inject(action, evidence -> driver.post(() -> injected(begun, action, evidence)));
     }
   }

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which kinds of fault a run on a real cluster has, when there are more than it has time for. Those
  * that are asked for by name are all among them; of groups the seed takes some, so that runs of
- * many seeds have them all. One takes the leader's office away, if any can.
+ * many seeds have them all. One of them removes the leader if any can, or else a minority.
  */
 public final class Shortlist {
   private Shortlist() {}
@@ -32,15 +34,22 @@ public final class Shortlist {
     others.removeAll(chosen);
     Collections.sort(others);
     Collections.shuffle(others, Random.from(new Seed(seed).fork("shortlist").random()));
-    if (chosen.stream().noneMatch(Shortlist::hitsLeader)) {
+    boolean leader =
+        Stream.concat(chosen.stream(), others.stream()).anyMatch(Shortlist::hitsLeader);
+    Predicate<String> needed = leader ? Shortlist::hitsLeader : Shortlist::removesMinority;
+    if (chosen.stream().noneMatch(needed)) {
       others.stream()
-          .filter(Shortlist::hitsLeader)
+          .filter(needed)
           .findFirst()
-          .ifPresent(leaders -> Collections.swap(others, 0, others.indexOf(leaders)));
+          .ifPresent(first -> Collections.swap(others, 0, others.indexOf(first)));
     }
     long room = Math.max(0, Schedule.turns(timeLimit) - chosen.size());
     others.stream().limit(room).forEach(chosen::add);
     return List.copyOf(chosen);
+  }
+
+  private static boolean removesMinority(String kind) {
+    return Kind.of(kind).filter(MinorityFaults.REMOVING::contains).isPresent();
   }
 
   private static boolean hitsLeader(String kind) {

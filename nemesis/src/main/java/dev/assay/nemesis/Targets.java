@@ -5,6 +5,7 @@ import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.nemesis.ReplayPlan.ReplayedMoment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,6 +71,15 @@ final class Targets {
           action(fault, kind, hit, List.of());
       case CLOCK_JUMP, CLOCK_SKEW, CLOCK_DRIFT -> action(fault, kind, hit, List.of());
     };
+  }
+
+  /** The fault with its order of nodes shifted by one place. */
+  static PlannedFault rotated(PlannedFault fault, List<String> nodes) {
+    List<String> order = new ArrayList<>(order(fault, nodes));
+    Collections.rotate(order, -1);
+    Map<String, Object> parameters = new TreeMap<>(fault.parameters());
+    parameters.put(Parameters.ORDER, List.copyOf(order));
+    return fault.with(parameters);
   }
 
   /** Those of an action's nodes that come back at once, after a loss of power. */

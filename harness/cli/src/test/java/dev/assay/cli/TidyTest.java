@@ -46,6 +46,7 @@ final class TidyTest {
           "dev.assay.cluster.Deadline", "the pause between two looks at a state",
           "dev.assay.cluster.proxy.Pump", "the delay of a link, which is time and nothing else",
           "dev.assay.server.runtime.NodeLoop", "a rest, whose use is that no signal ends it",
+          "dev.assay.cluster.fault.ProxyBypass", "the interval between two samples of sockets",
           "dev.assay.cluster.fault.Pause", "what the dice put between two faults of a test",
           "dev.assay.cluster.process.FakeServer", "a server's traffic, one byte every 20 ms");
 

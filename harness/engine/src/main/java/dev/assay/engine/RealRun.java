@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
@@ -15,6 +16,7 @@ import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.HistorySink;
@@ -33,6 +35,7 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.system.KnownHoles;
@@ -42,6 +45,7 @@ import dev.assay.lab.FaultPlans;
 import dev.assay.lab.RingRuns;
 import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.nemesis.StepwiseNemesis;
 import dev.assay.report.history.RunProgress;
@@ -50,6 +54,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -128,7 +133,7 @@ public final class RealRun {
     }
     listener.logTo(files.log());
     try {
-      drive(system, files, plan, clock);
+      recordAdded(drive(system, files, plan, clock), files, described);
       files.requireWritable();
       return judged(system, files, described, watch);
     } catch (InterruptedRunException asked) {
@@ -136,6 +141,17 @@ public final class RealRun {
     } catch (IOException | RuntimeException failed) {
       files.requireWritable();
       throw failed;
+    }
+  }
+
+  /** Appends faults to the plan in run.json, so that --from and shrink see them. */
+  private static void recordAdded(List<PlannedFault> added, RunFiles files, RunDescription run) {
+    if (!added.isEmpty()) {
+      List<PlannedFault> all = Stream.concat(run.plan().stream(), added.stream()).toList();
+      RunSpecJson.write(
+          files.run(),
+          new RunDescription(
+              run.spec(), run.faultWords(), run.started(), run.versions(), all, run.unavailable()));
     }
   }
 
@@ -198,7 +214,8 @@ public final class RealRun {
         : system.version(settings);
   }
 
-  private void drive(
+  /** Returns the faults that were added to the plan to test failover. */
+  private List<PlannedFault> drive(
       SystemUnderTest system, RunFiles files, List<PlannedFault> plan, Stopwatch clock)
       throws IOException, InterruptedException {
     String scope = scope(files);
@@ -211,7 +228,8 @@ public final class RealRun {
             new RealTimeDriver(clock.beganNanos(), crashed::completeExceptionally);
         RealCluster cluster = open(system, files)) {
       CompletableFuture<Guarantee> broken = new CompletableFuture<>();
-      ClientLines lines = new ClientLines(progress.before(watched(writer, broken)), driver);
+      ClientLines lines =
+          new ClientLines(progress.before(warning(watched(writer, broken))), driver);
       Cluster faulty = RingMover.around(cluster, driver, spec.settings());
       Runner runner =
           new Runner(
@@ -220,22 +238,50 @@ public final class RealRun {
                   plan,
                   driver,
                   faulty,
-                  PlanStep.isStepwise(plan)
-                      ? new StepwiseNemesis(faulty, driver)
-                      : new PlannedNemesis(faulty, driver, lines),
+                  nemesis(plan, faulty, driver, lines),
                   workload,
                   clients(system, workload, cluster, scope),
                   lines),
-              settings(system));
+              settings(system),
+              failoverFaults(plan));
       CompletableFuture<RunCompletion> started = runner.start();
       interruption.then(runner::cancel);
       var _ = broken.thenRun(runner::enough);
-      RunCompletion end = await(started.applyToEither(crashed, same -> same));
+      RunCompletion end = await(started.applyToEither(crashed, same -> same), runner);
       requireRun(end, files);
       if (listener.keep() && end instanceof RunCompletion.Completed) {
         stayUp(cluster, interruption);
       }
+      return runner.addedFaults();
     }
+  }
+
+  private static Nemesis nemesis(
+      List<PlannedFault> plan, Cluster cluster, RealTimeDriver driver, ClientLines lines) {
+    return PlanStep.isStepwise(plan)
+        ? new StepwiseNemesis(cluster, driver)
+        : new PlannedNemesis(cluster, driver, lines);
+  }
+
+  private @Nullable FailoverFaults failoverFaults(List<PlannedFault> plan) {
+    if (PlanStep.isStepwise(plan)) {
+      return null;
+    }
+    return chosen.plan() != null
+        ? MinorityFaults.NONE
+        : MinorityFaults.of(
+            spec.faults(),
+            FaultPlans.nodes(spec.nodes()),
+            Duration.ofMillis(spec.timeLimitMillis()));
+  }
+
+  /** Reports at once, and only once, that link faults miss the servers' traffic. */
+  private HistorySink warning(HistorySink sink) {
+    Set<String> reported = new HashSet<>();
+    return entry -> {
+      sink.append(entry);
+      MissedTraffic.in(entry).filter(reported::add).ifPresent(listener::tell);
+    };
   }
 
   /** The run, with the consistency that its transactions are held to if it has any. */
@@ -355,11 +401,13 @@ public final class RealRun {
     return Math.min(MOST_TIMES * spec.timeLimitMillis(), MOST_GRACE.toMillis());
   }
 
-  private RunCompletion await(CompletableFuture<RunCompletion> end)
+  private RunCompletion await(CompletableFuture<RunCompletion> end, Runner runner)
       throws IOException, InterruptedException {
     try (ProgressLines.Ticker _ = progress.tick(listener)) {
       long limit =
-          spec.timeLimitMillis() + graceMillis() + ALLOWANCE.plus(outside.commandTime()).toMillis();
+          spec.timeLimitMillis()
+              + runner.mostOvertimeNanos() / 1_000_000
+              + ALLOWANCE.plus(outside.commandTime()).toMillis();
       return end.get(limit, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof OutputException full) {

@@ -21,7 +21,12 @@ final class FailoverIT {
 
   /** Run by the tests below, and by nobody else. */
   static final class Examples {
-    @AssayTest(server = ForwardingStore.class, nodes = 3, faults = "kill", seeds = 7)
+    @AssayTest(
+        server = ForwardingStore.class,
+        nodes = 3,
+        faults = "kill",
+        timeLimit = "3s",
+        seeds = 7)
     void forwards() {}
 
     @AssayTest(server = Honest.class, nodes = 3, faults = "kill", timeLimit = "5s", seeds = 7)
@@ -31,7 +36,7 @@ final class FailoverIT {
           .extracting(Guarantee::reason)
           .singleElement()
           .asString()
-          .startsWith("The system promises no failover");
+          .startsWith("Not tested: the system declares no failover");
     }
   }
 

@@ -3,7 +3,6 @@ package dev.assay.lab;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.nemesis.EachAlone;
 import dev.assay.nemesis.Kind;
 import dev.assay.nemesis.Schedule;
 import dev.assay.simulator.Ensemble;
@@ -29,7 +28,7 @@ public final class FaultPlans {
     if (spec.cluster().equals("sim")) {
       return of(spec);
     }
-    return EachAlone.draw(
+    return Schedule.inTurns(
         spec.faults(),
         nodes(spec.nodes()),
         Duration.ofMillis(spec.timeLimitMillis()),

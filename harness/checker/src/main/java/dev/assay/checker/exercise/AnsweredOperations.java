@@ -37,12 +37,14 @@ record AnsweredOperations(
           "closed");
 
   static AnsweredOperations of(List<Entry> history) {
-    boolean registers =
-        Events.of(history, Events.RUN)
-            .anyMatch(run ->
-                Events.fields(run).get("workload") instanceof String workload
-                    && OF_REGISTERS.contains(workload));
+    boolean registers = Events.of(history, Events.RUN).anyMatch(AnsweredOperations::ofRegisters);
     return new AnsweredOperations(Operations.ofClients(history), AskedNode.of(history), registers);
+  }
+
+  /** Whether the run that this event describes has a workload of registers. */
+  static boolean ofRegisters(Entry run) {
+    return Events.fields(run).get("workload") instanceof String workload
+        && OF_REGISTERS.contains(workload);
   }
 
   /** What clients of these nodes asked for until some time, from the beginning on; in order. */
@@ -65,16 +67,16 @@ record AnsweredOperations(
         .filter(operation -> node.equals(whereabouts.node(operation.invoke())))
         .map(OperationRecord::completion)
         .filter(Objects::nonNull)
-        .filter(this::isAnswer)
+        .filter(completion -> isAnswer(completion, registers))
         .findFirst();
   }
 
   boolean isAnswered(OperationRecord operation) {
     Entry completion = operation.completion();
-    return completion != null && isAnswer(completion);
+    return completion != null && isAnswer(completion, registers);
   }
 
-  private boolean isAnswer(Entry completion) {
+  static boolean isAnswer(Entry completion, boolean registers) {
     String error = completion.error() == null ? "" : completion.error();
     return completion.type() == EntryType.OK
         || (completion.type() == EntryType.FAIL
@@ -110,27 +112,33 @@ record AnsweredOperations(
     private final Map<Actor, String> moved = new HashMap<>();
     private final Map<Long, String> byInvocation = new HashMap<>();
 
-    private AskedNode() {}
-
     static AskedNode of(List<Entry> history) {
       AskedNode whereabouts = new AskedNode();
       history.stream()
           .filter(entry -> entry.actor() instanceof Actor.Client)
-          .forEach(whereabouts::accept);
+          .forEach(entry -> {
+            String node = whereabouts.next(entry);
+            if (node != null) {
+              whereabouts.byInvocation.put(entry.index(), node);
+            }
+          });
       return whereabouts;
     }
 
-    private void accept(Entry entry) {
+    /** Takes a client's next line. Returns the node that it asks, if it is an invocation. */
+    @Nullable String next(Entry entry) {
       if (entry.type() == EntryType.INVOKE) {
-        invoked(entry);
-      } else if (entry.type() == EntryType.EVENT
+        return invoked(entry);
+      }
+      if (entry.type() == EntryType.EVENT
           && entry.f().equals("session")
           && Events.fields(entry).get("node") instanceof String node) {
         moved.put(entry.actor(), node);
       }
+      return null;
     }
 
-    private void invoked(Entry entry) {
+    private @Nullable String invoked(Entry entry) {
       if (entry.f().equals(MOVE) && entry.value() instanceof String target) {
         moved.put(entry.actor(), target);
       }
@@ -143,9 +151,7 @@ record AnsweredOperations(
           }
         }
       }
-      if (node != null) {
-        byInvocation.put(entry.index(), node);
-      }
+      return node;
     }
 
     /**

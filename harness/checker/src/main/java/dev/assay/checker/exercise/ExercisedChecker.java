@@ -14,14 +14,16 @@ import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Guarantee {@code exercised}: every kind of operation that the workload has (the event {@code run}
  * names them), and every one that clients invoked before the final phase, succeeded at least once,
  * every kind of fault that was asked for was proven in effect at least once, and every fault proven
- * in effect was proven healed. It is never invalid: a run that tried nothing says nothing about the
- * system.
+ * in effect was proven healed, and no link fault was bypassed. It is never invalid: a run that
+ * tried nothing says nothing about the system.
  */
 public final class ExercisedChecker implements Checker {
   private static final String NAME = "exercised";
@@ -48,8 +50,9 @@ public final class ExercisedChecker implements Checker {
                 .formatted(fault.proven(), fault.kind(), fault.healed()));
       }
     }
-    if (!gaps.isEmpty()) {
-      return List.of(unknown(gaps));
+    Optional<String> missed = missedTraffic(history, faults);
+    if (!gaps.isEmpty() || missed.isPresent()) {
+      return List.of(unknown(gaps, missed));
     }
     int proven = faults.stream().mapToInt(FaultTally::proven).sum();
     String reason =
@@ -60,19 +63,29 @@ public final class ExercisedChecker implements Checker {
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
   }
 
-  /** The reason names the first gap, the story all of them. */
-  private static Guarantee unknown(List<String> gaps) {
+  /** A bypass spoils the whole run; idle links only if a kind of fault stayed unproven. */
+  private static Optional<String> missedTraffic(List<Entry> history, List<FaultTally> faults) {
+    List<String> unproven =
+        faults.stream().filter(fault -> fault.proven() == 0).map(FaultTally::kind).toList();
+    List<Entry> lines =
+        history.stream().filter(each -> MissedTraffic.in(each).isPresent()).toList();
+    return Stream.concat(
+            lines.stream().filter(line -> Events.fields(line).containsKey(Events.BYPASS)),
+            lines.stream().filter(line -> unproven.contains(line.f())))
+        .findFirst()
+        .flatMap(MissedTraffic::in);
+  }
+
+  /** The reason gives the cause if it is known, or else the first gap; the story lists all gaps. */
+  private static Guarantee unknown(List<String> gaps, Optional<String> missed) {
+    Map<String, Object> details = new TreeMap<>(Map.of("gaps", List.copyOf(gaps)));
+    missed.ifPresent(cause -> details.put(MissedTraffic.DETAIL, cause));
     int more = gaps.size() - 1;
     String reason =
-        more == 0 ? gaps.getFirst() : "%s, and %d more".formatted(gaps.getFirst(), more);
-    return new Guarantee(
-        NAME,
-        Verdict.UNKNOWN,
-        "",
-        Words.sentence(reason),
-        gaps.stream().map(Words::sentence).toList(),
-        List.of(),
-        Map.of("gaps", List.copyOf(gaps)));
+        missed.orElseGet(
+            () -> Words.sentence(gaps.getFirst() + (more == 0 ? "" : ", and " + more + " more")));
+    List<String> story = gaps.stream().map(Words::sentence).toList();
+    return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, story, List.of(), details);
   }
 
   private static List<String> operationGaps(List<Entry> history) {

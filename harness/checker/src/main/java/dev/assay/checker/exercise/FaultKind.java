@@ -60,6 +60,17 @@ public enum FaultKind {
     return word;
   }
 
+  /** Whether the kind with this name acts on the links between nodes. */
+  public static boolean hitsPeerLinks(String word) {
+    return of(word)
+        .filter(kind ->
+            switch (kind) {
+              case DELAY, LOSS, BANDWIDTH, RESET -> true;
+              default -> kind.effect == Effect.CUTS && kind != ISOLATE_CLIENTS;
+            })
+        .isPresent();
+  }
+
   /** Empty for a kind that only another version knows. */
   static Optional<FaultKind> of(String word) {
     return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();

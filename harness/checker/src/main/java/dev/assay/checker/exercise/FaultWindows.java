@@ -28,11 +28,17 @@ public final class FaultWindows {
   private final Spans asked = new Spans();
   private final Spans proven = new Spans();
 
+  /** The proof of a link fault may be withdrawn at its end. */
+  private final Set<Object> unproven = new HashSet<>();
+
   private FaultWindows() {}
 
   /** Reads the windows off the lines of the nemesis. */
   public static FaultWindows of(List<Entry> history) {
     FaultWindows windows = new FaultWindows();
+    RecordedFault.all(history).stream()
+        .filter(fault -> fault.ended != null && fault.proven == null)
+        .forEach(fault -> windows.unproven.add(fault.id()));
     for (Entry entry : history) {
       if (entry.actor() instanceof Actor.Nemesis && entry.type() != EntryType.EVENT) {
         Map<?, ?> fields = Events.fields(entry);
@@ -56,7 +62,7 @@ public final class FaultWindows {
     } else if (!begins) {
       asked.close(fault, entry.index());
       proven.close(fault, entry.index());
-    } else if (Boolean.TRUE.equals(fields.get("proven"))) {
+    } else if (Boolean.TRUE.equals(fields.get("proven")) && !unproven.contains(fault)) {
       proven.open(fault, entry.index());
     } else if (nothingDone(entry)) {
       asked.close(fault, entry.index());

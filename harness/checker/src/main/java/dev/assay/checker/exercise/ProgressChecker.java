@@ -16,13 +16,16 @@ import dev.assay.checker.verdict.KnownThen;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +36,29 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressChecker implements Checker {
   static final String NAME = "progress";
   static final String NOTHING_TO_LOOK_AT =
-      "No fault left a healthy majority alone, so there was nothing to look at.";
+      "Not tested: no fault removed a minority while the majority was healthy.";
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Judging.of(NAME, () -> requireTested(history, judge(history)));
+  }
+
+  /** A run that had to test failover and did not is no pass. */
+  private static Guarantee requireTested(List<Entry> history, Guarantee found) {
+    if (found.verdict() != Verdict.VALID
+        || Events.of(history, Events.RUN)
+            .noneMatch(run -> Events.fields(run).containsKey(Events.FAILOVER_TEST))) {
+      return found;
+    }
+    FailoverCoverage coverage = new FailoverCoverage();
+    history.forEach(coverage::accept);
+    return coverage.untested().isEmpty()
+        ? found
+        : Guarantee.unknown(
+            NAME,
+            ("Failover was not tested: no majority was seen to serve while a proven"
+                    + " fault had removed %s.")
+                .formatted(String.join(" or ", coverage.untested())));
   }
 
   private static Guarantee judge(List<Entry> history) {
@@ -53,12 +74,10 @@ public final class ProgressChecker implements Checker {
     }
     if (failover == 0) {
       return Guarantee.valid(
-          NAME,
-          "The system promises no failover, so nobody looked whether a majority serves alone.",
-          Map.of("failoverMillis", 0L));
+          NAME, "Not tested: the system declares no failover.", Map.of("failoverMillis", 0L));
     }
     return failover < 0
-        ? Guarantee.valid(NAME, NOTHING_TO_LOOK_AT, Map.of())
+        ? Guarantee.valid(NAME, "Not tested: the history declares no failover time.", Map.of())
         : MajorityProgress.judge(history, faults, failover);
   }
 
@@ -245,14 +264,13 @@ public final class ProgressChecker implements Checker {
     private final long failoverNanos;
     private final AnsweredOperations answers;
 
-    /**
-     * The lines from which on a majority was left alone, and those of them after which it served.
-     */
-    private final Set<Long> all = new HashSet<>();
-
+    /** The first lines of the windows in which the majority served. */
     private final Set<Long> served = new HashSet<>();
+
     private long slowest;
-    private long longest;
+
+    /** How long each window lasted, by its first line. */
+    private final Map<Long, Long> lengths = new HashMap<>();
 
     private MajorityProgress(long failoverMillis, AnsweredOperations answers) {
       this.failoverNanos = failoverMillis * NANOS_PER_MILLI;
@@ -275,7 +293,7 @@ public final class ProgressChecker implements Checker {
           return stuck(silence);
         }
       }
-      if (all.isEmpty()) {
+      if (lengths.isEmpty()) {
         return Guarantee.valid(NAME, ProgressChecker.NOTHING_TO_LOOK_AT, Map.of());
       }
       long declared = failoverNanos / NANOS_PER_MILLI;
@@ -286,27 +304,48 @@ public final class ProgressChecker implements Checker {
               "judged",
               (long) served.size(),
               "faults",
-              (long) all.size(),
+              (long) lengths.size(),
               "longestMillis",
-              longest / NANOS_PER_MILLI,
+              Collections.max(lengths.values()) / NANOS_PER_MILLI,
               "failoverMillis",
               declared);
-      String reason =
-          served.isEmpty()
-              ? "No fault left a healthy majority alone for long enough to tell whether it serves:"
-                  + " %d ms at most, and %d ms are declared."
-                      .formatted(longest / NANOS_PER_MILLI, declared)
-              : ("A healthy majority that a fault left alone served within %d ms (%d of %d times),"
-                      + " and %d ms are declared.")
-                  .formatted(slowest / NANOS_PER_MILLI, served.size(), all.size(), declared);
-      return Guarantee.valid(NAME, reason, details);
+      return Guarantee.valid(NAME, reason(declared), details);
+    }
+
+    private String reason(long declared) {
+      List<Long> others =
+          lengths.entrySet().stream()
+              .filter(window -> !served.contains(window.getKey()))
+              .map(window -> window.getValue() / NANOS_PER_MILLI)
+              .toList();
+      String answered =
+          "With a minority removed, the majority served within %d ms (%s; %d ms declared)."
+              .formatted(slowest / NANOS_PER_MILLI, times(served.size()), declared);
+      if (others.isEmpty()) {
+        return answered;
+      }
+      long longest = Collections.max(others);
+      String why =
+          longest <= declared
+              ? ("the fault ended, another one began or the harness stalled before an answer,"
+                      + " after at most %d ms")
+                  .formatted(longest)
+              : "its clients asked too little or too late to tell";
+      return served.isEmpty()
+          ? "Not tested: a minority was removed %s, but %s (%d ms declared)."
+              .formatted(times(others.size()), why, declared)
+          : "%s %s more, %s."
+              .formatted(answered, others.size() == 1 ? "Once" : times(others.size()), why);
+    }
+
+    private static String times(int count) {
+      return count == 1 ? "once" : count + " times";
     }
 
     /** The first silence that lasted too long; null when there is none. */
     private @Nullable Silence silence(Window window) {
       long from = window.from().time();
-      all.add(window.from().index());
-      longest = Math.max(longest, window.untilNanos() - from);
+      lengths.merge(window.from().index(), window.untilNanos() - from, Math::max);
       List<OperationRecord> asked = answers.asked(window.majority(), window.untilNanos());
       List<OperationRecord> answered =
           asked.stream()
@@ -315,8 +354,9 @@ public final class ProgressChecker implements Checker {
               .sorted(Comparator.comparingLong(MajorityProgress::end))
               .toList();
       for (OperationRecord next : answered) {
-        if (isTooLong(from, end(next), asked)) {
-          return new Silence(window, from, asked);
+        Silence silence = silence(window, from, end(next), asked);
+        if (silence != null) {
+          return silence;
         }
         if (next.invoke().index() > window.from().index()) {
           served.add(window.from().index());
@@ -324,7 +364,22 @@ public final class ProgressChecker implements Checker {
         }
         from = end(next);
       }
-      return isTooLong(from, window.untilNanos(), asked) ? new Silence(window, from, asked) : null;
+      return silence(window, from, window.untilNanos(), asked);
+    }
+
+    /** If all clients were still blocked at first, the time counts from the next invocation. */
+    private @Nullable Silence silence(
+        Window window, long from, long to, List<OperationRecord> asked) {
+      if (to <= from + failoverNanos) {
+        return null;
+      }
+      LongStream next =
+          asked.stream().mapToLong(each -> each.invoke().time()).filter(at -> at >= from).limit(1);
+      return LongStream.concat(LongStream.of(from), next)
+          .filter(start -> isTooLong(start, to, asked))
+          .mapToObj(start -> new Silence(window, start, asked))
+          .findFirst()
+          .orElse(null);
     }
 
     /** When it was over; one that never was lasted to the end of time. */

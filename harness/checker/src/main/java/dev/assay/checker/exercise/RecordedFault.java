@@ -82,6 +82,7 @@ final class RecordedFault {
       ending = entry;
     } else if (!begins) {
       ended = entry;
+      proven = fields.containsKey(Events.BYPASS) ? null : proven;
     }
   }
 

@@ -3,12 +3,14 @@ package dev.assay.checker.judge;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Asks every checker and merges what they say. */
@@ -57,7 +59,8 @@ public final class Judge {
   private static String reason(Verdict verdict, List<Guarantee> guarantees) {
     return guarantees.stream()
         .filter(guarantee -> guarantee.verdict() == verdict)
-        .findFirst()
+        // Faults that missed the servers' traffic explain the other gaps.
+        .min(Comparator.comparing(each -> !each.details().containsKey(MissedTraffic.DETAIL)))
         .map(Guarantee::reason)
         .orElse("Nothing was checked.");
   }

@@ -95,7 +95,25 @@ class MajorityProgressTest {
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.details())
         .containsAllEntriesOf(Map.of("judged", 1L, "faults", 1L, "millis", 3_599L));
-    assertThat(guarantee.reason()).contains("served within 3599 ms (1 of 1 times)");
+    assertThat(guarantee.reason()).contains("served within 3599 ms (once; 5000 ms declared).");
+  }
+
+  @Test
+  void theReasonAccountsForEveryRemoval() {
+    String brief = fault(2, "kill", "n1", 20_000, 20_100, 21_000, 21_100);
+    Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
+    assertThat(guarantee.reason())
+        .endsWith(
+            "Once more, the fault ended, another one began or the harness stalled before an"
+                + " answer, after at most 1000 ms.");
+  }
+
+  @Test
+  void ifClientsWereBlockedAtFirstTheTimeCountsFromTheNextInvocation() {
+    String longer = fault(1, "kill", "n1", 10_000, 10_100, 19_100, 19_200);
+    assertThat(judge(5_000, longer, asked("n2", 14_000, 19_000, "info")).anomaly())
+        .isEqualTo("no-progress");
+    assertNotServed(judge(5_000, KILLED, asked("n2", 14_000, 17_900, "info")));
   }
 
   @Test
@@ -110,7 +128,7 @@ class MajorityProgressTest {
     String mute = asked("n2", 10_200, 17_900, "info");
     Guarantee none = judge(0, KILLED, mute);
     assertThat(none.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(none.reason()).startsWith("The system promises no failover");
+    assertThat(none.reason()).startsWith("Not tested: the system declares no failover");
     assertNothing(judge("null", KILLED, mute));
   }
 

@@ -50,7 +50,7 @@ class ProgressCheckerTest {
     Guarantee guarantee =
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).contains("No fault left a healthy majority alone");
+    assertThat(guarantee.reason()).contains("Not tested: the history declares no failover time");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
   }
 

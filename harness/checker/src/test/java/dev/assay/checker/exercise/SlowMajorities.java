@@ -131,6 +131,13 @@ final class SlowMajorities {
     own.stream()
         .filter(each -> each.answered() && each.ended() > from && each.ended() <= to)
         .forEach(each -> starts.add(each.ended()));
+    for (int start : List.copyOf(starts)) {
+      own.stream()
+          .map(Asked::at)
+          .filter(at -> at >= start)
+          .min(Integer::compare)
+          .ifPresent(starts::add);
+    }
     return starts.stream()
         .anyMatch(start ->
             start + failover < to

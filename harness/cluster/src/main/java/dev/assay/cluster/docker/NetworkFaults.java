@@ -43,6 +43,7 @@ final class NetworkFaults implements FaultFamily {
   private final NodeNetworks network;
   private final LinkFaults clients;
   private final LinkQuality quality;
+  private final NodeTraffic traffic;
   private final Set<ActionKind> kinds;
 
   /**
@@ -54,6 +55,7 @@ final class NetworkFaults implements FaultFamily {
     this.network = network;
     this.clients = clients;
     this.quality = new LinkQuality(network);
+    this.traffic = new NodeTraffic(network);
     this.kinds = Set.copyOf(kinds);
   }
 
@@ -74,11 +76,13 @@ final class NetworkFaults implements FaultFamily {
           case RESET -> this::reset;
           default -> this::worsen;
         };
+    traffic.observe();
     return both(action, between, clients::inject);
   }
 
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
+    traffic.observe();
     return both(
         action, LinkQuality.knows(action.kind()) ? this::better : this::joined, clients::heal);
   }
@@ -147,7 +151,8 @@ final class NetworkFaults implements FaultFamily {
           Map<String, Object> details = EvidenceText.matrix(dead);
           details.putAll(EvidenceText.matrix(control));
           details.put("dropped", stopped);
-          return new Evidence(silent && alive && stopped > 0, proof, details);
+          return traffic.requireUsed(
+              new Evidence(silent && alive && stopped > 0, proof, details), links);
         });
   }
 

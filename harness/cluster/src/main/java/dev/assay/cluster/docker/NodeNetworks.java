@@ -37,9 +37,14 @@ final class NodeNetworks implements AutoCloseable {
 
   NodeNetworks(Map<String, ContainerNode> nodes) {
     this.nodes = nodes;
+    this.rules = new LinkRules(addresses());
+  }
+
+  /** The address of each node. */
+  Map<String, String> addresses() {
     Map<String, String> addresses = new TreeMap<>();
     nodes.forEach((name, node) -> addresses.put(name, node.address()));
-    this.rules = new LinkRules(addresses);
+    return addresses;
   }
 
   /** Until it is mended. */

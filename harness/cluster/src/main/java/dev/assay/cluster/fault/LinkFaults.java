@@ -2,7 +2,6 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.SocketTable;
-import dev.assay.cluster.linux.SocketTable.Pair;
 import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.LinkProxy.Lost;
@@ -19,12 +18,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code cut}, {@code delay} ({@code delayMillis}, {@code jitterMillis}), {@code loss} ({@code
@@ -52,14 +52,20 @@ public final class LinkFaults implements FaultFamily {
   private final LinkProbes trials;
   private final LossyLinks lossy;
   private final NarrowLinks narrow;
-  private final ProxyBypass bypass;
+  private final @Nullable ProxyBypass bypass;
 
+  /** For a proxy that carries only the links of clients. */
   public LinkFaults(LinkProxy proxy) {
+    this(proxy, null);
+  }
+
+  /** A fault of links between nodes is proven only while {@code bypass} finds nothing. */
+  public LinkFaults(LinkProxy proxy, @Nullable ProxyBypass bypass) {
     this.proxy = proxy;
     this.trials = new LinkProbes(proxy);
     this.lossy = new LossyLinks(proxy, trials);
     this.narrow = new NarrowLinks(proxy, trials);
-    this.bypass = new ProxyBypass(proxy);
+    this.bypass = bypass;
   }
 
   @Override
@@ -72,26 +78,50 @@ public final class LinkFaults implements FaultFamily {
     if (action.links().isEmpty()) {
       return new Evidence(false, "no link was named", Map.of());
     }
-    return switch (action.kind()) {
-      case CUT -> cut(action);
-      case DELAY -> delay(action);
-      case LOSS -> prove(() -> lossy.inject(action, open(action)));
-      case BANDWIDTH -> prove(() -> narrow.inject(action, open(action)));
-      default -> reset(action);
-    };
+    Evidence evidence =
+        switch (action.kind()) {
+          case CUT -> cut(action);
+          case DELAY -> delay(action);
+          case LOSS -> prove(() -> lossy.inject(action, open(action)));
+          case BANDWIDTH -> prove(() -> narrow.inject(action, open(action)));
+          default -> reset(action);
+        };
+    return bypass(action)
+        .map(path -> LinkUse.bypassed(evidence, false, path))
+        .orElseGet(
+            () -> action.kind() == ActionKind.CUT ? requireUsed(action, evidence) : evidence);
+  }
+
+  private Optional<String> bypass(FaultAction action) throws IOException, InterruptedException {
+    return bypass == null || action.links().stream().noneMatch(LinkUse::betweenNodes)
+        ? Optional.empty()
+        : bypass.find();
+  }
+
+  private Evidence requireUsed(FaultAction action, Evidence evidence) {
+    List<Link> all = proxy.routes().stream().map(Route::link).toList();
+    return LinkUse.requireUsed(evidence, action.links(), all, link -> proxy.gate(link).used());
   }
 
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
     LinkProxy.Lost lost = proxy.lost(action.id());
-    proxy.mend(action.id());
-    return switch (action.kind()) {
-      case CUT -> joined(action);
-      case DELAY -> prompt(action);
-      case LOSS -> prove(() -> lossy.calm(lost, open(action)));
-      case BANDWIDTH -> prove(() -> narrow.wide(action, open(action)));
-      default -> joined(action);
-    };
+    Optional<String> path;
+    try {
+      // Nodes may have fallen back to another path while the fault lasted.
+      path = bypass(action);
+    } finally {
+      proxy.mend(action.id());
+    }
+    Evidence healed =
+        switch (action.kind()) {
+          case CUT -> joined(action);
+          case DELAY -> prompt(action);
+          case LOSS -> prove(() -> lossy.calm(lost, open(action)));
+          case BANDWIDTH -> prove(() -> narrow.wide(action, open(action)));
+          default -> joined(action);
+        };
+    return path.map(found -> LinkUse.bypassed(healed, healed.proven(), found)).orElse(healed);
   }
 
   private Evidence cut(FaultAction action) throws IOException, InterruptedException {
@@ -110,20 +140,18 @@ public final class LinkFaults implements FaultFamily {
       }
       boolean silent = dead.stream().noneMatch(LinkProbes.Result::arrived);
       boolean alive = control.stream().allMatch(LinkProbes.Result::arrived);
-      int past = bypass.count();
       String proof =
-          "%s from %s for %d ms (%d connections tried, %d of the servers' own held)%s%s"
+          "%s from %s for %d ms (%d connections tried, %d of the servers' own held)%s"
               .formatted(
                   silent && moved == 0 ? "no byte" : "bytes flowed (" + moved + ")",
                   EvidenceText.links(action.links()),
                   SILENCE.toMillis(),
                   dead.size(),
                   proxy.live(action.links()),
-                  EvidenceText.control(control),
-                  past == 0 ? "" : "; but " + past + " connections of servers pass the proxy by");
+                  EvidenceText.control(control));
       Map<String, Object> details = EvidenceText.matrix(results);
       details.put("bytes", moved);
-      boolean proven = !dead.isEmpty() && silent && moved == 0 && alive && past == 0;
+      boolean proven = !dead.isEmpty() && silent && moved == 0 && alive;
       return new Evidence(proven, proof, details);
     });
   }
@@ -244,56 +272,6 @@ public final class LinkFaults implements FaultFamily {
 
   private interface Proof {
     Evidence run() throws IOException, InterruptedException;
-  }
-
-  /**
-   * Connections from node to node that do not pass the proxy, which no fault of a link reaches: a
-   * server may have told another one where it really listens.
-   */
-  static final class ProxyBypass {
-    private static final Duration LIMIT = Duration.ofSeconds(1);
-
-    private final LinkProxy proxy;
-    private final Set<Integer> peerPorts;
-
-    ProxyBypass(LinkProxy proxy) {
-      this.proxy = proxy;
-      this.peerPorts =
-          proxy.routes().stream()
-              .filter(route -> !route.link().from().equals(FaultAction.CLIENTS))
-              .map(Route::target)
-              .collect(Collectors.toSet());
-    }
-
-    /**
-     * How many there are. A connection counts when it is there all the time: one that the proxy is
-     * just opening or closing belongs to no process for a moment.
-     */
-    int count() throws IOException, InterruptedException {
-      Set<Pair> past = seen();
-      var _ =
-          Deadline.in(LIMIT)
-              .poll(() -> {
-                past.retainAll(seen());
-                return past.isEmpty();
-              });
-      return past.size();
-    }
-
-    private Set<Pair> seen() throws IOException {
-      Set<Pair> past = SocketTable.establishedOutside(LinkProxy.ANNOUNCED_NETWORK);
-      Set<Pair> known =
-          proxy.ends().stream()
-              .map(ends -> new Pair(ends.targetPort(), ends.proxyPort()))
-              .collect(Collectors.toSet());
-      past.removeIf(pair -> !peerPorts.contains(pair.localPort()) || known.contains(pair));
-      if (!past.isEmpty()) {
-        // What a node says to itself crosses no link: a ring's router to its own node's servers.
-        List<Long> nodes = ProcessHandle.current().descendants().map(ProcessHandle::pid).toList();
-        past.removeAll(SocketTable.withinOne(nodes));
-      }
-      return past;
-    }
   }
 
   /**

@@ -1,22 +1,21 @@
 package dev.assay.cluster.linux;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The kernel's table of TCP sockets. */
+/** The kernel's tables of sockets in {@code /proc}. */
 public final class SocketTable {
-  private static final List<String> FILES = List.of("net/tcp", "net/tcp6");
   private static final String ESTABLISHED = "01";
   private static final String LISTENING = "0A";
   private static final int LOCAL = 1;
@@ -36,22 +35,11 @@ public final class SocketTable {
   private SocketTable() {}
 
   /** One end of a connection: its own port and that of the other end. */
-  public record Pair(int localPort, int remotePort) {
-    /** The other end. */
-    Pair other() {
-      return new Pair(/* localPort= */ remotePort, /* remotePort= */ localPort);
-    }
-  }
+  public record Pair(int localPort, int remotePort) {}
 
   /** All ends of established connections, on any address. */
   public static Set<Pair> established() throws IOException {
     return pairs("self", _ -> true);
-  }
-
-  /** Those whose own address does not begin with these three numbers. */
-  public static Set<Pair> establishedOutside(String network) throws IOException {
-    String suffix = hexadecimal(network);
-    return pairs("self", row -> !host(row[LOCAL]).endsWith(suffix));
   }
 
   /** Those in the network namespace of a process, to an IPv4 address; none once it has ended. */
@@ -68,17 +56,49 @@ public final class SocketTable {
   }
 
   private static List<String[]> rows(String process, String state) throws IOException {
+    return table(process, "tcp").stream().filter(row -> row[STATE].equals(state)).toList();
+  }
+
+  private static List<String[]> table(String process, String protocol) throws IOException {
     List<String[]> rows = new ArrayList<>();
-    for (String name : FILES) {
-      Path file = Path.of("/proc", process).resolve(name);
+    for (String name : List.of(protocol, protocol + "6")) {
+      Path file = Path.of("/proc", process, "net", name);
       if (Files.exists(file)) {
         KernelText.lines(file).stream()
             .map(line -> line.strip().split(" +", INODE + 2))
-            .filter(row -> row.length > INODE && row[STATE].equals(state))
+            .filter(row -> row.length > INODE && row[0].endsWith(":"))
             .forEach(rows::add);
       }
     }
     return rows;
+  }
+
+  /** The TCP or UDP sockets whose state has its bit set in {@code states}. */
+  static List<KernelSocket.Inet> sockets(boolean tcp, int states) throws IOException {
+    List<KernelSocket.Inet> sockets = new ArrayList<>();
+    for (String[] row : table("self", tcp ? "tcp" : "udp")) {
+      int state = Integer.parseInt(row[STATE], 16);
+      if ((states & 1 << state) != 0) {
+        sockets.add(
+            new KernelSocket.Inet(
+                tcp,
+                KernelSocket.State.of(state),
+                address(row[LOCAL]),
+                address(row[REMOTE]),
+                inode(row)));
+      }
+    }
+    return sockets;
+  }
+
+  /** The table prints an address as 32-bit words in the machine's byte order. */
+  private static InetSocketAddress address(String text) throws IOException {
+    String host = host(text);
+    ByteBuffer bytes = ByteBuffer.allocate(host.length() / 2).order(ByteOrder.nativeOrder());
+    for (int at = 0; at < host.length(); at += 8) {
+      bytes.putInt(Integer.parseUnsignedInt(host, at, at + 8, 16));
+    }
+    return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port(text));
   }
 
   /** As the table has it: the last byte first; an IPv6 address that stands for it ends so too. */
@@ -101,57 +121,24 @@ public final class SocketTable {
   /** Those of some processes that listen on a port of 127.0.0.1, as far as this user may see. */
   public static List<ProcessState> listeners(int port, Collection<ProcessState> among)
       throws IOException {
-    Set<String> sockets =
+    Set<Long> inodes =
         rows("self", LISTENING).stream()
             .filter(row -> port(row[LOCAL]) == port && HERE.contains(host(row[LOCAL])))
-            .map(SocketTable::socket)
+            .map(SocketTable::inode)
             .collect(Collectors.toSet());
-    return sockets.isEmpty()
+    return inodes.isEmpty()
         ? List.of()
         : among.stream()
-            .filter(process -> !Collections.disjoint(openFiles(process.pid()), sockets))
+            .filter(process ->
+                OpenSocket.of(process.pid()).stream().anyMatch(own -> inodes.contains(own.inode())))
             .toList();
-  }
-
-  /** The ends of those connections whose two ends belong to the same one of some processes. */
-  public static Set<Pair> withinOne(Collection<Long> pids) throws IOException {
-    List<String[]> rows = rows("self", ESTABLISHED);
-    Set<Pair> within = new HashSet<>();
-    for (long pid : pids) {
-      Set<String> files = openFiles(pid);
-      Set<Pair> own =
-          rows.stream()
-              .filter(row -> files.contains(socket(row)))
-              .map(SocketTable::pair)
-              .collect(Collectors.toSet());
-      own.stream().filter(end -> own.contains(end.other())).forEach(within::add);
-    }
-    return within;
   }
 
   private static Pair pair(String[] row) {
     return new Pair(port(row[LOCAL]), port(row[REMOTE]));
   }
 
-  /** As the links among a process's open files name it. */
-  private static String socket(String[] row) {
-    return "socket:[" + row[INODE] + "]";
-  }
-
-  private static Set<String> openFiles(long pid) {
-    Set<String> names = new HashSet<>();
-    Path folder = Path.of("/proc", Long.toString(pid), "fd");
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        try {
-          names.add(Files.readSymbolicLink(file).toString());
-        } catch (IOException _) {
-          // It was closed meanwhile.
-        }
-      }
-    } catch (IOException | DirectoryIteratorException _) {
-      // It ended, or belongs to another user.
-    }
-    return names;
+  private static long inode(String[] row) {
+    return Long.parseLong(row[INODE]);
   }
 }

@@ -38,7 +38,7 @@ public abstract class RealCluster implements Cluster {
 
   /** Asks a node how it is. */
   @FunctionalInterface
-  protected interface StatusQuestion {
+  public interface StatusQuestion {
     NodeStatus ask();
   }
 

@@ -13,6 +13,7 @@ import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
+import dev.assay.cluster.fault.ProxyBypass;
 import dev.assay.cluster.linux.Cgroup;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
@@ -20,6 +21,7 @@ import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.proxy.LinkProxy;
+import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.cluster.resource.ResourceFaults;
@@ -86,6 +88,11 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     this.ports = ports;
     this.run = run;
     List<SystemUnderTest.NodePlan> plans = layout.plans(proxy);
+    ProxyBypass bypass =
+        new ProxyBypass(
+            this::pids,
+            proxy.routes().stream().map(Route::target).toList(),
+            name -> question(name).ask());
     this.clocks = NodeClocks.open(planned, plans);
     this.disks = NodeDisks.open(planned, plans, run.mark(), false);
     this.groups = groups(planned, plans);
@@ -104,7 +111,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     }
     Optional<ResourceLimiter> limiter = groups.used() ? Optional.of(groups) : Optional.empty();
     List<FaultFamily> families = nodeFaults(versions, new SignalControl(), disks, clocks, limiter);
-    families.add(new LinkFaults(proxy));
+    families.add(new LinkFaults(proxy, bypass));
     this.dispatcher = new FaultDispatcher(families);
   }
 
@@ -275,6 +282,13 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } catch (IOException e) {
       LOG.warn("ports not freed: {}", e.toString());
     }
+  }
+
+  private Map<String, List<Long>> pids() {
+    Map<String, List<Long>> pids = new LinkedHashMap<>();
+    nodes.forEach(
+        (name, node) -> pids.put(name, node.processes().stream().map(ProcessState::pid).toList()));
+    return pids;
   }
 
   /** What lives of all nodes. */

@@ -64,7 +64,7 @@ final class Connection {
    * never delivered, and the one who asked may have given up long ago.
    */
   private boolean connect() throws InterruptedException {
-    if (forward.pass(0, false)) {
+    if (forward.pass(0, !probe)) {
       return false;
     }
     try {

@@ -22,6 +22,7 @@ public final class LinkGate {
   private final Map<Integer, Lossy> losses = new TreeMap<>();
   private final Map<Integer, Narrow> narrows = new TreeMap<>();
   private long bytes;
+  private boolean used;
 
   private record Late(LinkDelay delay, SplittableRandom random) {}
 
@@ -161,6 +162,7 @@ public final class LinkGate {
    * @return whether it was closed
    */
   synchronized boolean pass(int length, boolean counted) throws InterruptedException {
+    used |= counted && (length > 0 || !cuts.isEmpty());
     boolean waited = false;
     long now = MonotonicClock.nanos();
     Map<Integer, Long> due = new TreeMap<>();
@@ -185,6 +187,11 @@ public final class LinkGate {
   private static long left(Map<Integer, Long> due) {
     long now = MonotonicClock.nanos();
     return due.values().stream().mapToLong(at -> at - now).max().orElse(0);
+  }
+
+  /** Whether a node or a client has ever sent a byte over it, or tried to during a cut. */
+  public synchronized boolean used() {
+    return used;
   }
 
   /** The bytes of nodes and clients (not of probes) that have passed since the start. */

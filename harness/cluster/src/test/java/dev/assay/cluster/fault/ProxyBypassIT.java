@@ -1,89 +1,166 @@
 package dev.assay.cluster.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.cluster.Deadline;
-import dev.assay.cluster.fault.LinkFaults.ProxyBypass;
+import dev.assay.checker.history.Events;
+import dev.assay.cluster.Ports;
+import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
-import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+/** Processes that talk to each other, to themselves or not at all, past the proxy. */
 @Timeout(60)
 final class ProxyBypassIT {
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
-  private static final Link LINK = new Link("n1", "n2");
-  private static final Link CLIENTS = new Link(FaultAction.CLIENTS, "n2");
+  private static final Link USED = new Link("n2", "n1");
+  private static final Link IDLE = new Link("n3", "n1");
 
-  @Test
-  void aConnectionCountsOnlyWhenItDoesNotPassTheProxy() throws Exception {
-    try (ServerSocket node = new ServerSocket(0, 9, LOOPBACK);
-        LinkProxy proxy = LinkProxy.open(List.of(new Route(LINK, "peer", node.getLocalPort())))) {
-      ProxyBypass bypass = new ProxyBypass(proxy);
-      try (Socket _ = new Socket(LOOPBACK, proxy.port(LINK, "peer"))) {
-        assertThat(Deadline.in(Duration.ofSeconds(5)).poll(() -> proxy.ends().size() == 1))
-            .isTrue();
-        assertThat(bypass.count()).isZero();
-        try (Socket _ = new Socket(LOOPBACK, node.getLocalPort())) {
-          assertThat(bypass.count()).isEqualTo(1);
-        }
-      }
-      assertThat(bypass.count()).isZero();
+  private final Map<String, List<Long>> pids = new TreeMap<>();
+  private final List<Process> processes = new ArrayList<>();
+  private int port;
+
+  @BeforeEach
+  void choosePort() throws IOException {
+    assumeTrue(Program.isThere("python3"), "needs python3");
+    try (Ports ports = Ports.anywhere()) {
+      port = ports.take();
     }
   }
 
+  @AfterEach
+  void stopNodes() {
+    processes.forEach(Process::destroyForcibly);
+  }
+
+  private void start(String node, String role, String protocol, int to, String style)
+      throws IOException {
+    String script = "src/test/resources/talker.py";
+    Process process =
+        new ProcessBuilder("python3", script, role, protocol, Integer.toString(to), style)
+            .redirectErrorStream(true)
+            .start();
+    processes.add(process);
+    assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+    pids.put(node, List.of(process.pid()));
+  }
+
+  private ProxyBypass detector(List<Integer> assigned, Consumer<String> status) throws IOException {
+    return new ProxyBypass(() -> pids, assigned, status);
+  }
+
+  private ProxyBypass detector() throws IOException {
+    return detector(List.of(), _ -> pause());
+  }
+
+  private static void pause() {
+    Pause.millis(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tcp, lasting, n2 reaches n1 on TCP port %d",
+    "tcp, short, n2 reaches n1 on TCP port %d",
+    "tcp, once, 'n1 accepts short connections on TCP port %d, probably from another node'",
+    "udp, lasting, n2 reaches n1 on UDP port %d",
+    "udp, once, datagrams reach n1 on UDP port %d",
+    "unix, lasting, n2 reaches n1 on the Unix socket @talker-%d",
+    "unix, short, n2 reaches n1 on the Unix socket @talker-%d",
+    "unix-datagram, once, datagrams reach n1 on the Unix socket @talker-%d"
+  })
+  void aPathBetweenTwoNodesIsNamed(String protocol, String style, String path) throws Exception {
+    ProxyBypass bypass = detector();
+    start("n1", "serve", protocol, port, "lasting");
+    start("n2", "call", protocol, port, style);
+    assertThat(bypass.find()).contains(path.formatted(port));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "both, tcp, lasting",
+    "both, tcp, short",
+    "both, unix, short",
+    "both, udp, lasting",
+    "idle, tcp, lasting",
+    "idle, udp, lasting",
+    "idle, unix, lasting"
+  })
+  void aNodeThatTalksToItselfOrOnlyListensIsFine(String role, String protocol, String style)
+      throws Exception {
+    ProxyBypass bypass = detector();
+    start("n1", role, protocol, port, style);
+    assertThat(bypass.find()).isEmpty();
+  }
+
   @Test
-  void whatANodeSaysToItselfDoesNotCount(@TempDir Path folder) throws Exception {
-    String source =
-        """
-        void main() throws Exception {
-          var node = new ServerSocket(0, 9, InetAddress.ofLiteral("127.0.0.1"));
-          try (var _ = new Socket(node.getInetAddress(), node.getLocalPort());
-              var _ = node.accept()) {
-            IO.println(node.getLocalPort());
-            try (var _ = node.accept()) {
-              IO.readln();
-            }
+  void theHarnessMayAskForTheStatusOnAnyPort() throws Exception {
+    Consumer<String> status =
+        _ -> {
+          try (Socket socket = new Socket(LOOPBACK, port)) {
+            socket.getOutputStream().write(1);
+            var _ = socket.getInputStream().read();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
           }
-        }
-        """;
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    Path program = Files.writeString(folder.resolve("Node.java"), source);
-    Process node = new ProcessBuilder(java.toString(), program.toString()).start();
-    try (BufferedReader said = node.inputReader(StandardCharsets.UTF_8)) {
-      assertThat(Deadline.in(Duration.ofSeconds(30)).poll(said::ready)).isTrue();
-      int port = Integer.parseInt(String.valueOf(said.readLine()));
-      try (LinkProxy proxy = LinkProxy.open(List.of(new Route(LINK, "peer", port)))) {
-        ProxyBypass bypass = new ProxyBypass(proxy);
-        assertThat(bypass.count()).isZero();
-        try (Socket _ = new Socket(LOOPBACK, port)) {
-          assertThat(bypass.count()).isEqualTo(1);
-        }
-      }
-    } finally {
-      node.destroyForcibly();
-    }
+        };
+    ProxyBypass bypass = detector(List.of(), status);
+    start("n1", "serve", "tcp", port, "lasting");
+    status.accept("n1");
+    assertThat(bypass.find()).isEmpty();
+  }
+
+  private static FaultAction fault(int id, ActionKind kind, Link link) {
+    return new FaultAction(id, kind, List.of(link.from()), List.of(link), Map.of());
   }
 
   @Test
-  void whoAsksANodeHowItIsDoesNotCount() throws Exception {
-    try (ServerSocket node = new ServerSocket(0, 9, LOOPBACK);
-        LinkProxy proxy =
-            LinkProxy.open(List.of(new Route(CLIENTS, "client", node.getLocalPort())));
-        Socket _ = new Socket(LOOPBACK, node.getLocalPort())) {
-      assertThat(new ProxyBypass(proxy).count()).isZero();
+  void aCutIsProvenOnlyIfItsLinksWereUsedAndNothingBypassesThem() throws Exception {
+    List<Route> routes = List.of(new Route(USED, "peer", port), new Route(IDLE, "peer", port));
+    try (LinkProxy proxy = LinkProxy.open(routes)) {
+      LinkFaults faults = new LinkFaults(proxy, detector(List.of(port), _ -> pause()));
+      start("n1", "serve", "tcp", port, "lasting");
+      assertThat(unproven(faults, fault(0, ActionKind.CUT, USED)))
+          .containsEntry(Events.IDLE, Events.IDLE_ALL);
+
+      start("n2", "call", "tcp", proxy.port(USED, "peer"), "lasting");
+      assertThat(unproven(faults, fault(1, ActionKind.CUT, IDLE)))
+          .containsEntry(Events.IDLE, Events.IDLE_CUT);
+      FaultAction cut = fault(2, ActionKind.CUT, USED);
+      assertThat(faults.inject(cut).proven()).isTrue();
+
+      start("n3", "call", "tcp", port, "lasting");
+      String path = "n3 reaches n1 on TCP port " + port;
+      assertThat(faults.heal(cut).details()).containsEntry(Events.BYPASS, path);
+      assertThat(unproven(faults, fault(3, ActionKind.DELAY, USED)))
+          .containsEntry(Events.BYPASS, path);
     }
+  }
+
+  private static Map<String, Object> unproven(LinkFaults faults, FaultAction action)
+      throws IOException, InterruptedException {
+    Evidence evidence = faults.inject(action);
+    assertThat(evidence.proven()).as(evidence.proof()).isFalse();
+    assertThat(faults.heal(action).proven()).isTrue();
+    return evidence.details();
   }
 }

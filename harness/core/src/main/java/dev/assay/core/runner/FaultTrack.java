@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Works off the plan of faults: begins each at its time, ends it when it has lasted, and writes
@@ -22,6 +23,11 @@ import java.util.function.Consumer;
  * {@linkplain Events#HEAL_FAILED failed heal} no new fault begins.
  */
 final class FaultTrack {
+  private static final long LOOK_NANOS = 20_000_000;
+
+  /** The time that clients get before a postponed fault. */
+  private static final long GAP_NANOS = 1_000_000_000;
+
   private final RunnerTasks turns;
   private final Nemesis nemesis;
   private final Journal journal;
@@ -31,7 +37,17 @@ final class FaultTrack {
   private final List<Running> running = new ArrayList<>();
   private final List<Runnable> whenHealed = new ArrayList<>();
   private final Steps steps = new Steps();
+  private final Deque<PlannedFault> postponed = new ArrayDeque<>();
+  private Hold hold = (_, _) -> false;
+  private int held;
+  private long resumeNanos = Long.MIN_VALUE;
+  private boolean planDropped;
   private boolean closed;
+
+  /** Decides whether a fault goes on. Faults that are due meanwhile are postponed. */
+  interface Hold {
+    boolean holds(PlannedFault fault, long plannedEndNanos);
+  }
 
   private enum State {
     BEGINNING,
@@ -50,7 +66,7 @@ final class FaultTrack {
 
   /** Hears of every fault whose beginning was answered. */
   interface Begun {
-    void begun(String kind, boolean proven);
+    void begun(String kind, Map<String, Object> answer);
   }
 
   /** Calls {@code begun} for every fault that began, and {@code healFailed} after a failed heal. */
@@ -76,8 +92,66 @@ final class FaultTrack {
       return;
     }
     for (PlannedFault fault : plan) {
-      turns.after(fault.atNanos(), () -> begin(fault, this::endInTime));
+      turns.after(fault.atNanos(), () -> due(fault));
     }
+  }
+
+  /** From now on a fault goes on past its planned end as long as {@code rule} says so. */
+  void holdWhile(Hold rule) {
+    hold = rule;
+  }
+
+  private void due(PlannedFault fault) {
+    if (held == 0 && postponed.isEmpty() && turns.now() >= resumeNanos) {
+      beginPlanned(fault);
+    } else {
+      postponed.add(fault);
+      if (postponed.size() == 1) {
+        resume();
+      }
+    }
+  }
+
+  /** Begins the postponed faults one at a time, so that clients can work between them. */
+  private void resume() {
+    if (held == 0 && turns.now() >= resumeNanos) {
+      PlannedFault fault = postponed.remove();
+      resumeNanos = turns.now() + fault.durationNanos() + GAP_NANOS;
+      beginPlanned(fault);
+    }
+    if (!postponed.isEmpty() && !closed) {
+      turns.after(LOOK_NANOS, this::resume);
+    }
+  }
+
+  private void beginPlanned(PlannedFault fault) {
+    if (!planDropped) {
+      add(fault);
+    }
+  }
+
+  /** Begins a fault now, and ends it when it has lasted. */
+  void add(PlannedFault fault) {
+    begin(fault, this::endInTime);
+  }
+
+  /** Begins no more faults of the plan. */
+  void dropPlan() {
+    planDropped = true;
+  }
+
+  /** Whether a fault that is in effect passes the test. */
+  boolean anyActive(Predicate<PlannedFault> test) {
+    return running.stream().anyMatch(each -> each.state == State.ACTIVE && test.test(each.fault));
+  }
+
+  /** Whether every fault that began is being healed or is over. */
+  boolean isHealing() {
+    return running.stream().allMatch(each -> each.state == State.ENDING);
+  }
+
+  boolean isIdle() {
+    return running.isEmpty();
   }
 
   /** Whether a stepwise plan has steps that are not taken or not answered yet. */
@@ -108,7 +182,7 @@ final class FaultTrack {
         "begin",
         nemesis::begin,
         value -> {
-          begun.begun(fault.kind(), Boolean.TRUE.equals(value.get("proven")));
+          begun.begun(fault.kind(), value);
           if (started.state == State.BEGINNING) {
             started.state = State.ACTIVE;
           }
@@ -118,14 +192,28 @@ final class FaultTrack {
 
   private void endInTime(Running fault) {
     if (fault.state == State.ACTIVE) {
-      turns.after(fault.fault.durationNanos(), () -> endUnlessEnding(fault));
+      turns.after(fault.fault.durationNanos(), () -> endUnlessHeld(fault, turns.now()));
     }
   }
 
-  private void endUnlessEnding(Running fault) {
-    if (fault.state == State.ACTIVE) {
-      end(fault, () -> {});
+  private void endUnlessHeld(Running fault, long plannedEndNanos) {
+    if (fault.state != State.ACTIVE) {
+      return;
     }
+    if (!hold.holds(fault.fault, plannedEndNanos)) {
+      end(fault, () -> {});
+      return;
+    }
+    held++;
+    turns.after(
+        LOOK_NANOS,
+        () -> {
+          held--;
+          // A hold of a few milliseconds delays the plan by no more than that.
+          long gap = Math.min(GAP_NANOS, turns.now() - plannedEndNanos);
+          resumeNanos = Math.max(resumeNanos, turns.now() + gap);
+          endUnlessHeld(fault, plannedEndNanos);
+        });
   }
 
   private void end(Running fault, Runnable answered) {

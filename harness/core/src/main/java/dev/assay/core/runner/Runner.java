@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.HistorySink;
@@ -16,7 +17,6 @@ import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Outcome;
-import dev.assay.core.spi.RequiredCoverage;
 import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,8 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *       node (it is no part of the history);
  *   <li>event {@code phase main}; the clients work, and the faults begin, counted from the first
  *       operation;
- *   <li>after the time limit nothing new is asked; what is open completes or is given up;
+ *   <li>after the time limit, once failover is tested, nothing new is asked; what is open completes
+ *       or is given up;
  *   <li>the faults that are still active end; event {@code healed};
  *   <li>the nodes are asked until all serve, one leads and all follow the same epoch, and until an
  *       operation succeeds on every node; event {@code serving}, which is missing when the time in
@@ -68,6 +67,8 @@ public final class Runner {
   private final StatusWatch watch;
   private final TimeLimitExtension exercise;
   private final FaultTrack faults;
+  private final @Nullable FailoverSteering failover;
+  private final List<PlannedFault> planned;
   private final KeysSeen keys = new KeysSeen();
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
   private Stage stage = Stage.WAITING;
@@ -86,15 +87,38 @@ public final class Runner {
     OVER
   }
 
+  /** A runner that keeps exactly to its plan. */
   public Runner(RunParts parts, RunnerSettings settings) {
+    this(parts, settings, null);
+  }
+
+  /**
+   * A runner that tests failover with these faults (see {@link FailoverSteering}). It keeps to its
+   * plan if the system declares no failover, the cluster is not the harness's own, or there is only
+   * one client, which may be attached to the removed node.
+   */
+  public Runner(RunParts parts, RunnerSettings settings, @Nullable FailoverFaults removals) {
     this.parts = parts;
     this.settings = settings;
     this.seed = new Seed(parts.spec().seed());
     this.turns = new RunnerTasks(parts.driver(), this::crashed);
-    this.journal = new Journal(parts.driver(), parts.sink());
+    FailoverSteering steering =
+        removals != null
+                && settings.failoverMillis() > 0
+                && parts.cluster().ours()
+                && parts.spec().concurrency() > 1
+            ? new FailoverSteering(
+                turns, settings, removals, parts.plan(), parts.cluster().nodes().size())
+            : null;
+    this.failover = steering;
+    this.planned =
+        parts.plan().stream()
+            .filter(fault -> steering == null || !FailoverSteering.isAdded(fault))
+            .toList();
+    this.journal = new Journal(parts.driver(), this::record);
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
     this.exercise =
-        new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), parts.plan());
+        new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), planned);
     this.faults =
         new FaultTrack(
             turns,
@@ -103,6 +127,23 @@ public final class Runner {
             settings.nemesisNanos(),
             exercise::begun,
             this::healFailed);
+  }
+
+  private void record(Entry entry) {
+    parts.sink().append(entry);
+    if (failover != null) {
+      failover.accept(entry);
+    }
+  }
+
+  /** The faults that were added to the plan to test failover. Ask once the run has ended. */
+  public List<PlannedFault> addedFaults() {
+    return failover == null ? List.of() : failover.added();
+  }
+
+  /** The longest that the main phase may last after its time limit. */
+  public long mostOvertimeNanos() {
+    return settings.graceNanos() + (failover == null ? 0 : failover.mostNanos());
   }
 
   /**
@@ -165,6 +206,9 @@ public final class Runner {
     } else if (settings.failoverMillis() >= 0) {
       value.put(Events.FAILOVER, settings.failoverMillis());
     }
+    if (failover != null) {
+      failover.describe(value);
+    }
     return value;
   }
 
@@ -221,35 +265,48 @@ public final class Runner {
     ClientStage main =
         recorded(
             new Scheduler.Settings(concurrency, 0, nodes(), settings.operationNanos()),
-            Generators.timeLimit(settings.timeLimitNanos() + settings.graceNanos(), work),
+            Generators.timeLimit(settings.timeLimitNanos() + mostOvertimeNanos(), work),
             this::mainBegun,
             this::enterHealing);
     clients = main;
     main.start();
     // The limit counts from the first operation. If that never comes, the phase ends all the same.
     turns.after(
-        settings.timeLimitNanos() + settings.graceNanos() + settings.operationNanos(),
+        settings.timeLimitNanos() + mostOvertimeNanos() + settings.operationNanos(),
         this::stopMain);
   }
 
   private void mainBegun() {
-    faults.start(parts.plan());
-    if (settings.graceNanos() > 0) {
-      turns.after(settings.timeLimitNanos(), this::stopWhenExercised);
+    if (failover != null) {
+      failover.mainBegun();
+      faults.holdWhile(failover::holds);
+    }
+    faults.start(planned);
+    if (mostOvertimeNanos() > 0) {
+      long latest = turns.now() + settings.timeLimitNanos() + settings.graceNanos();
+      turns.after(settings.timeLimitNanos(), () -> stopWhenExercised(latest));
     }
   }
 
-  private void stopWhenExercised() {
-    if (exercise.complete() && !faults.stepsLeft()) {
+  private void stopWhenExercised(long latestNanos) {
+    if (stage != Stage.MAIN) {
+      return;
+    }
+    if ((!exercise.complete() || faults.stepsLeft()) && turns.now() < latestNanos) {
+      turns.after(LOOK_NANOS, () -> stopWhenExercised(latestNanos));
+    } else if (failover == null) {
       stopMain();
-    } else if (stage == Stage.MAIN) {
-      turns.after(LOOK_NANOS, this::stopWhenExercised);
+    } else {
+      failover.finish(faults, this::stopMain);
     }
   }
 
   private void stopMain() {
     @Nullable ClientStage main = clients;
     if (stage == Stage.MAIN && main != null) {
+      if (failover != null) {
+        failover.cancel();
+      }
       main.stop();
     }
   }
@@ -484,45 +541,6 @@ public final class Runner {
           .withOp(open.op())
           .withKey(open.operation().key())
           .withNode(open.node());
-    }
-  }
-
-  /**
-   * Why a main phase goes on after its time limit: some kind of operation has not succeeded yet,
-   * the workload has not seen what its checkers need, or a planned kind of fault has not been in
-   * effect. The runner bounds how long it waits for this.
-   */
-  static final class TimeLimitExtension {
-    private final Set<String> kinds;
-    private final RequiredCoverage showing;
-
-    /** How many faults of each kind have not begun; kinds that were in effect are left out. */
-    private final Map<String, Integer> faults = new TreeMap<>();
-
-    TimeLimitExtension(List<String> kinds, RequiredCoverage showing, List<PlannedFault> plan) {
-      this.kinds = new TreeSet<>(kinds);
-      this.showing = showing;
-      plan.forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
-    }
-
-    void completed(Entry entry) {
-      showing.completed(entry);
-      if (entry.type() == EntryType.OK) {
-        kinds.remove(entry.f());
-      }
-    }
-
-    /** A fault was begun. If that was not proven, another one of its kind is waited for. */
-    void begun(String kind, boolean proven) {
-      if (proven) {
-        faults.remove(kind);
-      } else {
-        faults.computeIfPresent(kind, (_, left) -> left == 1 ? null : left - 1);
-      }
-    }
-
-    boolean complete() {
-      return kinds.isEmpty() && faults.isEmpty() && showing.enough();
     }
   }
 

@@ -6,7 +6,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.runner.Runner.TimeLimitExtension;
 import dev.assay.core.spi.RequiredCoverage;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ class TimeLimitExtensionTest {
         new TimeLimitExtension(
             List.of("read"), RequiredCoverage.NOTHING, List.of(fault(0, "kill")));
     exercise.completed(completion(EntryType.FAIL, "read"));
-    exercise.begun("kill", true);
+    exercise.begun("kill", Map.of("proven", true));
     assertThat(exercise.complete()).isFalse();
     exercise.completed(completion(EntryType.OK, "read"));
     assertThat(exercise.complete()).isTrue();
@@ -38,9 +37,9 @@ class TimeLimitExtensionTest {
     TimeLimitExtension exercise =
         new TimeLimitExtension(
             List.of(), RequiredCoverage.NOTHING, List.of(fault(0, "kill"), fault(1, "kill")));
-    exercise.begun("kill", false);
+    exercise.begun("kill", Map.of("proven", false));
     assertThat(exercise.complete()).isFalse();
-    exercise.begun("kill", false);
+    exercise.begun("kill", Map.of("proven", false));
     assertThat(exercise.complete()).isTrue();
   }
 

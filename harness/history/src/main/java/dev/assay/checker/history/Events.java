@@ -86,6 +86,30 @@ public final class Events {
    */
   public static final String HEAL_FAILED = "healFailed";
 
+  /**
+   * A field of an answer of the nemesis: a path between nodes that no link fault reaches. The fault
+   * is not proven, even if the path was first seen at its end.
+   */
+  public static final String BYPASS = "bypass";
+
+  /**
+   * A field of an answer of the nemesis to a cut that is not proven because its links never carried
+   * anything: {@link #IDLE_CUT} or {@link #IDLE_ALL}.
+   */
+  public static final String IDLE = "idle";
+
+  /** Other links are in use, so a cut of those could be proven. */
+  public static final String IDLE_CUT = "cut";
+
+  /** No link of this sort (between nodes, or of clients) has carried anything. */
+  public static final String IDLE_ALL = "all";
+
+  /**
+   * A field of {@link #RUN}, present if the run must test failover: the nodes that must each be
+   * removed even if a leader is known. Usually empty.
+   */
+  public static final String FAILOVER_TEST = "failoverTest";
+
   private static final Set<String> OF_RUNNER = Set.of(RUN, PHASE, HEALED, SERVING, END);
 
   /** The field of {@link #RUN} that names the consistency model which transactions are held to. */

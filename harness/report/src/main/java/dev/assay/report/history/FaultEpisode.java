@@ -2,6 +2,7 @@ package dev.assay.report.history;
 
 import dev.assay.checker.exercise.FaultWindows;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -39,7 +40,8 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   }
 
   public Standing standing() {
-    if (Boolean.TRUE.equals(field(begin.completion(), "proven"))) {
+    boolean bypassed = end != null && field(end.completion(), Events.BYPASS) != null;
+    if (Boolean.TRUE.equals(field(begin.completion(), "proven")) && !bypassed) {
       return Standing.PROVEN;
     }
     return Boolean.TRUE.equals(field(begin.completion(), "applied"))

@@ -115,7 +115,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   public String knownCause(Violation violation) {
     if (violation.of("linearizable") && violation.mayBeReadFromOldLeader()) {
       return "ZooKeeper's sync is not a quorum operation (ZOOKEEPER-1675): a replaced leader that"
-                 + " has not noticed answers from its own data, so sync + read may be stale.";
+          + " has not noticed answers from its own data, so sync + read may be stale.";
     }
     if (!violation.of("survives", "recovers")) {
       return "";

@@ -1,0 +1,41 @@
+package dev.assay.checker.exercise;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import java.util.Map;
+import java.util.Optional;
+
+/** Explains link faults that did not reach the servers' own traffic, and what to do about it. */
+public final class MissedTraffic {
+  /** The field of a guarantee's details that holds the explanation. */
+  public static final String DETAIL = "missedTraffic";
+
+  private static final String WAY_OUT =
+      " Make the nodes use only the peer addresses that Assay assigns, or test without link faults"
+          + " (--faults process).";
+
+  private MissedTraffic() {}
+
+  /** The explanation, if this line shows that another attempt would miss the traffic too. */
+  public static Optional<String> in(Entry entry) {
+    if (!(entry.actor() instanceof Actor.Nemesis)) {
+      return Optional.empty();
+    }
+    Map<?, ?> fields = Events.fields(entry);
+    if (fields.get(Events.BYPASS) instanceof String path) {
+      return Optional.of(
+          "Link faults cannot be proven: %s, bypassing Assay's proxy.%s".formatted(path, WAY_OUT));
+    }
+    if (!Events.IDLE_ALL.equals(fields.get(Events.IDLE))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        entry.f().equals(FaultKind.ISOLATE_CLIENTS.word())
+            ? "Clients cannot be cut off: none has sent a byte through Assay's proxy. Make the"
+                + " clients use only the address that Assay gives them."
+            : "Partitions cannot be proven: no link between nodes has carried a byte, so the nodes"
+                + " communicate in another way or not at all."
+                + WAY_OUT);
+  }
+}

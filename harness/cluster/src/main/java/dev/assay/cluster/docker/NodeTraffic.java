@@ -1,0 +1,63 @@
+package dev.assay.cluster.docker;
+
+import dev.assay.cluster.fault.LinkUse;
+import dev.assay.cluster.linux.SocketTable;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction.Link;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Which links between containers the servers themselves have used. The packet rules count the
+ * harness's probes too, so their counters cannot show that.
+ */
+final class NodeTraffic {
+  private final NodeNetworks network;
+  private final Set<Link> used = new HashSet<>();
+
+  /** The processes whose network namespaces probes may have touched. */
+  private final Set<Long> probed = new HashSet<>();
+
+  NodeTraffic(NodeNetworks network) {
+    this.network = network;
+  }
+
+  /**
+   * Call it before any probe. Until the first probe, a namespace's ARP table lists exactly the
+   * nodes that its server has exchanged packets with, by any protocol. Later, connections count.
+   */
+  synchronized void observe() {
+    network
+        .lives()
+        .forEach((node, pid) -> {
+          try {
+            observe(node, pid, probed.add(pid));
+          } catch (IOException _) {
+            // The node was killed meanwhile; its peers still show their side.
+          }
+        });
+  }
+
+  private void observe(String node, long pid, boolean untouched) throws IOException {
+    List<String> neighbours =
+        untouched ? Files.readAllLines(Path.of("/proc/" + pid + "/net/arp")) : List.of();
+    for (Map.Entry<String, String> peer : network.addresses().entrySet()) {
+      Link link = new Link(node, peer.getKey());
+      if (!peer.getKey().equals(node)
+          && !used.contains(link)
+          && (neighbours.stream().anyMatch(line -> line.startsWith(peer.getValue() + " "))
+              || !SocketTable.established(pid, peer.getValue()).isEmpty())) {
+        used.addAll(List.of(link, new Link(link.to(), link.from())));
+      }
+    }
+  }
+
+  synchronized Evidence requireUsed(Evidence probes, List<Link> cut) {
+    return LinkUse.requireUsed(probes, cut, used, used::contains);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.assay.cluster.fault;
+
+import dev.assay.checker.history.Events;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The second half of the proof of a link fault. Probes show that the links are broken; this
+ * requires that they are the links which the servers use.
+ */
+public final class LinkUse {
+  private LinkUse() {}
+
+  static boolean betweenNodes(Link link) {
+    return !link.from().equals(FaultAction.CLIENTS) && !link.to().equals(FaultAction.CLIENTS);
+  }
+
+  /** The evidence of the probes, with a path between nodes that the fault does not reach. */
+  static Evidence bypassed(Evidence probes, boolean proven, String path) {
+    return with(probes, proven, path + ", bypassing the proxy", Events.BYPASS, path);
+  }
+
+  /**
+   * The evidence of a cut, withdrawn if none of its links was ever used.
+   *
+   * @param all the links of the cluster
+   */
+  public static Evidence requireUsed(
+      Evidence probes, Collection<Link> cut, Collection<Link> all, Predicate<Link> used) {
+    if (cut.stream().anyMatch(used)) {
+      return probes;
+    }
+    boolean peers = cut.stream().anyMatch(LinkUse::betweenNodes);
+    if (all.stream().filter(link -> betweenNodes(link) == peers).anyMatch(used)) {
+      return with(probes, false, "these links never carried a byte", Events.IDLE, Events.IDLE_CUT);
+    }
+    String why = "no link %s ever carried a byte".formatted(peers ? "between nodes" : "of clients");
+    return with(probes, false, why, Events.IDLE, Events.IDLE_ALL);
+  }
+
+  private static Evidence with(
+      Evidence probes, boolean proven, String why, String field, String value) {
+    Map<String, Object> details = new TreeMap<>(probes.details());
+    details.put(field, value);
+    return new Evidence(proven, why + "; the probes: " + probes.proof(), details);
+  }
+}

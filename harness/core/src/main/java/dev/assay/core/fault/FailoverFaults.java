@@ -1,0 +1,18 @@
+package dev.assay.core.fault;
+
+import java.util.List;
+
+/** The faults that a run may add after its time limit, until failover is tested. */
+public interface FailoverFaults {
+  /** The parameter that marks an added fault. In a repeated plan it comes after the others. */
+  String ADDED = "failover";
+
+  /** The kinds that may be added, the preferred one first. Empty if none may. */
+  List<String> kinds();
+
+  /** The nodes that must each be removed even if a leader is known. */
+  List<String> targets();
+
+  /** A short fault of one of the {@link #kinds} that removes this node alone. */
+  PlannedFault removing(String node, String kind, int id, long atNanos);
+}

@@ -1,0 +1,61 @@
+package dev.assay.nemesis;
+
+import dev.assay.core.fault.FailoverFaults;
+import dev.assay.core.fault.PlannedFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The faults that test failover, of those kinds that the run was asked for. */
+public record MinorityFaults(List<String> kinds, List<String> targets, List<String> nodes)
+    implements FailoverFaults {
+  /** Adds nothing: a plan that is repeated or shrunk has exactly its own faults. */
+  public static final MinorityFaults NONE = new MinorityFaults(List.of(), List.of(), List.of());
+
+  /** The kinds that can remove a minority; those that peers notice soonest come first. */
+  static final List<Kind> REMOVING =
+      List.of(
+          Kind.KILL,
+          Kind.KILL_LEADER,
+          Kind.STOP,
+          Kind.PARTITION_ONE,
+          Kind.PARTITION_LEADER,
+          Kind.PARTITION,
+          Kind.PAUSE,
+          Kind.PAUSE_LEADER,
+          Kind.POWER_LOSS,
+          Kind.CORE);
+
+  private static final Duration LASTS = Duration.ofMillis(500);
+  private static final Duration LONG_RUN = Duration.ofSeconds(30);
+
+  /**
+   * For a run of these kinds. A long run of a single kind removes every node even if a leader is
+   * known, which exposes a cluster that depends on one of its followers.
+   */
+  public static MinorityFaults of(List<String> asked, List<String> nodes, Duration timeLimit) {
+    if (nodes.size() < 3) {
+      return NONE;
+    }
+    List<Kind> kinds = REMOVING.stream().filter(kind -> asked.contains(kind.word())).toList();
+    boolean everyNode =
+        asked.size() == 1
+            && kinds.stream().anyMatch(kind -> !kind.hitsLeader())
+            && timeLimit.compareTo(LONG_RUN) >= 0;
+    return new MinorityFaults(Kind.words(kinds), everyNode ? nodes : List.of(), nodes);
+  }
+
+  @Override
+  public PlannedFault removing(String node, String kind, int id, long atNanos) {
+    List<String> order = new ArrayList<>(nodes);
+    order.remove(node);
+    order.addFirst(node);
+    Map<String, Object> parameters = new TreeMap<>();
+    parameters.put(Parameters.ORDER, List.copyOf(order));
+    parameters.put(Parameters.SIZE, 1L);
+    parameters.put(ADDED, true);
+    return new PlannedFault(id, kind, atNanos, LASTS.toNanos(), parameters);
+  }
+}

@@ -1,0 +1,279 @@
+package dev.assay.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.ProgressChecker;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FailoverFaults;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
+import dev.assay.core.runner.Runner;
+import dev.assay.core.runner.Runner.RunCompletion;
+import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerSettings;
+import dev.assay.core.runner.VirtualTimeDriver;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plan, runner, nemesis and checker together, on virtual time, with stores of known behaviour. */
+class FailoverInARunTest {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+  private static final long MILLI = 1_000_000;
+  private static final long NEVER = Long.MAX_VALUE / 4;
+  private static final int SEEDS = 25;
+
+  /** Serves through n1; when n1 is out of reach, a node serves by itself after some time. */
+  private static final class Store implements Cluster {
+    private final VirtualTimeDriver driver = new VirtualTimeDriver();
+    private final Map<Integer, FaultAction> faults = new TreeMap<>();
+    private final Map<String, Long> aloneSince = new TreeMap<>();
+    private long failoverMillis = NEVER / MILLI;
+    private long errorMillis = 50;
+    private String leader = "";
+    private Map<String, Object> cutDetails = Map.of();
+    private List<Link> idle = List.of();
+
+    @Override
+    public List<String> nodes() {
+      return NODES;
+    }
+
+    @Override
+    public void start(Consumer<String> done) {
+      done.accept("");
+    }
+
+    @Override
+    public void status(String node, Consumer<NodeStatus> done) {
+      String mode = leader.isEmpty() ? "serving" : node.equals(leader) ? "leader" : "follower";
+      done.accept(new NodeStatus(true, mode, 1, ""));
+    }
+
+    @Override
+    public void inject(FaultAction action, Consumer<Evidence> done) {
+      change(() -> faults.put(action.id(), action));
+      Map<String, Object> details =
+          action.kind() != ActionKind.CUT
+              ? Map.of()
+              : idle.containsAll(action.links())
+                  ? Map.of(Events.IDLE, Events.IDLE_CUT)
+                  : cutDetails;
+      after(300, () -> done.accept(new Evidence(details.isEmpty(), "", details)));
+    }
+
+    @Override
+    public void heal(FaultAction action, Consumer<Evidence> done) {
+      after(
+          400,
+          () -> {
+            change(() -> faults.remove(action.id()));
+            done.accept(new Evidence(true, "", Map.of()));
+          });
+    }
+
+    private void after(long millis, Runnable task) {
+      driver.at(driver.now() + millis * MILLI, task);
+    }
+
+    private void change(Runnable change) {
+      change.run();
+      for (String node : NODES) {
+        if (down("n1") || cut(node, "n1") || cut("n1", node)) {
+          aloneSince.putIfAbsent(node, driver.now());
+        } else {
+          aloneSince.remove(node);
+        }
+      }
+    }
+
+    private boolean down(String node) {
+      return faults.values().stream()
+          .anyMatch(f -> f.links().isEmpty() && f.nodes().contains(node));
+    }
+
+    private boolean cut(String from, String to) {
+      return faults.values().stream()
+          .anyMatch(f -> f.kind() == ActionKind.CUT && f.links().contains(new Link(from, to)));
+    }
+
+    private Client client(String node) {
+      return new Client() {
+        @Override
+        public void invoke(Operation operation, Consumer<Outcome> completion) {
+          Long alone = aloneSince.get(node);
+          if (!down(node) && (alone == null || driver.now() - alone > failoverMillis * MILLI)) {
+            after(1, () -> completion.accept(new Outcome.Ok(null, null)));
+          } else {
+            after(errorMillis, () -> completion.accept(new Outcome.Info("no leader")));
+          }
+        }
+
+        @Override
+        public String session() {
+          return "";
+        }
+
+        @Override
+        public void close() {}
+      };
+    }
+
+    @Override
+    public void listen(Consumer<NodeEvent> listener) {}
+
+    @Override
+    public void close() {}
+  }
+
+  private record Ran(List<String> kinds, List<PlannedFault> plan, List<Entry> history) {
+    Guarantee progress() {
+      return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
+    }
+
+    long mainMillis() {
+      return Events.of(history, Events.HEALED).findFirst().orElseThrow().time() / MILLI;
+    }
+  }
+
+  private static Ran run(Store store, String faults, int seconds, long seed) {
+    Duration limit = Duration.ofSeconds(seconds);
+    List<String> words = List.of(faults.split(" "));
+    List<String> possible =
+        FaultKinds.expand(words).stream()
+            .filter(kind -> !store.leader.isEmpty() || !kind.endsWith("-leader"))
+            .toList();
+    List<String> kinds = Shortlist.of(words, possible, limit, seed);
+    List<PlannedFault> plan = Schedule.inTurns(kinds, NODES, limit, new Seed(seed));
+    return run(store, kinds, plan, seconds, MinorityFaults.of(kinds, NODES, limit));
+  }
+
+  private static Ran run(
+      Store store, List<String> kinds, List<PlannedFault> plan, int seconds, FailoverFaults more) {
+    long millis = seconds * 1_000L;
+    List<Entry> history = new ArrayList<>();
+    RunParts parts =
+        new RunParts(
+            new RunSpec("fake", "process", 3, "pings", kinds, 6, 0, millis, 1, "", Map.of()),
+            plan,
+            store.driver,
+            store,
+            new PlannedNemesis(store, store.driver),
+            new PlanInARunTest.Pings(),
+            (_, node) -> store.client(node),
+            history::add);
+    Runner runner = new Runner(parts, RunnerSettings.of(millis, 30_000, 20_000, 5_000), more);
+    CompletableFuture<RunCompletion> end = runner.start();
+    assertThat(store.driver.runUntil(end::isDone, 600_000 * MILLI)).isTrue();
+    return new Ran(
+        kinds, Stream.concat(plan.stream(), runner.addedFaults().stream()).toList(), history);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mixed, 30, '', 50",
+    "mixed, 5, '', 6000",
+    "kill, 15, '', 50",
+    "kill, 1, n1, 50",
+    "pause, 10, '', 4000",
+    "partition, 10, n1, 4500",
+    "mixed, 30, n1, 1000",
+    "kill, 30, n2, 50"
+  })
+  void aStoreThatDependsOnOneNodeIsInvalidWhateverTheSeed(
+      String faults, int seconds, String leader, long errorMillis) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Store store = new Store();
+      store.leader = leader;
+      store.errorMillis = errorMillis;
+      Ran ran = run(store, faults, seconds, seed);
+      Guarantee progress = ran.progress();
+      assertThat(progress.anomaly()).as("seed %d: %s", seed, progress).isEqualTo("no-progress");
+      assertThat(FaultTally.of(ran.history())).extracting(FaultTally::kind).isSubsetOf(ran.kinds());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mixed, 30, ''", "mixed, 30, n1", "kill, 2, ''", "pause partition, 10, n1"})
+  void aStoreThatFailsOverJustInTimeIsValid(String faults, int seconds, String leader) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Store store = new Store();
+      store.leader = leader;
+      store.failoverMillis = 4_800;
+      Guarantee progress = run(store, faults, seconds, seed).progress();
+      assertThat(progress.verdict()).as("seed %d: %s", seed, progress).isEqualTo(Verdict.VALID);
+      assertThat((Long) progress.details().get("millis")).as("seed %d", seed).isGreaterThan(3_000);
+    }
+  }
+
+  @Test
+  void aQuickFailoverThatThePlanHasTestedCostsNoTime() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      Store store = new Store();
+      store.leader = "n1";
+      store.failoverMillis = 200;
+      Ran ran = run(store, "kill-leader", 10, seed);
+      assertThat(ran.progress().verdict()).isEqualTo(Verdict.VALID);
+      assertThat(ran.plan()).noneMatch(each -> each.parameters().containsKey(FailoverFaults.ADDED));
+      assertThat(ran.mainMillis()).as("seed %d", seed).isLessThan(11_000);
+    }
+  }
+
+  @Test
+  void aRepeatedPlanHasTheAddedFaultsAndNoOthers() {
+    Ran first = run(new Store(), "kill", 1, 3);
+    assertThat(first.plan()).anyMatch(each -> each.parameters().containsKey(FailoverFaults.ADDED));
+    Ran again = run(new Store(), first.kinds(), first.plan(), 1, MinorityFaults.NONE);
+    assertThat(again.plan()).isEqualTo(first.plan());
+    assertThat(again.progress().anomaly()).isEqualTo("no-progress");
+  }
+
+  @Test
+  void bypassedCutsLeaveFailoverUntestedAndDoNotProlongTheRun() {
+    Store store = new Store();
+    store.cutDetails = Map.of(Events.BYPASS, "n2 reaches n1 on TCP port 1");
+    Ran ran = run(store, "partition partition-one", 10, 1);
+    assertThat(ran.progress().verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(ran.mainMillis()).isLessThan(11_000);
+  }
+
+  @Test
+  void aCutOfTheIdleLinkBetweenFollowersMovesToLinksInUse() {
+    LongStream.range(0, SEEDS)
+        .forEach(seed -> {
+          Store store = new Store();
+          store.idle = List.of(new Link("n2", "n3"), new Link("n3", "n2"));
+          Ran ran = run(store, "partition-bridge partition-ring", 20, seed);
+          assertThat(FaultTally.of(ran.history()))
+              .as("seed %d", seed)
+              .allMatch(tally -> tally.proven() > 0 && tally.healed() == tally.proven());
+          assertThat(ran.history())
+              .filteredOn(line -> Boolean.TRUE.equals(Events.fields(line).get("proven")))
+              .filteredOn(line -> "begin".equals(Events.fields(line).get("phase")))
+              .allMatch(line -> String.valueOf(Events.fields(line).get("links")).contains("n1"));
+        });
+  }
+}
