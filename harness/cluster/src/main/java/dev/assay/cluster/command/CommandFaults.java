@@ -192,8 +192,10 @@ public final class CommandFaults implements FaultFamily {
     while (proof.status() != expected) {
       String id = idBefore.isEmpty() ? "" : id(node, deadline);
       if (!id.isEmpty() && !id.equals(idBefore)) {
-        String text = "%s was restarted at once: its id changed from %s to %s";
-        return new Evidence(true, text.formatted(node.name(), idBefore, id), Map.of());
+        String text =
+            "%s was restarted at once: its id changed from %s to %s"
+                .formatted(node.name(), idBefore, id);
+        return new Evidence(true, text, Map.of());
       }
       if (!pause(deadline)) {
         break;
