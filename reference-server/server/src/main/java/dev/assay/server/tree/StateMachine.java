@@ -13,9 +13,10 @@ public class StateMachine {
    * The newest level of the language of requests that this machine understands. Level 1 is the
    * first; from level 2 on an envelope ends with a checksum, so that what was damaged on its way
    * from one node's memory to another's is noticed before it is applied; from level 3 on there are
-   * ACLs, containers, TTLs and quotas.
+   * ACLs, containers, TTLs and quotas. Level 4 adds the ensemble's identity, the limit of the tree,
+   * and what a ring needs to move nodes unchanged.
    */
-  public static final int FEATURE_LEVEL = 3;
+  public static final int FEATURE_LEVEL = 4;
 
   /** The most data that one node holds, in bytes. */
   public static final int MAX_DATA_BYTES = 15 << 20;
