@@ -6,7 +6,7 @@ import dev.assay.cli.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,14 +64,13 @@ class BenchIT {
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
+  /** The benchmark starts the launcher, so it runs in a checkout whose launcher builds nothing. */
   private static AssayProcess checkers(Path folder, String... more)
       throws IOException, InterruptedException {
-    return AssayProcess.run(
-        folder,
-        Stream.concat(
-                Stream.of("bench", "checker", "--scale", "1000", "--rounds", "1", "--json"),
-                Stream.of(more))
-            .toArray(String[]::new));
+    Path home = Checkout.create(Files.createTempDirectory(folder, "checkout")).folder();
+    String command = "./assay bench checker --scale 1000 --rounds 1 --json %s 2>stderr";
+    Checkout.Said said = Checkout.type(home, command.formatted(String.join(" ", more)), Map.of());
+    return new AssayProcess(said.exitCode(), said.text(), Files.readString(home.resolve("stderr")));
   }
 
   @Test
@@ -81,6 +80,11 @@ class BenchIT {
     assertThat(without.exitCode()).as(without.err()).isZero();
     assertThat(without.err()).containsOnlyOnce("no recorded histories are measured: ");
     assertThat(without.out()).contains("checker.counter-1000").doesNotContain("recorded-");
+    assertThat(without.err()).contains("Whole commands", "Inner functions only");
+    assertThat(without.out().lines()).allMatch(line -> line.contains("\"peer\":null"));
+    assertThat(without.out())
+        .as("a whole command takes at least 10 ms of CPU time")
+        .containsPattern("\"check.register-1000-jsonl.cpu\",\"value\":[1-9][0-9]+\\.");
 
     Path recorded = folder.resolve("recorded");
     Path logs = Files.createDirectories(recorded.resolve("etcd-logs"));

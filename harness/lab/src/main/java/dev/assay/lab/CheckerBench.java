@@ -41,9 +41,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast the checkers are, on histories made from a seed and on recorded ones, in memory, after
- * warm-up, on one thread. A check that does not come to the verdict that is known ends the
- * benchmark.
+ * Times the checkers' inner functions on histories that are already in memory, after warm-up, on
+ * one thread. Starting Java and reading a file, which dominate {@code assay check}, are not
+ * included. An unexpected verdict ends the benchmark.
  */
 public final class CheckerBench {
   private static final Limits LIMITS = new Limits(120_000, 1L << 30);
@@ -83,19 +83,13 @@ public final class CheckerBench {
    * @param name what was checked
    * @param wallMillis the time that passed, for each round
    * @param cpuMillis the thread's processor time, for each round
-   * @param peer another checker, and what it took for the same on a machine like this, in
-   *     milliseconds, as its own figures were recorded; null for none
    */
-  public record Timing(
-      String name, List<Double> wallMillis, List<Double> cpuMillis, @Nullable Peer peer) {
+  public record Timing(String name, List<Double> wallMillis, List<Double> cpuMillis) {
     public Timing {
       wallMillis = List.copyOf(wallMillis);
       cpuMillis = List.copyOf(cpuMillis);
     }
   }
-
-  /** Another checker's figure. */
-  public record Peer(String name, double millis) {}
 
   /**
    * Measures.
@@ -139,8 +133,7 @@ public final class CheckerBench {
     return time(
         "register-unique-%d".formatted(operations),
         WARM_UP,
-        () -> Zones.decide(history) instanceof Zones.Answer.Possible,
-        null);
+        () -> Zones.decide(history) instanceof Zones.Answer.Possible);
   }
 
   /** On a history made from the seed, of which so many hints are wrong. */
@@ -153,8 +146,7 @@ public final class CheckerBench {
     return time(
         wrongHints == 0 ? name : name + "-wrong-" + wrongHints,
         WARM_UP,
-        () -> checker.check(history, LIMITS).getFirst().verdict() == Verdict.VALID,
-        null);
+        () -> checker.check(history, LIMITS).getFirst().verdict() == Verdict.VALID);
   }
 
   private Timing transactions(int transactions) {
@@ -167,8 +159,7 @@ public final class CheckerBench {
     return time(
         "list-append-%d".formatted(transactions),
         WARM_UP,
-        () -> checker.verdict(history, LIMITS).equals("valid"),
-        settings.scale() == 1 ? new Peer("Elle, recorded", 45_900) : null);
+        () -> checker.verdict(history, LIMITS).equals("valid"));
   }
 
   private List<Timing> recorded(Path folder) throws IOException {
@@ -191,8 +182,7 @@ public final class CheckerBench {
         time(
             "recorded-%d-files".formatted(all.size()),
             MANY_WARM_UP,
-            () -> all.stream().allMatch(check -> check.get() != Verdict.UNKNOWN),
-            null));
+            () -> all.stream().allMatch(check -> check.get() != Verdict.UNKNOWN)));
     timings.add(slowest(all));
     return timings;
   }
@@ -204,14 +194,13 @@ public final class CheckerBench {
     return time(
         "unpartitioned-" + file.getFileName().toString().replace(".txt", ""),
         WARM_UP,
-        () -> checker.decide(whole, LIMITS) == (bad ? Verdict.INVALID : Verdict.VALID),
-        new Peer("porcupine, recorded", bad ? 3_690 : 6_460));
+        () -> checker.decide(whole, LIMITS) == (bad ? Verdict.INVALID : Verdict.VALID));
   }
 
   private Timing slowest(List<Supplier<Verdict>> checks) {
     Timing slowest = null;
     for (Supplier<Verdict> check : checks) {
-      Timing timing = time("recorded-slowest-file", 1, () -> check.get() != Verdict.UNKNOWN, null);
+      Timing timing = time("recorded-slowest-file", 1, () -> check.get() != Verdict.UNKNOWN);
       if (slowest == null || median(timing) > median(slowest)) {
         slowest = timing;
       }
@@ -236,7 +225,7 @@ public final class CheckerBench {
     return ReadHistory.of(HistoryFiles.read(file, HistoryFormat.AUTO).entries());
   }
 
-  private Timing time(String name, int warmUp, Supplier<Boolean> check, @Nullable Peer peer) {
+  private Timing time(String name, int warmUp, Supplier<Boolean> check) {
     List<Double> wall = new ArrayList<>();
     List<Double> cpu = new ArrayList<>();
     for (int round = -warmUp; round < settings.rounds(); round++) {
@@ -250,7 +239,7 @@ public final class CheckerBench {
         cpu.add((ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuBefore) / 1e6);
       }
     }
-    return new Timing(name, wall, cpu, peer);
+    return new Timing(name, wall, cpu);
   }
 
   /**

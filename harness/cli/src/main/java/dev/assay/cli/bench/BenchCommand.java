@@ -57,13 +57,12 @@ public final class BenchCommand implements Runnable {
   @Command(
       name = "checker",
       description = {
-        "Measures the checkers after warm-up, on one thread.",
-        "They judge a register of 10,000,000 operations",
-        "whose values are written once, a compare-and-set register of 10,000 with 1,000 of unknown",
-        "outcome, 1,000,000 transactions on lists, a znode tree of 1,000,000 operations with zxids",
-        "(the two also with hints of which a few are wrong), a counter of 1,000,000 with 10,000 of",
-        "unknown outcome, and recorded histories if a folder of them is given. Peers' figures were",
-        "recorded before, on a machine like this."
+        "Measures assay check, and the checkers' inner functions.",
+        "The figures check.* time whole commands, from process start to verdict, on generated",
+        "files of 1,000 to 1,000,000 operations. The figures checker.* time one inner function on",
+        "a history that is already in memory, after warm-up, on one thread: registers,",
+        "transactions, a znode tree, a counter, and recorded histories if a folder is given.",
+        "Each has a wall-clock time and a CPU time (.cpu); on a busy machine use the latter."
       },
       mixinStandardHelpOptions = true)
   static final class BenchCheckerCommand extends Benchmark {
@@ -86,7 +85,7 @@ public final class BenchCommand implements Runnable {
     private @Nullable Path histories;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
       CheckerBench.Settings settings =
           UsageException.unlessGiven(
               () -> new CheckerBench.Settings(seed, scale, rounds, histories));
@@ -96,9 +95,12 @@ public final class BenchCommand implements Runnable {
       } else {
         requireHistories(histories);
       }
+      heading("Whole commands: process start to verdict, from a file");
+      WholeCheckBench.run(settings, timing -> print("check.", timing));
+      heading("Inner functions only: history in memory, after warm-up, on one thread");
       try {
         for (CheckerBench.Timing timing : CheckerBench.run(settings, new Stopwatch()::nanos)) {
-          print(timing);
+          print("checker.", timing);
         }
       } catch (IOException unreadable) {
         throw new NoInputException("cannot read the histories: " + unreadable, unreadable);
@@ -120,11 +122,13 @@ public final class BenchCommand implements Runnable {
       }
     }
 
-    private void print(CheckerBench.Timing timing) {
-      BenchFigure wall = BenchFigure.of("checker." + timing.name(), "ms", timing.wallMillis());
-      CheckerBench.Peer peer = timing.peer();
-      (peer == null ? wall : wall.against(peer.name(), peer.millis())).print(json);
-      BenchFigure.of("checker." + timing.name() + ".cpu", "ms", timing.cpuMillis()).print(json);
+    private void heading(String text) {
+      (json ? System.err : System.out).println(text);
+    }
+
+    private void print(String prefix, CheckerBench.Timing timing) {
+      BenchFigure.of(prefix + timing.name(), "ms", timing.wallMillis()).print(json);
+      BenchFigure.of(prefix + timing.name() + ".cpu", "ms", timing.cpuMillis()).print(json);
     }
   }
 

@@ -1,0 +1,107 @@
+package dev.assay.cli.bench;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.RunFiles;
+import dev.assay.engine.Stopwatch;
+import dev.assay.lab.CheckerBench;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Times {@code assay check} as a user runs it: a new process, started by the launcher, that reads a
+ * generated file and prints the verdict. CPU time is user plus system time of all its threads.
+ */
+final class WholeCheckBench {
+  private static final List<Case> CASES =
+      List.of(
+          new Case("register", 1_000, 1, "jsonl"),
+          new Case("register", 1_000_000, 1_000, "jsonl"),
+          new Case("register", 1_000_000, 1, "edn"),
+          new Case("list-append", 1_000_000, 1, "edn"));
+
+  /** Linux reports CPU time in hundredths of a second. */
+  private static final double TICK_MILLIS = 10;
+
+  /** The position of {@code cutime} after the command name in {@code /proc/self/stat}. */
+  private static final int CHILDREN_USER = 13;
+
+  /** A history to generate; with 1 key, the generator's default applies. */
+  private record Case(String model, int operations, int keys, String format) {}
+
+  private WholeCheckBench() {}
+
+  /** Reports each case as soon as it is measured. */
+  static void run(CheckerBench.Settings settings, Consumer<CheckerBench.Timing> report)
+      throws IOException, InterruptedException {
+    Path folder = Files.createTempDirectory("assay-bench-");
+    try {
+      for (Case each : CASES) {
+        report.accept(measure(each, settings, folder.resolve("history." + each.format())));
+      }
+    } finally {
+      RunFiles.delete(folder);
+    }
+  }
+
+  private static CheckerBench.Timing measure(Case what, CheckerBench.Settings settings, Path file)
+      throws IOException, InterruptedException {
+    int operations = Math.max(100, what.operations() / settings.scale());
+    String options = "--force --seed %d --operations %d".formatted(settings.seed(), operations);
+    String keys = what.keys() > 1 ? " --keys " + what.keys() : "";
+    assay("generate %s %s%s".formatted(what.model(), options, keys), file);
+    List<Double> wall = new ArrayList<>();
+    List<Double> cpu = new ArrayList<>();
+    for (int round = 0; round < settings.rounds(); round++) {
+      double before = childrenCpuMillis();
+      Stopwatch watch = new Stopwatch();
+      assay("check --model " + what.model(), file);
+      wall.add(watch.nanos() / 1e6);
+      cpu.add(childrenCpuMillis() - before);
+    }
+    return new CheckerBench.Timing(
+        "%s-%d-%s".formatted(what.model(), operations, what.format()), wall, cpu);
+  }
+
+  /** Runs a command on a file. Any exit code but 0, so any verdict but valid, is an error. */
+  private static void assay(String arguments, Path file) throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of(launcher().toString()));
+    words.addAll(List.of(arguments.split(" ", -1)));
+    words.add(file.toString());
+    Path log = file.resolveSibling("output");
+    Process process =
+        new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      int code = process.waitFor();
+      if (code != ExitCode.VALID) {
+        throw new EnvironmentException(
+            "assay %s exited with %d; a larger --scale needs less memory and disk: %s"
+                .formatted(arguments, code, Files.readString(log).strip().replace('\n', ' ')));
+      }
+    } finally {
+      process.destroy();
+    }
+  }
+
+  private static Path launcher() throws EnvironmentException {
+    Path home = Path.of(System.getProperty("assay.home", "")).toAbsolutePath();
+    return Stream.of(home.resolve("assay"), home.resolve("bin/assay"))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .orElseThrow(
+            () -> new EnvironmentException("no launcher in " + home + ": run this as assay bench"));
+  }
+
+  /** The CPU time of all child processes that have ended. */
+  private static double childrenCpuMillis() throws IOException {
+    String stat = Files.readString(Path.of("/proc/self/stat"));
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    long ticks = Long.parseLong(fields[CHILDREN_USER]) + Long.parseLong(fields[CHILDREN_USER + 1]);
+    return ticks * TICK_MILLIS;
+  }
+}
