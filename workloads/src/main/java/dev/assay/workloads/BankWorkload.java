@@ -37,10 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       balances that it shows were there at one moment. Fails when a version moved.
  * </ul>
  *
- * <p>A read that finds no account shows an empty map: the bank is not open yet, as far as this
- * server knows. One that finds some accounts absent may have been overtaken by the opening. Then it
- * reads all of them once more after a {@code sync}: since accounts are opened at once and never
- * closed, all are there now.
+ * <p>A read that misses accounts may have been overtaken by the opening, or served by a node that
+ * lags. It then reads all of them again after a {@code sync}: accounts are opened together and
+ * never closed, so it now finds all, or none (an empty map) if the bank is not open yet.
  */
 record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String OPEN = "open";
@@ -183,10 +182,10 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
         new LinkedHashMap<>(),
         conversation,
         found -> {
-          if (found.isEmpty()) {
-            conversation.ok(Map.of(), null);
-          } else if (found.size() < accounts.size() && mayBeOvertaken) {
+          if (found.size() < accounts.size() && mayBeOvertaken) {
             conversation.sync(paths.root(), () -> read(bank, accounts, false, conversation));
+          } else if (found.isEmpty()) {
+            conversation.ok(Map.of(), null);
           } else {
             check(bank, found, conversation);
           }

@@ -143,7 +143,9 @@ class BankOperationsTest {
 
   @Test
   void aBankThatIsNotOpenHasNoAccounts() {
-    assertThat(outcome(READ, ABSENT, ABSENT)).isEqualTo(new Outcome.Ok(Map.of(), null));
+    assertThat(outcome(READ, ABSENT, ABSENT, DONE, ABSENT, ABSENT))
+        .isEqualTo(new Outcome.Ok(Map.of(), null));
+    assertThat(outcome(READ, ABSENT, ABSENT, LOST)).isInstanceOf(Outcome.Fail.class);
   }
 
   @Test

@@ -8,21 +8,36 @@ import dev.assay.checker.txn.Consistency;
 import java.util.Optional;
 
 /**
- * How a model is to be taken.
+ * How a model interprets a history.
  *
- * @param failedOps what a failed compare-and-set says
- * @param nilReads what a read of nil says
- * @param consistency what transactions are judged against
- * @param initial what a register or a counter holds at first; of several registers a map from key
- *     to value; empty for what the model begins with
+ * @param failedOps what a failed compare-and-set implies
+ * @param nilReads what a register's read of nil implies
+ * @param consistency the consistency model for transactions
+ * @param initial the initial value of a register or a counter; for several registers a map from key
+ *     to value; empty for the model's default
+ * @param nilIsEmpty whether a read of nil found an empty set, or a counter of 0; if not, it is
+ *     ignored
+ * @param emptyPolls whether a dequeue that failed as {@code empty} or {@code exhausted} found the
+ *     queue empty; if not, it is ignored
  */
 public record ModelSettings(
-    FailedOps failedOps, NilReads nilReads, Consistency consistency, Optional<Object> initial) {
+    FailedOps failedOps,
+    NilReads nilReads,
+    Consistency consistency,
+    Optional<Object> initial,
+    boolean nilIsEmpty,
+    boolean emptyPolls) {
   public ModelSettings {
     initial = initial.map(PlainValue::of);
   }
 
-  /** As the tool that recorded the history takes it. */
+  /** Settings in which {@code failedOps} and {@code nilReads} apply to registers only. */
+  public ModelSettings(
+      FailedOps failedOps, NilReads nilReads, Consistency consistency, Optional<Object> initial) {
+    this(failedOps, nilReads, consistency, initial, true, true);
+  }
+
+  /** The defaults of the tool that recorded the history. */
   public static ModelSettings of(Meaning meaning, Consistency consistency) {
     FailedOps failedOps =
         switch (meaning) {
@@ -34,8 +49,21 @@ public record ModelSettings(
     return new ModelSettings(failedOps, nilReads, consistency, Optional.empty());
   }
 
-  /** The same with another beginning. */
+  /** A copy with this initial value, as {@code --initial} gives it. */
   public ModelSettings beginningWith(Object value) {
-    return new ModelSettings(failedOps, nilReads, consistency, Optional.of(value));
+    return new ModelSettings(
+        failedOps, nilReads, consistency, Optional.of(value), nilIsEmpty, emptyPolls);
+  }
+
+  /** A copy with an explicit {@code --failed-ops}, which applies to queues too. */
+  public ModelSettings withFailedOps(FailedOps chosen) {
+    return new ModelSettings(
+        chosen, nilReads, consistency, initial, nilIsEmpty, chosen != FailedOps.DROP);
+  }
+
+  /** A copy with an explicit {@code --nil}, which applies to sets and counters too. */
+  public ModelSettings withNilReads(NilReads chosen) {
+    return new ModelSettings(
+        failedOps, chosen, consistency, initial, chosen == NilReads.ABSENT, emptyPolls);
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A counter with {@code add} (argument: how much, may be negative), {@code increase} (adds one) and
- * {@code read}.
+ * {@code read}. A read of nil found no counter, which counts as 0.
  *
  * @param midway whether it may stand anywhere at first, for a part of a history of which what came
  *     before is left out
@@ -48,9 +48,9 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
     Entry answer = operation.outcome() == EntryType.OK ? operation.completion() : null;
     return switch (invoke.f()) {
       case "read" ->
-          answer == null || answer.value() == null || answer.value() == Nil.NIL
+          answer == null || answer.value() == null
               ? null
-              : new Call(true, number(answer));
+              : new Call(true, answer.value() == Nil.NIL ? 0 : number(answer));
       case "add" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, number(invoke));
       case "increase" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, 1);
       default -> throw HistoryException.unknown(invoke, "a counter knows add and read");

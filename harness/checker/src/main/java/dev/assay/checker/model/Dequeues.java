@@ -6,49 +6,79 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the ways in which queues are emptied say, all told as dequeues:
+ * Rewrites the other ways of polling a queue as plain dequeues:
  *
  * <ul>
- *   <li>a dequeue that failed with the error {@code empty} found nothing, as one of nil does; any
- *       other failure says nothing;
- *   <li>an acknowledged {@code drain} (result: the elements that it took, one after the other) is
- *       one dequeue for each of them and one that found nothing, all while it was open. Where it is
- *       not known what one took, the history cannot be judged.
+ *   <li>A dequeue or drain that failed with the error or value {@code empty} or {@code exhausted}
+ *       found the queue empty, like a dequeue of nil. Any other failure is ignored.
+ *   <li>So did a successful dequeue of such a word, unless that word was enqueued.
+ *   <li>A successful {@code drain} is one dequeue for each element of its value and one that found
+ *       the queue empty, all within its interval. A drain of unknown outcome cannot be checked.
  * </ul>
  */
 public final class Dequeues {
   private static final String DEQUEUE = "dequeue";
   private static final String DRAIN = "drain";
-  private static final String EMPTY = "empty";
+  private static final Set<String> EMPTY = Set.of("empty", "exhausted", ":empty", ":exhausted");
 
   private Dequeues() {}
 
-  /** The same operations with dequeues alone; the list itself, if it has no others. */
+  /** The same operations with plain dequeues only; the list itself if nothing changes. */
   public static List<OperationRecord> of(List<OperationRecord> recorded) {
-    if (recorded.stream().noneMatch(each -> foundEmpty(each) || each.invoke().f().equals(DRAIN))) {
+    Set<Object> markers = new HashSet<>(EMPTY);
+    recorded.stream()
+        .filter(each -> each.invoke().f().equals("enqueue"))
+        .forEach(each -> markers.remove(each.invoke().value()));
+    if (recorded.stream()
+        .noneMatch(each -> foundEmpty(each, markers) || each.invoke().f().equals(DRAIN))) {
       return recorded;
     }
     List<OperationRecord> operations = new ArrayList<>(recorded.size());
     for (OperationRecord operation : recorded) {
-      if (operation.invoke().f().equals(DRAIN)) {
+      if (foundEmpty(operation, markers)) {
+        operations.add(dequeue(operation, Nil.NIL));
+      } else if (operation.invoke().f().equals(DRAIN)) {
         drain(operation, operations);
       } else {
-        operations.add(foundEmpty(operation) ? dequeue(operation, Nil.NIL) : operation);
+        operations.add(operation);
       }
     }
     return operations;
   }
 
-  private static boolean foundEmpty(OperationRecord operation) {
-    Entry completion = operation.completion();
-    return operation.invoke().f().equals(DEQUEUE)
-        && completion != null
-        && completion.type() == EntryType.FAIL
-        && EMPTY.equals(completion.error());
+  /** Whether this line completes a poll that failed because the queue was empty. */
+  public static boolean isEmptyPoll(Entry entry) {
+    Object why = entry.error() != null ? entry.error() : entry.value();
+    return entry.type() == EntryType.FAIL && isPoll(entry) && isEmptyWord(why);
+  }
+
+  /** For {@code --failed-ops drop}: an empty poll becomes a failure without a reason. */
+  public static Entry ignoringEmpty(Entry entry) {
+    return isEmptyPoll(entry) ? entry.withError(null).withValue(null) : entry;
+  }
+
+  private static boolean isPoll(Entry entry) {
+    return entry.f().equals(DEQUEUE) || entry.f().equals(DRAIN);
+  }
+
+  private static boolean isEmptyWord(@Nullable Object value) {
+    return value instanceof String word && EMPTY.contains(word);
+  }
+
+  private static boolean foundEmpty(OperationRecord operation, Set<Object> markers) {
+    Entry done = operation.completion();
+    if (done == null || done.type() != EntryType.OK) {
+      return done != null && isEmptyPoll(done);
+    }
+    return done.f().equals(DRAIN)
+        ? done.value() == Nil.NIL || isEmptyWord(done.value())
+        : done.f().equals(DEQUEUE) && markers.contains(done.value());
   }
 
   private static void drain(OperationRecord drain, List<OperationRecord> operations) {
@@ -57,7 +87,7 @@ public final class Dequeues {
       return;
     }
     if (completion == null || completion.type() != EntryType.OK) {
-      throw HistoryException.at(drain.invoke(), "nobody knows what this drain took");
+      throw HistoryException.at(drain.invoke(), "the outcome of this drain is unknown");
     }
     if (!(completion.value() instanceof List<?> elements)) {
       throw HistoryException.at(

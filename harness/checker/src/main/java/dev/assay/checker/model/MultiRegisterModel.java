@@ -44,14 +44,15 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
       return null;
     }
     Entry answer = operation.outcome() == EntryType.OK ? operation.completion() : null;
-    Entry told = answer != null && answer.value() != null ? answer : operation.invoke();
+    boolean known = answer != null && answer.value() != null && answer.value() != Nil.NIL;
+    Entry told = known && answer != null ? answer : operation.invoke();
     if (!(told.value() instanceof List<?> things)) {
       throw HistoryException.at(told, "its value is no list: %s", told.value());
     }
     List<Part> parts = new ArrayList<>();
     for (Object thing : things) {
       Part part = part(told, thing);
-      boolean says = answer != null && (part.value() != Nil.NIL || nilReads == NilReads.ABSENT);
+      boolean says = known && (part.value() != Nil.NIL || nilReads == NilReads.ABSENT);
       if (!part.read() || says) {
         parts.add(part);
       }

@@ -1,8 +1,12 @@
 package dev.assay.checker.model;
 
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Values;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel.Call> {
   private static final String ANYBODY = "";
+  private static final List<String> TOKEN_FIELDS = List.of("fence", "token", "fencing-token");
 
   /** Who may acquire and release. */
   public enum Kind {
@@ -23,8 +28,8 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
     /** It may also acquire it again, and must release it as often. */
     REENTRANT,
     /**
-     * As {@link #OWNED}; an acquire returns a number, the fencing token, which is greater than all
-     * before.
+     * As {@link #OWNED}; an acquire returns a fencing token greater than all earlier ones, as a
+     * number or as a field of a map.
      */
     FENCED
   }
@@ -73,12 +78,19 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
     if (kind != Kind.FENCED || operation.outcome() != EntryType.OK) {
       return Long.MIN_VALUE;
     }
-    if (operation.completion() != null && operation.completion().value() instanceof Long token) {
+    Entry completion = Values.completion(operation);
+    if (completion.value() instanceof Long token) {
       return token;
     }
-    throw new HistoryException(
-        "index %d: an acquire of a fenced mutex returned no number"
-            .formatted(operation.returnIndex()));
+    for (String field : TOKEN_FIELDS) {
+      if (completion.value() instanceof Map<?, ?> map && map.get(field) instanceof Long token) {
+        return token;
+      }
+    }
+    throw HistoryException.at(
+        completion,
+        "an acquire of a fenced mutex returned no number, nor a map with one in %s",
+        String.join(", ", TOKEN_FIELDS));
   }
 
   @Override

@@ -68,10 +68,17 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     }
     Entry invoke = operation.invoke();
     return switch (invoke.f()) {
-      case "enqueue" -> new Call.Enqueue(required(invoke));
+      case "enqueue" -> enqueue(invoke);
       case "dequeue" -> dequeue(operation);
       default -> throw HistoryException.unknown(invoke, "a queue knows enqueue, dequeue and drain");
     };
+  }
+
+  private static Call enqueue(Entry invoke) {
+    if (invoke.value() == Nil.NIL) {
+      throw HistoryException.at(invoke, "nil cannot be enqueued: it stands for an empty queue");
+    }
+    return new Call.Enqueue(required(invoke));
   }
 
   private @Nullable Call dequeue(OperationRecord operation) {

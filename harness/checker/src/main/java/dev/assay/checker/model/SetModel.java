@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set that grows, with {@code add} and {@code read} (result: the elements), empty at first. A
- * read that shows an element twice is impossible.
+ * read of nil found the empty set. A read that shows an element twice is impossible.
  */
 public record SetModel() implements Model<Set<Object>, SetModel.Call> {
   /** What an operation means. */
@@ -57,12 +57,25 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     if (completion == null || operation.outcome() != EntryType.OK) {
       return null;
     }
+    return shown(elements(completion));
+  }
+
+  /** The elements in the completion of a successful read; none if its value is nil or missing. */
+  public static List<?> elements(Entry completion) {
     return switch (completion.value()) {
-      case Nil _ -> null;
-      case List<?> elements -> shown(elements);
-      case null, default ->
-          throw HistoryException.at(completion, "a read of a set returned no list");
+      case null -> List.of();
+      case Nil _ -> List.of();
+      case List<?> elements -> elements;
+      default -> throw HistoryException.at(completion, "the value of a read of a set is a list");
     };
+  }
+
+  /** For {@code --nil unknown}: a read of nil becomes a failed read; other lines are unchanged. */
+  public static Entry ignoringNil(Entry entry) {
+    boolean nil = entry.value() == null || entry.value() == Nil.NIL;
+    return nil && entry.type() == EntryType.OK && entry.f().equals("read")
+        ? entry.withType(EntryType.FAIL)
+        : entry;
   }
 
   private static Call shown(List<?> elements) {

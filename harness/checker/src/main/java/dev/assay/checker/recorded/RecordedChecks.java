@@ -31,7 +31,9 @@ public final class RecordedChecks {
     return switch (model) {
       case "register", "cas-register" ->
           doubtful(model, settings, meaning, usual, FirstValue::ofRegister, "null");
-      case "multi-register", "rw-register" ->
+      case "rw-register" ->
+          doubtful(model, settings, meaning, usual, FirstValue::ofTransactions, "{}");
+      case "multi-register" ->
           doubtful(model, settings, meaning, usual, FirstValue::ofRegisters, "{}");
       case "counter" -> doubtful(model, settings, meaning, usual, FirstValue::ofCounter, "0");
       default -> usual;

@@ -8,6 +8,7 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.judge.ModelSettings;
+import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class Remarks {
 
   private static final Pattern NUMBER = Pattern.compile("\\s*[+-]?\\d{1,18}(\\.0+)?\\s*");
   private static final int MOST_VALUES = 100_000;
+  private static final int LONGEST_VALUE = 40;
 
   private Remarks() {}
 
@@ -44,7 +46,7 @@ public final class Remarks {
   public static Optional<String> assumed(
       String model, List<Entry> history, Meaning meaning, ModelSettings settings) {
     if (!REGISTERS.contains(model)) {
-      return Optional.empty();
+      return assumedOfCollection(model, history, settings);
     }
     boolean refused = false;
     boolean nothing = false;
@@ -64,6 +66,38 @@ public final class Remarks {
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of("%s, %s".formatted(meaning.whose(), String.join("; ", parts)));
+  }
+
+  private static Optional<String> assumedOfCollection(
+      String model, List<Entry> history, ModelSettings settings) {
+    if (model.endsWith("queue") && history.stream().anyMatch(Dequeues::isEmptyPoll)) {
+      return Optional.of(
+          settings.emptyPolls()
+              ? "that a dequeue that failed as empty or exhausted found the queue empty"
+                  + " (--failed-ops drop ignores it)"
+              : "that a failed dequeue says nothing (--failed-ops)");
+    }
+    boolean set = model.equals("set");
+    if ((set || model.equals("counter")) && history.stream().anyMatch(Remarks::isNilRead)) {
+      return Optional.of(
+          settings.nilIsEmpty()
+              ? "that a read of nil found %s (--nil unknown ignores it)"
+                  .formatted(set ? "the empty set" : "0")
+              : "that a read of nil says nothing (--nil)");
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isNilRead(Entry entry) {
+    return entry.type() == EntryType.OK && entry.f().equals("read") && entry.value() == Nil.NIL;
+  }
+
+  /** A value as JSON, cut so that a hint with two values fits three lines of a terminal. */
+  static String brief(Object value) {
+    String text = EntryJson.valueText(value);
+    return text.codePointCount(0, text.length()) <= LONGEST_VALUE
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, LONGEST_VALUE - 1)) + "…";
   }
 
   private static boolean holdsNil(@Nullable Object value) {
@@ -104,8 +138,21 @@ public final class Remarks {
           "all values are pairs: if they are [key value], as of Jepsen's independent, say"
               + " --independent");
     }
+    if ((model.equals("register") || model.equals("cas-register"))
+        && !operations.isEmpty()
+        && operations.stream().noneMatch(Remarks::observesRegister)) {
+      hints.add("no read returned a value and no cas succeeded, so this history tests very little");
+    }
     textForNumber(operations).ifPresent(hints::add);
     return hints;
+  }
+
+  private static boolean observesRegister(OperationRecord operation) {
+    Entry done = operation.completion();
+    return done != null
+        && done.type() == EntryType.OK
+        && (done.f().equals("cas")
+            || (done.f().equals("read") && done.value() != null && done.value() != Nil.NIL));
   }
 
   private static boolean allPairs(List<OperationRecord> operations) {
@@ -153,7 +200,7 @@ public final class Remarks {
       if (other != null && !asked.contains(value) && asked.contains(other)) {
         return Optional.of(
             "%s was read and %s was written: a text and a number are two values; write them alike"
-                .formatted(EntryJson.valueText(value), EntryJson.valueText(other)));
+                .formatted(brief(value), brief(other)));
       }
     }
     return Optional.empty();

@@ -11,8 +11,8 @@ import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,19 +93,20 @@ public final class UnknownBeginning implements Checker {
   }
 
   private Guarantee doubt(Guarantee invalid, FirstValue value) {
-    String option = "--initial " + EntryJson.valueText(value.initial());
-    String sentence =
-        "%s shows %s, which nobody had written"
-            .formatted(Words.operation(value.by()), EntryJson.valueText(value.shown()));
+    String option = "--initial " + Remarks.brief(value.initial());
     if (!strict) {
       return Guarantee.unknown(
           invalid.name(),
-          "The verdict depends on what was there at first: %s. If it was there, nothing is wrong:"
-                  .formatted(sentence)
-              + " say so with %s; if nothing was, with --initial %s.".formatted(option, nothing));
+          "The verdict depends on the initial value: the %s at index %d shows %s, which no client"
+                  .formatted(
+                      value.by().invoke().f(),
+                      value.by().returnIndex(),
+                      Remarks.brief(value.shown()))
+              + " wrote. If that was the initial value, pass %s; if not, --initial %s."
+                  .formatted(option, nothing));
     }
     List<String> story = new ArrayList<>(invalid.story());
-    story.add("If that value was there at first, say so with %s.".formatted(option));
+    story.add("If that was the initial value, pass %s.".formatted(option));
     return new Guarantee(
         invalid.name(),
         invalid.verdict(),
@@ -172,7 +173,7 @@ public final class UnknownBeginning implements Checker {
         Object value = result == null ? operation.invoke().value() : result;
         for (Object part : value instanceof List<?> parts ? parts : List.of()) {
           if (part instanceof List<?> triple && triple.size() == 3 && triple.get(1) != null) {
-            boolean write = triple.getFirst() instanceof String word && word.startsWith("w");
+            boolean write = triple.getFirst() instanceof String word && word.contains("w");
             if (write || result != null) {
               String place = EntryJson.valueText(triple.get(1));
               touch(touches, place, triple.getLast(), write, operation);
@@ -184,6 +185,33 @@ public final class UnknownBeginning implements Checker {
       Map<String, Object> initial = new LinkedHashMap<>();
       seen.forEach((place, touch) -> initial.put(place.replaceAll("^\"|\"$", ""), touch.value()));
       return seen.values().stream().findFirst().map(touch -> of(initial, touch));
+    }
+
+    /**
+     * As {@link #ofRegisters}, but one value for all keys if all show the same. A key that a
+     * transaction read as nil had no initial value.
+     */
+    public static Optional<FirstValue> ofTransactions(List<OperationRecord> operations) {
+      Set<String> absent = new HashSet<>();
+      for (OperationRecord operation : operations) {
+        for (Object part : result(operation) instanceof List<?> parts ? parts : List.of()) {
+          if (part instanceof List<?> triple && triple.size() == 3 && triple.get(2) == Nil.NIL) {
+            absent.add(String.valueOf(triple.get(1)));
+          }
+        }
+      }
+      return ofRegisters(operations)
+          .filter(first -> Collections.disjoint(absent, first.byKey().keySet()))
+          .map(first ->
+              absent.isEmpty()
+                      && !(first.shown instanceof Map)
+                      && first.byKey().values().stream().allMatch(first.shown::equals)
+                  ? new FirstValue(first.shown, first.shown, first.by)
+                  : first);
+    }
+
+    private Map<?, ?> byKey() {
+      return (Map<?, ?>) initial;
     }
 
     /** Of a counter: what a read showed that was over before anything was added. */
@@ -219,28 +247,34 @@ public final class UnknownBeginning implements Checker {
         @Nullable Object value,
         boolean write,
         OperationRecord operation) {
-      if (value != null && value != Nil.NIL && operation.outcome() != EntryType.FAIL) {
+      if (value != null && value != Nil.NIL) {
         touches.add(new Touch(place, value, write, operation));
       }
     }
 
     /**
-     * The first sight of a value that is never written, by place, where no write was over before.
+     * By place, the first read of a value that is never written, begun before any write completed.
+     * A value that a failed write had offered by then is a dirty read, not an initial value.
      */
     private static Map<String, Touch> seen(List<Touch> touches) {
-      Map<String, Set<Object>> written = new HashMap<>();
+      Map<List<Object>, Long> offered = new HashMap<>();
       Map<String, Long> changed = new HashMap<>();
       for (Touch touch : touches) {
+        boolean failed = touch.by().outcome() == EntryType.FAIL;
         if (touch.write()) {
-          written.computeIfAbsent(touch.place(), _ -> new HashSet<>()).add(touch.value());
-          changed.merge(touch.place(), touch.by().returnIndex(), Math::min);
+          long since = failed ? touch.by().invoke().index() : -1;
+          offered.merge(List.of(touch.place(), touch.value()), since, Math::min);
+          changed.merge(
+              touch.place(), failed ? Long.MAX_VALUE : touch.by().returnIndex(), Math::min);
         }
       }
       Map<String, Touch> seen = new LinkedHashMap<>();
       for (Touch touch : touches) {
-        boolean nobodys = !written.getOrDefault(touch.place(), Set.of()).contains(touch.value());
+        long since = offered.getOrDefault(List.of(touch.place(), touch.value()), Long.MAX_VALUE);
         long over = changed.getOrDefault(touch.place(), Long.MAX_VALUE);
-        if (!touch.write() && nobodys && touch.by().invoke().index() < over) {
+        if (!touch.write()
+            && touch.by().returnIndex() < since
+            && touch.by().invoke().index() < over) {
           seen.putIfAbsent(touch.place(), touch);
         }
       }

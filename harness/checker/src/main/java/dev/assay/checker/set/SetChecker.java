@@ -11,6 +11,8 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.Values;
+import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import java.util.ArrayList;
@@ -166,12 +168,7 @@ public final class SetChecker implements Checker {
     }
 
     private static List<?> listOf(OperationRecord read) {
-      Entry completion = read.completion();
-      if (completion != null && completion.value() instanceof List<?> list) {
-        return list;
-      }
-      throw new HistoryException(
-          "index %d: the value of a read of a set is a list".formatted(read.returnIndex()));
+      return SetModel.elements(Values.completion(read));
     }
 
     private void compare(OperationRecord read, Set<Object> shown) {

@@ -1,8 +1,12 @@
 package dev.assay.checker.stream;
 
-import dev.assay.checker.model.FailedOps;
-import dev.assay.checker.model.NilReads;
+import dev.assay.checker.formats.Meaning;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.judge.ModelSettings;
+import dev.assay.checker.model.SetModel;
 import dev.assay.checker.model.ZnodeModel;
+import dev.assay.checker.txn.Consistency;
+import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,16 +25,16 @@ public final class StreamingCheckers {
   }
 
   /**
-   * The check of a model; empty if it cannot be streamed. The settings are for registers.
+   * The checker of a model; empty if it cannot be streamed.
    *
    * @param mostBytes about how much it may remember; beyond that it says "unknown"
    */
   public static Optional<StreamingChecker> ofModel(
-      String model, FailedOps failedOps, NilReads nilReads, long mostBytes) {
+      String model, ModelSettings settings, long mostBytes) {
     return switch (model) {
       case "register", "cas-register" ->
-          Optional.of(new StreamingRegister(failedOps, nilReads, mostBytes));
-      case "set" -> Optional.of(new StreamingLinearSet(mostBytes));
+          Optional.of(new StreamingRegister(settings.failedOps(), settings.nilReads(), mostBytes));
+      case "set" -> Optional.of(ofSets(new StreamingLinearSet(mostBytes), settings));
       case "znodes" -> Optional.of(new StreamingHints<>(new ZnodeModel(), mostBytes));
       default -> Optional.empty();
     };
@@ -40,12 +44,50 @@ public final class StreamingCheckers {
    * The check of the data's own promise of a workload, of a set that it is durable; empty if it
    * cannot be streamed.
    */
-  public static Optional<StreamingChecker> ofWorkload(String workload, long mostBytes) {
+  public static Optional<StreamingChecker> ofWorkload(
+      String workload, ModelSettings settings, long mostBytes) {
     return switch (workload) {
-      case "register" ->
-          ofModel("register", FailedOps.CONSTRAIN_MISMATCH, NilReads.ABSENT, mostBytes);
-      case "set" -> Optional.of(new StreamingSet(mostBytes));
+      case "register" -> ofModel("register", settings, mostBytes);
+      case "set" -> Optional.of(ofSets(new StreamingSet(mostBytes), settings));
       default -> Optional.empty();
     };
+  }
+
+  /** The same with Assay's default settings. */
+  public static Optional<StreamingChecker> ofWorkload(String workload, long mostBytes) {
+    return ofWorkload(
+        workload, ModelSettings.of(Meaning.ASSAY, Consistency.STRICT_SERIALIZABLE), mostBytes);
+  }
+
+  private static StreamingChecker ofSets(StreamingChecker checker, ModelSettings settings) {
+    return settings.nilIsEmpty() ? checker : new IgnoringNil(checker);
+  }
+
+  /** Checks sets as if every read of nil had failed. */
+  private record IgnoringNil(StreamingChecker checker) implements StreamingChecker {
+    @Override
+    public void accept(Entry entry) {
+      checker.accept(SetModel.ignoringNil(entry));
+    }
+
+    @Override
+    public Optional<Guarantee> violation() {
+      return checker.violation();
+    }
+
+    @Override
+    public Optional<String> stuck() {
+      return checker.stuck();
+    }
+
+    @Override
+    public Guarantee finish() {
+      return checker.finish();
+    }
+
+    @Override
+    public OpenState openState() {
+      return checker.openState();
+    }
   }
 }

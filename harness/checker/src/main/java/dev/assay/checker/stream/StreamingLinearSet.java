@@ -2,10 +2,11 @@ package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.model.SetModel;
+import dev.assay.checker.model.UnreadSets;
 import dev.assay.checker.stream.SetStream.ReadChain;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,8 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
   /** How many operations surely took effect, or saw something. */
   private long known;
 
+  private final UnreadSets unread = new UnreadSets();
+
   /**
    * Begins.
    *
@@ -73,6 +76,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   @Nullable String begin(SetStream set, String key, Entry invoke) {
+    unread.accept(new OperationRecord(invoke, null));
     return set.begin(invoke);
   }
 
@@ -80,12 +84,12 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
   void end(SetStream set, OperationRecord done) {
     boolean ok = done.outcome() == EntryType.OK;
     boolean add = done.invoke().f().equals("add");
-    boolean says = ok && (add || Values.completion(done).value() != Nil.NIL);
-    known += says ? 1 : 0;
+    known += ok ? 1 : 0;
+    unread.accept(done);
     if (add) {
       set.added(done, SetStream.element(done.invoke()));
-    } else if (says) {
-      set.read(done, Values.list(Values.completion(done)), /* last */ false);
+    } else if (ok) {
+      set.read(done, SetModel.elements(Values.completion(done)), /* last */ false);
     } else {
       set.failedRead(done);
     }
@@ -93,7 +97,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   Optional<String> gap() {
-    return known == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : Optional.empty();
+    return known == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : unread.reason();
   }
 
   @Override

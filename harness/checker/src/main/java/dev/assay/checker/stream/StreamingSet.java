@@ -5,6 +5,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Judging;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,8 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
       set.added(done, SetStream.element(done.invoke()));
     } else if (done.outcome() == EntryType.OK) {
       reads++;
-      set.read(done, Values.list(Values.completion(done)), done.invoke().index() > finalPhaseIndex);
+      boolean last = done.invoke().index() > finalPhaseIndex;
+      set.read(done, SetModel.elements(Values.completion(done)), last);
     } else {
       set.failedRead(done);
     }

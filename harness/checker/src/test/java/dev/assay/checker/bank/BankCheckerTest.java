@@ -8,7 +8,10 @@ import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownSteps;
 import dev.assay.checker.verdict.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Good, bad and boundary histories of banks. */
 class BankCheckerTest {
@@ -89,8 +92,54 @@ class BankCheckerTest {
   }
 
   @Test
-  void aReadOfABankThatIsNotOpenYetSaysNothing() {
-    expect(judge(OPENED + TRANSFERRED + read("{}") + read("{'a':1,'b':199}")), Verdict.VALID, "");
+  void anEmptyReadIsWrongOnceTheBankIsKnownToBeOpen() {
+    String right = read("{'a':1,'b':199}");
+    expect(judge(read("{}") + OPENED + TRANSFERRED + right), Verdict.VALID, "");
+    expect(judge(read("{}") + OPENED + TRANSFERRED), Verdict.UNKNOWN, "");
+    for (String before : List.of(OPENED, TRANSFERRED, right)) {
+      expect(judge(before + read("{}")), Verdict.INVALID, "wrong-total");
+      expect(judge(before + read("null")), Verdict.INVALID, "wrong-total");
+    }
+    String overlapping = "3 - invoke read -\n" + OPENED + "3 - ok read - {}\n";
+    expect(judge(overlapping + TRANSFERRED + right), Verdict.VALID, "");
+  }
+
+  @Test
+  void aSessionMayLagUntilItHasSeenTheBankOrTheFinalPhaseBegins() {
+    String before = OPENED + TRANSFERRED + read("{'a':1,'b':199}");
+    String empty = "3/n3 s3 invoke read -\n3/n3 s3 ok read - {}\n";
+    expect(judge(before + empty), Verdict.VALID, "");
+    String seen = empty.replace("{}", "{'a':1,'b':199}");
+    expect(judge(before + seen + empty), Verdict.INVALID, "wrong-total");
+    String last = "nemesis - event phase - 'final'\n";
+    expect(judge(before + last + empty), Verdict.INVALID, "wrong-total");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "{'0':7,'1':3} | {'0':10} | VALID | \"\"",
+        "{'0':10} | {'0':5,'1':5} | VALID | \"\"",
+        "{'0':10} | {'0':10,'9':0} | VALID | \"\"",
+        "{'0':10} | {'0':5,'9':5} | INVALID | torn",
+        "{'0':7,'1':3} | {'0':7} | INVALID | wrong-total",
+        "[7,3] | [2,8] | VALID | \"\"",
+        "[7,3] | [2,7] | INVALID | wrong-total",
+        "[7,3] | [[0,2],[1,8]] | VALID | \"\"",
+        "[7,3] | [-1,11] | INVALID | negative-balance",
+        "[7,3] | [null,10] | INVALID | nil-balance",
+        "[7,3] | {'0':10,'1':null} | INVALID | nil-balance",
+        "[7,3] | [[null,2],[1,8]] | INVALID | nil-balance",
+        "[7,3] | [] | INVALID | wrong-total",
+        "['x',3] | [-1,11] | INVALID | negative-balance",
+        "{} | [7,3] | UNKNOWN | \"\"",
+      })
+  void aBankWithoutAnOpeningIsCheckedAgainstItsFirstRead(
+      String first, String second, Verdict verdict, String anomaly) {
+    String transfer = TRANSFERRED.replace("\"a\"", "0").replace("\"b\"", "1");
+    expect(judge(read(first) + transfer + read(second)), verdict, anomaly);
   }
 
   @Test

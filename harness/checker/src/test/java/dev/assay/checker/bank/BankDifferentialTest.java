@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Nil;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.RandomPlay;
 import dev.assay.checker.verdict.Verdict;
@@ -24,7 +25,7 @@ class BankDifferentialTest {
   private static final List<Object> ACCOUNTS = List.of("a", "b", "c");
   private static final Map<String, Object> TERMS = Map.of("accounts", ACCOUNTS, "balance", 10L);
 
-  /** Three accounts; reads show any state that there ever was, for a server may be late. */
+  /** Three accounts; reads may be stale, but once the bank is open they find it open. */
   private static final class BankService implements RandomPlay.Service {
     private final boolean tears;
     private final Random random;
@@ -54,7 +55,7 @@ class BankDifferentialTest {
     public @Nullable Object effect(int process, RandomPlay.Call call) {
       TreeMap<String, Long> state = new TreeMap<>(states.getLast());
       if (call.f().equals("read")) {
-        return states.get(random.nextInt(states.size()));
+        return states.get(state.isEmpty() ? 0 : 1 + random.nextInt(states.size() - 1));
       }
       if (call.f().equals("open")) {
         if (!state.isEmpty()) {
@@ -65,7 +66,7 @@ class BankDifferentialTest {
         return TERMS;
       }
       Map<?, ?> transfer = (Map<?, ?>) call.value();
-      if (transfer == null || state.isEmpty()) {
+      if (transfer == null || state.getOrDefault(String.valueOf(transfer.get("from")), 0L) < 1) {
         return null;
       }
       boolean doomed = Boolean.TRUE.equals(transfer.get("doomed"));
@@ -94,37 +95,33 @@ class BankDifferentialTest {
       if (entry.type() == EntryType.OK && entry.f().equals("transfer") && doomed(entry)) {
         return false;
       }
-      if (entry.type() == EntryType.OK
-          && entry.f().equals("read")
-          && entry.value() instanceof Map<?, ?> shown
-          && !shown.isEmpty()) {
-        first = first.isEmpty() ? shown : first;
-        if ((opened && !fits(shown)) || (nobodyTried && !alike(first, shown))) {
-          return false;
-        }
+      if (entry.type() != EntryType.OK
+          || !(entry.f().equals("read") && entry.value() instanceof Map<?, ?> shown)) {
+        continue;
+      }
+      first = first.isEmpty() ? shown : first;
+      boolean wrong =
+          shown.isEmpty()
+              ? openBefore(history, entry)
+              : shown.values().stream().anyMatch(each -> !(each instanceof Long sum) || sum < 0)
+                  || (opened && sum(shown) != 30)
+                  || (nobodyTried && sum(shown) != sum(first));
+      if (wrong) {
+        return false;
       }
     }
     return true;
   }
 
-  /** Without an opening the first read tells what the others must show. */
-  private static boolean alike(Map<?, ?> first, Map<?, ?> shown) {
-    return first.keySet().equals(shown.keySet()) && sum(first) == sum(shown);
+  /** Whether anything had shown the bank open when this read was invoked. */
+  private static boolean openBefore(List<Entry> history, Entry read) {
+    return history.subList(0, (int) read.index()).reversed().stream()
+        .dropWhile(entry -> !entry.actor().equals(read.actor()))
+        .anyMatch(entry -> entry.type() == EntryType.OK && !Map.of().equals(entry.value()));
   }
 
   private static long sum(Map<?, ?> shown) {
     return shown.values().stream().mapToLong(each -> (Long) each).sum();
-  }
-
-  private static boolean fits(Map<?, ?> shown) {
-    long sum = 0;
-    for (Object account : ACCOUNTS) {
-      if (!(shown.get(account) instanceof Long balance)) {
-        return false;
-      }
-      sum += balance;
-    }
-    return shown.size() == 3 && sum == 30;
   }
 
   private static boolean doomed(Entry entry) {
@@ -176,17 +173,29 @@ class BankDifferentialTest {
     assertThat(invalid).as("invalid histories").isBetween(histories / 8, histories * 7 / 8);
   }
 
+  private static Map<?, ?> changed(Map<?, ?> shown, Random random) {
+    Map<Object, Object> other = new TreeMap<>(shown);
+    long a = (Long) shown.get("a");
+    switch (random.nextInt(6)) {
+      case 0 -> other.clear();
+      case 1 -> other.put("a", Nil.NIL);
+      case 2 -> other.put("a", (long) random.nextInt(12));
+      case 3 -> other.remove("a");
+      case 4 -> other.putAll(Map.of("a", -1L, "b", (Long) shown.get("b") + a + 1));
+      default -> {
+        other.remove("a");
+        other.put("b", (Long) shown.get("b") + a);
+      }
+    }
+    return other;
+  }
+
   private static List<Entry> changed(List<Entry> history, Random random) {
     List<Entry> changed = new ArrayList<>();
     for (Entry entry : history) {
       boolean read = entry.type() == EntryType.OK && entry.f().equals("read");
       if (read && random.nextInt(5) == 0 && entry.value() instanceof Map<?, ?> shown) {
-        Map<Object, Object> other = new TreeMap<>(shown);
-        other.remove("a");
-        if (random.nextBoolean()) {
-          other.put("a", (long) random.nextInt(12));
-        }
-        changed.add(entry.withValue(other));
+        changed.add(entry.withValue(shown.isEmpty() ? shown : changed(shown, random)));
       } else {
         boolean refused = entry.type() == EntryType.FAIL && entry.f().equals("transfer");
         boolean done = refused && random.nextInt(5) == 0;

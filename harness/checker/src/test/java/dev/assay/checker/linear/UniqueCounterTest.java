@@ -8,7 +8,6 @@ import dev.assay.checker.generate.HistoryGenerator;
 import dev.assay.checker.generate.HistorySettings;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
@@ -131,7 +130,7 @@ class UniqueCounterTest {
 
   @Test
   void readsWithoutAResultSayNothing() {
-    add(1).begin(1, "read", null).ok(1, "read", Nil.NIL).isValid();
+    add(1).begin(1, "read", null).line(EntryType.OK, 1, "read", null).isValid();
     add(1).begin(1, "read", null).line(EntryType.INFO, 1, "read", null).isValid();
     add(1).begin(1, "read", null).line(EntryType.FAIL, 1, "read", null).isValid();
   }

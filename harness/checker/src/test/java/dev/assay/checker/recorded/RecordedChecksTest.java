@@ -117,7 +117,7 @@ class RecordedChecksTest {
     Guarantee guarantee = judge("cas-register", history, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .contains("read", "shows 0, which nobody had written", "--initial 0");
+        .contains("read", "shows 0, which no client wrote", "--initial 0");
     assertThat(judge("cas-register", history, "0").verdict()).isEqualTo(Verdict.VALID);
     assertThat(judge("cas-register", history, "5").verdict()).isEqualTo(Verdict.INVALID);
     String late = ok(0, "write", "1") + ok(0, "read", "nil", "0");
@@ -184,13 +184,19 @@ class RecordedChecksTest {
       delimiter = '|',
       value = {
         "unordered-queue | dequeue | :type :fail, :error :empty | INVALID",
-        "unordered-queue | dequeue | :type :fail, :error :timeout | VALID",
+        "unordered-queue | dequeue | :type :fail, :error :timeout | UNKNOWN",
+        "unordered-queue | dequeue | :type :fail, :error :exhausted | INVALID",
+        "unordered-queue | dequeue | :type :fail, :value :exhausted | INVALID",
+        "queue | dequeue | :type :fail, :value :empty | INVALID",
+        "queue | dequeue | :type :ok, :value 1 | VALID",
+        "queue | drain | :type :ok, :value :exhausted | INVALID",
+        "queue | drain | :type :ok, :value nil | INVALID",
         "unordered-queue | drain | :type :ok, :value [1 2] | VALID",
         "unordered-queue | drain | :type :ok, :value [2 1] | VALID",
         "unordered-queue | drain | :type :ok, :value [2] | INVALID",
         "unordered-queue | drain | :type :ok, :value [1 2 2] | INVALID",
         "unordered-queue | drain | :type :info | UNKNOWN",
-        "unordered-queue | drain | :type :fail | VALID",
+        "unordered-queue | drain | :type :fail | UNKNOWN",
         "queue | drain | :type :ok, :value [1 2] | VALID",
         "queue | drain | :type :ok, :value [2 1] | INVALID",
       })

@@ -2,18 +2,21 @@ package dev.assay.checker.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
+import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.judge.ModelCheckers;
+import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.linear.OrderChecker;
-import dev.assay.checker.model.SetModel;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Orders;
 import dev.assay.checker.play.Recording;
+import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -29,6 +32,9 @@ import org.junit.jupiter.api.Test;
 
 /** A growing set judged as linearizable: by examples, against the whole check, and all orders. */
 class StreamingLinearSetTest {
+  private static final Checker WHOLE =
+      ModelCheckers.of("set", ModelSettings.of(Meaning.ASSAY, Consistency.STRICT_SERIALIZABLE))
+          .orElseThrow();
   private static final long SEED = 20_261_130;
   private static final int ROUNDS = Histories.count(8_000);
   private static final Limits LIMITS = new Limits(20_000, 256 << 20);
@@ -64,7 +70,7 @@ class StreamingLinearSetTest {
   }
 
   private static Verdict whole(List<Entry> history) {
-    return OrderChecker.linearizable(new SetModel()).check(history, LIMITS).getFirst().verdict();
+    return WHOLE.check(history, LIMITS).getFirst().verdict();
   }
 
   /** Adds of 1 and 2 and reads by two others, all open. */
@@ -140,7 +146,6 @@ class StreamingLinearSetTest {
   @Test
   void sometimesNothingIsSaid() {
     Lines read = new Lines().invoke(0, "read", null).line(EntryType.INFO, 0, "read", List.of(1L));
-    read.invoke(0, "read", null).ok(0, "read", Nil.NIL);
     assertThat(judge(read.entries()).guarantee().reason()).isEqualTo(OrderChecker.NOTHING_SAID);
     isValid(read.did(0, "read", List.of()));
     Lines twice = new Lines().did(0, "add", "a").did(0, "add", "a");
@@ -195,16 +200,24 @@ class StreamingLinearSetTest {
       assertThat(verdict)
           .as(() -> "seed %d: %s".formatted(seed, Recording.text(history)))
           .isEqualTo(allOrders(history))
-          .isEqualTo(OrderChecker.linearizable(new SetModel()).decide(history, LIMITS));
+          .isEqualTo(WHOLE.check(history, LIMITS).getFirst().verdict());
     }
   }
 
   private static Verdict allOrders(List<Entry> history) {
-    boolean said = false;
+    boolean said = true;
     boolean explained = true;
     for (List<OperationRecord> set : Operations.byKey(Operations.ofClients(history)).values()) {
       List<OperationRecord> telling = set.stream().filter(StreamingLinearSetTest::tells).toList();
-      said |= telling.stream().anyMatch(each -> each.outcome() == EntryType.OK);
+      long firstAdd =
+          set.stream()
+              .filter(each -> each.invoke().f().equals("add"))
+              .mapToLong(each -> each.invoke().index())
+              .min()
+              .orElse(-1);
+      said &=
+          telling.stream()
+              .anyMatch(each -> each.invoke().f().equals("read") && each.returnIndex() > firstAdd);
       explained &= Orders.explain(telling, Set.of(), StreamingLinearSetTest::after);
     }
     return !explained ? Verdict.INVALID : said ? Verdict.VALID : Verdict.UNKNOWN;
@@ -213,7 +226,7 @@ class StreamingLinearSetTest {
   private static boolean tells(OperationRecord operation) {
     return operation.invoke().f().equals("add")
         ? operation.outcome() != EntryType.FAIL
-        : operation.outcome() == EntryType.OK && Values.completion(operation).value() != Nil.NIL;
+        : operation.outcome() == EntryType.OK;
   }
 
   private static @Nullable Set<Object> after(Set<Object> there, OperationRecord next) {
@@ -222,7 +235,7 @@ class StreamingLinearSetTest {
       more.add(Objects.requireNonNull(next.invoke().value()));
       return more;
     }
-    List<?> shown = Values.list(Values.completion(next));
+    List<?> shown = Values.completion(next).value() instanceof List<?> list ? list : List.of();
     boolean all = shown.size() == there.size() && there.equals(new HashSet<Object>(shown));
     return all ? there : null;
   }
@@ -248,7 +261,7 @@ class StreamingLinearSetTest {
       if (verdict != Verdict.UNKNOWN || !addsTwice(history)) {
         assertThat(verdict)
             .as(() -> "seed %d: %s".formatted(seed, Recording.text(history)))
-            .isEqualTo(OrderChecker.linearizable(new SetModel()).decide(history, LIMITS));
+            .isEqualTo(WHOLE.check(history, LIMITS).getFirst().verdict());
       }
     }
     assertThat(unknown).isBetween(ROUNDS / 40, ROUNDS / 5);

@@ -13,7 +13,6 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
-import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.recorded.Remarks;
@@ -156,31 +155,33 @@ public final class CheckCommand implements Callable<Integer> {
       throw new UsageException("--follow judges one file, of the format jsonl");
     }
     long bytes = Math.min(options.memoryBytes(), Runtime.getRuntime().maxMemory() / 2);
-    String name = options.subject();
-    ModelSettings settings = options.settings(Meaning.ASSAY);
-    if (settings.initial().isPresent()) {
+    if (options.settings(Meaning.ASSAY).initial().isPresent()) {
       throw new UsageException("--initial is for whole histories, and not for --follow");
     }
-    StreamingChecker checker =
-        (options.ofWorkload()
-                ? StreamingCheckers.ofWorkload(name, bytes)
-                : StreamingCheckers.ofModel(name, settings.failedOps(), settings.nilReads(), bytes))
-            .orElseThrow(() ->
-                new UsageException(
-                    "--follow judges --model %s or --workload %s, not %s"
-                        .formatted(
-                            String.join("|", StreamingCheckers.models()),
-                            String.join("|", StreamingCheckers.workloads()),
-                            name)));
     FollowedCheck.Options how = new FollowedCheck.Options(idle, independent, json);
     Path file = files.getFirst();
     Supplier<Guarantee> all = () -> whole(file);
-    return new FollowedCheck(file, checker, all, how).run();
+    return new FollowedCheck(file, meaning -> streaming(meaning, bytes), all, how).run();
+  }
+
+  private StreamingChecker streaming(Meaning meaning, long bytes) {
+    String name = options.subject();
+    return (options.ofWorkload()
+            ? StreamingCheckers.ofWorkload(name, options.settings(Meaning.ASSAY), bytes)
+            : StreamingCheckers.ofModel(name, options.settings(meaning), bytes))
+        .orElseThrow(() ->
+            new UsageException(
+                "--follow judges --model %s or --workload %s, not %s"
+                    .formatted(
+                        String.join("|", StreamingCheckers.models()),
+                        String.join("|", StreamingCheckers.workloads()),
+                        name)));
   }
 
   private Guarantee whole(Path file) {
-    List<Entry> entries = read(file, HistoryFormat.JSONL).history().entries();
-    Checker data = options.checkers(entries, Meaning.ASSAY).getFirst();
+    RecordedHistory recorded = read(file, HistoryFormat.JSONL);
+    List<Entry> entries = recorded.history().entries();
+    Checker data = options.checkers(entries, recorded.meaning()).getFirst();
     return data.check(entries, options.limits()).getFirst();
   }
 

@@ -8,6 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
+import dev.assay.checker.judge.IgnoredResults;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.judge.WorkloadCheckers;
@@ -20,6 +21,7 @@ import dev.assay.cli.output.Durations;
 import dev.assay.engine.UsageException;
 import dev.assay.workloads.Workloads;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,23 +55,26 @@ final class CheckOptions {
       names = "--failed-ops",
       paramLabel = "WORD",
       description = {
-        "What a compare-and-set that failed says: constrain (the value was another), mismatch (only"
-            + " with that error) or drop (nothing). By default what the recorder's own tool takes"
-            + " it for."
+        "What a failed compare-and-set implies: constrain (the value differed), mismatch (only"
+            + " with that error) or drop (nothing). Default: as in the tool that recorded the"
+            + " history. An explicit drop also ignores dequeues that failed as empty."
       })
   private @Nullable String failedOps;
 
   @Option(
       names = "--nil",
       paramLabel = "WORD",
-      description = "What a read of nil says: absent or unknown. By default as above.")
+      description =
+          "What a read of nil means: absent or unknown. Default: for registers as in the tool"
+              + " that recorded the history, for sets and counters absent.")
   private @Nullable String nil;
 
   @Option(
       names = "--initial",
       paramLabel = "VALUE",
       description =
-          "What a register or a counter holds at first, as JSON; for multi-register an object.")
+          "The initial value of a register or a counter, as JSON. For multi-register an object"
+              + " of keys and values; for rw-register that, or one value for all keys.")
   private @Nullable String initial;
 
   @Option(
@@ -77,6 +82,9 @@ final class CheckOptions {
       paramLabel = "N",
       description = "What the accounts of a bank hold together (what the first read shows).")
   private @Nullable Long total;
+
+  @Option(names = "--negative-balances", description = "Accounts of a bank may be overdrawn.")
+  private boolean negativeBalances;
 
   @Option(
       names = "--consistency",
@@ -119,7 +127,8 @@ final class CheckOptions {
     }
     if (initial != null
         && (!ModelCheckers.beginningAnywhere().contains(subject())
-            || "rw-register".equals(workload))) {
+            || "rw-register".equals(workload)
+            || ("counter".equals(workload) && !initial.equals("0")))) {
       throw new UsageException(
           "--initial is for --model " + String.join("|", ModelCheckers.beginningAnywhere()));
     }
@@ -127,8 +136,9 @@ final class CheckOptions {
       throw new UsageException(
           "a run's history names its consistency; for another one say --model " + workload);
     }
-    if (total != null && !"bank".equals(workload)) {
-      throw new UsageException("--total is for --workload bank");
+    if ((total != null || negativeBalances) && !"bank".equals(workload)) {
+      throw new UsageException(
+          (total != null ? "--total" : "--negative-balances") + " is for --workload bank");
     }
     checkers(List.of(), Meaning.ASSAY);
   }
@@ -154,20 +164,24 @@ final class CheckOptions {
         WorkloadCheckers.of(name)
             .orElseThrow(() -> UsageException.unknown("workload", name, WorkloadCheckers.names()));
     boolean ofRun = history.isEmpty() || history.stream().anyMatch(entry -> Events.ofRunner(entry));
-    List<Checker> asked = ofRun ? all : WorkloadCheckers.ofData(name).orElse(all);
-    return asked.stream()
-        .map(this::withTotal)
-        .map(checker -> (Checker) new ClockDoubt(checker))
-        .toList();
+    List<Checker> asked = new ArrayList<>(ofRun ? all : WorkloadCheckers.ofData(name).orElse(all));
+    asked.set(0, configured(name, asked.getFirst()));
+    return asked.stream().map(checker -> (Checker) new ClockDoubt(checker)).toList();
   }
 
-  private Checker withTotal(Checker checker) {
-    return total != null && checker instanceof BankChecker
-        ? new BankChecker(OptionalLong.of(total))
-        : checker;
+  /** Applies the options to a workload's data checker. */
+  private Checker configured(String name, Checker data) {
+    ModelSettings settings = settings(Meaning.ASSAY);
+    return switch (name) {
+      case "bank" ->
+          new BankChecker(
+              total == null ? OptionalLong.empty() : OptionalLong.of(total), negativeBalances);
+      case "register" -> ModelCheckers.of(name, settings).orElseThrow();
+      default -> IgnoredResults.of(name, settings, data);
+    };
   }
 
-  /** How the model is taken, with the recorder's meaning where the user says nothing. */
+  /** The recording tool's defaults, overridden by the options. */
   ModelSettings settings(Meaning meaning) {
     Consistency asked =
         Consistency.of(consistency == null ? Consistency.STRICT_SERIALIZABLE.word() : consistency)
@@ -175,12 +189,11 @@ final class CheckOptions {
                 new UsageException(
                     "--consistency must be one of %s, not %s"
                         .formatted(String.join(", ", Consistency.names()), consistency)));
-    ModelSettings usual = ModelSettings.of(meaning, asked);
-    return new ModelSettings(
-        word(FAILED_OPS, "--failed-ops", failedOps).orElse(usual.failedOps()),
-        word(NIL_READS, "--nil", nil).orElse(usual.nilReads()),
-        asked,
-        Optional.ofNullable(initial).map(CheckOptions::value));
+    ModelSettings settings = ModelSettings.of(meaning, asked);
+    settings =
+        word(FAILED_OPS, "--failed-ops", failedOps).map(settings::withFailedOps).orElse(settings);
+    settings = word(NIL_READS, "--nil", nil).map(settings::withNilReads).orElse(settings);
+    return initial == null ? settings : settings.beginningWith(value(initial));
   }
 
   private static <E> Optional<E> word(Map<String, E> known, String option, @Nullable String word) {

@@ -1,6 +1,8 @@
 package dev.assay.cli.check;
 
+import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.Independent;
+import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
@@ -26,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +41,11 @@ final class FollowedCheck {
   private static final int ENTRIES_PER_LOOK = 1024;
 
   private final Path file;
-  private final StreamingChecker checker;
+  private final Function<Meaning, StreamingChecker> checkers;
   private final Supplier<Guarantee> whole;
   private final Options options;
   private final Stopwatch watch = new Stopwatch();
+  private StreamingChecker checker;
   private long toldMillis;
   private long entries;
   private long operations;
@@ -65,11 +69,17 @@ final class FollowedCheck {
   /**
    * Begins.
    *
+   * @param checkers makes the checker; a converted history names its recorder in its first line
    * @param whole judges all that the file holds by then; asked where the check is stuck
    */
-  FollowedCheck(Path file, StreamingChecker checker, Supplier<Guarantee> whole, Options options) {
+  FollowedCheck(
+      Path file,
+      Function<Meaning, StreamingChecker> checkers,
+      Supplier<Guarantee> whole,
+      Options options) {
     this.file = file;
-    this.checker = checker;
+    this.checkers = checkers;
+    this.checker = checkers.apply(Meaning.ASSAY);
     this.whole = whole;
     this.options = options;
   }
@@ -103,7 +113,9 @@ final class FollowedCheck {
 
   private void follow(HistoryReader reader) throws IOException {
     for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
-      entries++;
+      if (entries++ == 0) {
+        checker = checkers.apply(Meaning.of(entry, HistoryFormat.JSONL));
+      }
       count(entry);
       checker.accept(options.independent() ? Independent.split(entry) : entry);
       boolean ended = entry.type() == EntryType.EVENT && entry.f().equals(Events.END);

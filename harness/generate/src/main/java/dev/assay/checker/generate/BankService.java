@@ -1,10 +1,12 @@
 package dev.assay.checker.generate;
 
+import dev.assay.checker.history.Nil;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 
 /**
  * Banks with {@code open}, {@code transfer} from one account to another, of which every fourth one
@@ -104,24 +106,16 @@ final class BankService extends Service.OfSeveral {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of(
+        wrongRead(
             "wrong-total",
             "a read shows one half of a transfer",
-            script -> {
-              Request read = read(any());
-              Map<String, Long> shown = new LinkedHashMap<>(bank(read));
-              shown.merge(ACCOUNTS.get(random.nextInt(ACCOUNTS.size())), 1L, Long::sum);
-              script.says(script.process(), read, Answer.ok(shown));
-            }),
-        Plant.of(
-            "torn",
-            "a read does not show all accounts that were opened together",
-            script -> {
-              Request read = read(any());
-              Map<String, Long> shown = new LinkedHashMap<>(bank(read));
-              shown.remove(ACCOUNTS.get(random.nextInt(ACCOUNTS.size())));
-              script.says(script.process(), read, Answer.ok(shown));
-            }),
+            (shown, account) -> shown.put(account, balance(shown, account) + 1)),
+        wrongRead("torn", "a read omits an account that holds money", Map::remove),
+        wrongRead(
+            "nil-balance",
+            "a read shows nil as a balance",
+            (shown, account) -> shown.put(account, Nil.NIL)),
+        wrongRead("negative-balance", "an account is overdrawn", BankService::overdraw),
         Plant.of(
             "not-refused",
             "a transfer is acknowledged whose condition cannot be fulfilled",
@@ -129,5 +123,30 @@ final class BankService extends Service.OfSeveral {
               Request transfer = transfer(any(), true);
               script.says(script.process(), transfer, transfer.ok());
             }));
+  }
+
+  /** Plants a read whose result is changed at an account that holds money. */
+  private Plant wrongRead(
+      String name, String what, BiConsumer<Map<String, Object>, String> change) {
+    return Plant.of(
+        name,
+        what,
+        script -> {
+          Request read = read(any());
+          Map<String, Object> shown = new LinkedHashMap<>(bank(read));
+          List<String> funded = ACCOUNTS.stream().filter(each -> balance(shown, each) > 0).toList();
+          change.accept(shown, funded.get(random.nextInt(funded.size())));
+          script.says(script.process(), read, Answer.ok(shown));
+        });
+  }
+
+  private static void overdraw(Map<String, Object> shown, String account) {
+    String other = ACCOUNTS.get((ACCOUNTS.indexOf(account) + 1) % ACCOUNTS.size());
+    shown.put(other, balance(shown, other) + balance(shown, account) + 1);
+    shown.put(account, -1L);
+  }
+
+  private static long balance(Map<String, Object> shown, String account) {
+    return shown.get(account) instanceof Long balance ? balance : 0;
   }
 }

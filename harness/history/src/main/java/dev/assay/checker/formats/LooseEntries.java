@@ -38,6 +38,9 @@ final class LooseEntries {
   /** What each open operation is called, by its id; by its process where it has none. */
   private final Map<Object, String> open = new HashMap<>();
 
+  /** The id of each process's latest dequeue within a drain. */
+  private final Map<Actor, Long> drained = new HashMap<>();
+
   private long index;
   private boolean clients;
   private boolean anonymous;
@@ -61,11 +64,14 @@ final class LooseEntries {
     String named = text(fields, "f");
     String f = named == null ? null : named.strip();
     Actor actor = process == null ? null : actor(process);
+    if (actor != null && "dequeue".equals(f) && "drain".equals(open.get(actor))) {
+      fields = withinDrain(fields, type, actor);
+    }
     if (actor != null && notOfAClient(fields, type, actor)) {
       EntryType told = actor instanceof Actor.Client ? EntryType.EVENT : type;
       return entry(fields, told, actor, f == null ? actor.toString() : f);
     }
-    demandSameShape(actor == null, type, f);
+    demandSameShape(actor == null, type, f, fields.get("value") instanceof List);
     if (type == EntryType.INVOKE) {
       demandInvocations();
     }
@@ -73,6 +79,18 @@ final class LooseEntries {
       return entry(fields, type, actor, name(identity(fields, actor), actor, type, f));
     }
     return anonymous(fields, type, f == null && nameless ? NAMELESS : f);
+  }
+
+  /**
+   * Some Jepsen tests log the dequeues of a drain while the drain is open, under the same process.
+   * Each gets an operation id, which lets it overlap the drain.
+   */
+  private Fields withinDrain(Fields fields, EntryType type, Actor actor) {
+    if (type == EntryType.INVOKE) {
+      drained.put(actor, index);
+    }
+    Long op = drained.get(actor);
+    return name -> name.equals("assay/op") && fields.get(name) == null ? op : fields.get(name);
   }
 
   /** Events, what the nemesis does, and completions without an invocation. */
@@ -96,13 +114,15 @@ final class LooseEntries {
     invoked = true;
   }
 
-  private void demandSameShape(boolean withoutProcess, EntryType type, @Nullable String f) {
+  private void demandSameShape(
+      boolean withoutProcess, EntryType type, @Nullable String f, boolean steps) {
     if (clients && withoutProcess != anonymous) {
       throw withoutProcess
           ? missing("process")
           : new HistoryException("it names a process, and the lines before it name none");
     }
-    boolean unnamed = f == null && (type == EntryType.INVOKE || (withoutProcess && !invoked));
+    boolean unnamed =
+        f == null && (type == EntryType.INVOKE || (!invoked && (withoutProcess || steps)));
     if (!clients) {
       nameless = unnamed;
     } else if (unnamed && !nameless) {

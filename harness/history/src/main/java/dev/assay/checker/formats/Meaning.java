@@ -50,10 +50,10 @@ public enum Meaning {
   }
 
   /**
-   * That of a history of this format which begins with this line: what the line says, where it was
-   * converted; ours, where the line has what only our recorder writes.
+   * The meaning of a history that begins with this line: the one that a converted history names,
+   * Assay's if the line has fields that only Assay writes, or else the format's.
    */
-  static Meaning of(Entry first, HistoryFormat format) {
+  public static Meaning of(Entry first, HistoryFormat format) {
     boolean event = first.type() == EntryType.EVENT;
     if (event && first.f().equals(Events.RECORDED)) {
       Object told = Events.fields(first).get(FIELD);
