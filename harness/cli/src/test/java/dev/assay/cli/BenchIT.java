@@ -68,8 +68,8 @@ class BenchIT {
   private static AssayProcess checkers(Path folder, String... more)
       throws IOException, InterruptedException {
     Path home = Checkout.create(Files.createTempDirectory(folder, "checkout")).folder();
-    String command = "./assay bench checker --scale 1000 --rounds 1 --json %s 2>stderr";
-    Checkout.Said said = Checkout.type(home, command.formatted(String.join(" ", more)), Map.of());
+    String command = "./assay bench checker --scale 1000 --rounds 1 --json 2>stderr ";
+    Checkout.Said said = Checkout.type(home, command + String.join(" ", more), Map.of());
     return new AssayProcess(said.exitCode(), said.text(), Files.readString(home.resolve("stderr")));
   }
 

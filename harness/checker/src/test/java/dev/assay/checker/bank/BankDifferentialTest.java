@@ -175,16 +175,16 @@ class BankDifferentialTest {
 
   private static Map<?, ?> changed(Map<?, ?> shown, Random random) {
     Map<Object, Object> other = new TreeMap<>(shown);
-    long a = (Long) shown.get("a");
+    long both = sum(shown) - (shown.get("c") instanceof Long c ? c : 0);
     switch (random.nextInt(6)) {
       case 0 -> other.clear();
       case 1 -> other.put("a", Nil.NIL);
       case 2 -> other.put("a", (long) random.nextInt(12));
       case 3 -> other.remove("a");
-      case 4 -> other.putAll(Map.of("a", -1L, "b", (Long) shown.get("b") + a + 1));
+      case 4 -> other.putAll(Map.of("a", -1L, "b", both + 1));
       default -> {
         other.remove("a");
-        other.put("b", (Long) shown.get("b") + a);
+        other.put("b", both);
       }
     }
     return other;
