@@ -1,6 +1,7 @@
 """A node for ProxyBypassIT: talker.py serve|call|both|idle tcp|udp|unix|unix-datagram PORT [STYLE].
 
-STYLE is lasting (one connection), short (one for each message) or once. Prints a line when ready.
+STYLE is lasting (one connection), short (one for each message) or once; autobound lets the
+kernel choose the name of a Unix socket. Prints a line when ready.
 """
 import socket
 import sys
@@ -48,6 +49,8 @@ def call():
     return link
 
 
+if style == "autobound":
+    target = ""
 if role != "call":
     listener = make()
     listener.bind(target)

@@ -21,6 +21,9 @@ final class NodeSockets {
   /** The owner of the sockets of the harness and of its client programs. */
   static final String HARNESS = "the harness";
 
+  /** No name, or one that the kernel chose for a sender, such as a client of the system's log. */
+  private static final String UNNAMED = "(@[0-9a-f]{5})?";
+
   private final Set<Integer> assigned;
   private final Map<Long, Owned> owners = new HashMap<>();
   private final Map<Long, KernelSocket> sockets = new HashMap<>();
@@ -193,7 +196,7 @@ final class NodeSockets {
           when !udp.tcp() && !callsItself(udp) && owned != null && owned.file().mayHaveReceived() ->
           Stream.of("UDP port " + udp.local().getPort());
       // The kernel keeps no trace of what a Unix socket has received.
-      case Unix unix when unix.datagram() && !unix.name().isEmpty() ->
+      case Unix unix when unix.datagram() && !unix.name().matches(UNNAMED) ->
           Stream.of("the Unix socket " + unix.name());
       default -> Stream.empty();
     };

@@ -103,7 +103,8 @@ final class ProxyBypassIT {
     "both, udp, lasting",
     "idle, tcp, lasting",
     "idle, udp, lasting",
-    "idle, unix, lasting"
+    "idle, unix, lasting",
+    "idle, unix-datagram, autobound"
   })
   void aNodeThatTalksToItselfOrOnlyListensIsFine(String role, String protocol, String style)
       throws Exception {
