@@ -53,6 +53,10 @@ final class Release {
       run(
           home.resolve("runtime", "bin", "java"),
           "-XX:AOTCacheOutput=" + home.resolve("server.aot"),
+          // No machine code: Java would run it on processors that lack its instructions.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching",
+          "-XX:-AOTStubCaching",
           "-Xmx256m",
           "-XX:TieredStopAtLevel=2",
           "-XX:+UseSerialGC",

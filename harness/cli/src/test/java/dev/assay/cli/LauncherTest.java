@@ -169,6 +169,20 @@ class LauncherTest {
   }
 
   @Test
+  void noAotCacheIsMadeOrUsedWithMachineCode() throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("end"), "");
+    assertThat(exit(launch("run"))).isZero();
+    assertThat(exit(launch("server"))).isZero();
+    assertThat(Files.readAllLines(folder.resolve("java")))
+        .filteredOn(call -> call.contains("-XX:AOTCache"))
+        .anyMatch(call -> call.matches(".*AOTCacheOutput.*Main run.*"))
+        .anyMatch(call -> call.matches(".*AOTCacheOutput.*ImageTraining.*"))
+        .anyMatch(call -> call.matches(".*AOTCache=\\S*assay.aot.*"))
+        .anyMatch(call -> call.matches(".*AOTCache=\\S*server.aot.*"))
+        .allMatch(call -> call.contains("-XX:-AOTAdapterCaching -XX:-AOTStubCaching"));
+  }
+
+  @Test
   void worksInAnyFolderAndLocale() throws IOException, InterruptedException {
     String name = "$(printf 'it\\047s \\303\\234 \\346\\274\\242 [a] %%41')";
     shell("mkdir " + quoted(name) + " && mv project " + quoted(name));

@@ -106,7 +106,9 @@ final class CaseProcess {
         .ifPresent(name -> words.add("-D" + ExternalServer.BROADCAST + "=" + name));
     words.addAll(List.of("-cp", System.getProperty("java.class.path")));
     words.addAll(LAUNCHER);
-    // Some of Curator's cases wait for several sessions of 50 s to expire.
+    // Some of Curator's cases wait for several sessions to expire. Their time varies on any server:
+    // injectSessionExpiration() races with Curator's close(), which ends a session at once only
+    // if it wins. Five sessions of 15 s therefore take between 1 and 80 s.
     String limit = type.contains(".curator.") ? "300s" : "60s";
     words.add("--config=junit.jupiter.execution.timeout.default=" + limit);
     words.add("--reports-dir=" + folder);

@@ -82,10 +82,9 @@ final class StatusWatch {
     StringBuilder text = new StringBuilder();
     asked.forEach((node, question) -> {
       NodeStatus answer = question.answer();
+      String epoch = answer == null || answer.epoch() < 0 ? "" : " of epoch " + answer.epoch();
       String said =
-          answer == null
-              ? "no answer"
-              : answer.reachable() ? answer.mode() + " of epoch " + answer.epoch() : "down";
+          answer == null ? "no answer" : answer.reachable() ? answer.mode() + epoch : "down";
       text.append(text.isEmpty() ? "" : ", ").append(node).append(": ").append(said);
     });
     return text.toString();

@@ -2,6 +2,7 @@ package dev.assay.server.broadcast;
 
 import dev.assay.server.env.Event;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -41,6 +42,11 @@ public interface AtomicBroadcast {
 
   /** What the four-letter word {@code srvr} shows. */
   Status status();
+
+  /** For metrics; empty unless this node leads. */
+  default Followers followers() {
+    return Followers.NONE;
+  }
 
   /** What sits on the broadcast. */
   interface Application {
@@ -91,4 +97,9 @@ public interface AtomicBroadcast {
    * @param position the last delivered one
    */
   record Status(String mode, long epoch, long position) {}
+
+  /** At a leader: how many nodes are linked, which have caught up, how many barriers wait. */
+  record Followers(int linked, List<Integer> synced, int pendingSyncs) {
+    public static final Followers NONE = new Followers(0, List.of(), 0);
+  }
 }

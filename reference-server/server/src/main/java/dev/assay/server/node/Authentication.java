@@ -46,21 +46,28 @@ class Authentication {
         schemes.add(scheme);
       }
     }
+    if (flags.on("sessionRequireClientSASLAuth", "false")) {
+      throw new IllegalArgumentException(
+          "sessionRequireClientSASLAuth=true: SASL is not supported; use enforce.auth.enabled");
+    }
     boolean enforced = flags.on("enforce.auth.enabled", "false");
-    required =
-        flags.on("sessionRequireClientSASLAuth", "false")
-            ? List.of("sasl")
-            : enforced ? flags.texts("enforce.auth.schemes") : List.of();
-    if (!schemes.containsAll(required)) {
-      throw new IllegalArgumentException("clients cannot authenticate by all of " + required);
+    required = enforced ? flags.texts("enforce.auth.schemes") : List.of();
+    // Not ip: every client has an address, so it would admit them all.
+    List<String> usable = PROVING.stream().filter(schemes::contains).toList();
+    if (enforced && (required.isEmpty() || !usable.containsAll(required))) {
+      throw new IllegalArgumentException(
+          "enforce.auth.enabled=true: enforce.auth.schemes is %s, and must list some of %s"
+              .formatted(required.isEmpty() ? "empty" : required, usable));
     }
   }
 
   /** Who a client is that has proven nothing but what its connection says. */
   List<String> initial(List<String> byConnection) {
     List<String> identities = new ArrayList<>(byConnection);
-    String superUser = "x509:" + flags.text("X509AuthenticationProvider.superUser", "");
-    if (flags.text("skipACL", "no").equals("yes") || identities.contains(superUser)) {
+    // A certificate may have an empty subject, which must not match an unset superuser.
+    String superUser = flags.text("X509AuthenticationProvider.superUser", "");
+    if (flags.text("skipACL", "no").equals("yes")
+        || (!superUser.isEmpty() && identities.contains("x509:" + superUser))) {
       identities.add(Acl.SUPER);
     }
     if (flags.on("enforceQuota", "false")) {

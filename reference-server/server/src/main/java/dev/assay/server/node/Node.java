@@ -17,6 +17,9 @@ public interface Node {
   /** Where the node stands; the mode may be {@code read-only}. */
   AtomicBroadcast.Status status();
 
+  /** For metrics; empty unless this node leads. */
+  AtomicBroadcast.Followers followers();
+
   /** The state that this node has applied; immutable. */
   State state();
 

@@ -110,6 +110,11 @@ public final class ServerNode implements Node {
   }
 
   @Override
+  public AtomicBroadcast.Followers followers() {
+    return broadcast.followers();
+  }
+
+  @Override
   public SortedMap<Long, SortedSet<String>> watched() {
     return clients.watched();
   }

@@ -1,5 +1,6 @@
 package dev.assay.server.paxos;
 
+import dev.assay.server.broadcast.AtomicBroadcast.Followers;
 import dev.assay.server.env.Env;
 import dev.assay.server.zab.Timers;
 import dev.assay.server.zab.ZabSettings;
@@ -141,6 +142,7 @@ class Leading implements Role {
       back(peer, promise.accepted());
     }
     peer.send(ping(rounds.ping()));
+    peer.behindIn = rounds.round;
   }
 
   /** One who was here before may have accepted this leader's proposals, and his answer was lost. */
@@ -348,6 +350,7 @@ class Leading implements Role {
 
   /** A node lacks something: it gets the next piece of the log, or of the state. */
   private void missing(Peer peer, long slot) {
+    peer.behindIn = rounds.round;
     if (peer.snapshot == null) {
       List<byte[]> values = new ArrayList<>();
       long bytes = 0;
@@ -532,5 +535,11 @@ class Leading implements Role {
   public String mode() {
     boolean alone = settings.voters().size() == 1 && settings.observers().isEmpty();
     return alone ? "standalone" : "leader";
+  }
+
+  Followers progress() {
+    List<Integer> synced =
+        peers.values().stream().filter(Peer::synced).map(peer -> peer.node).toList();
+    return new Followers(peers.size(), synced, rounds.pending());
   }
 }

@@ -197,6 +197,11 @@ public class Paxos implements AtomicBroadcast {
     return new Status(active ? role.mode() : "looking", activeNumber, position);
   }
 
+  @Override
+  public Followers followers() {
+    return role instanceof Leading leader ? leader.progress() : Followers.NONE;
+  }
+
   /** How many bytes of the log, and of what is to be proposed, are in memory. */
   public long heldBytes() {
     return slots == null ? 0 : slots().storage().history().heldBytes() + role.heldBytes();

@@ -27,6 +27,9 @@ final class Peer {
   long lastHeard;
   long round;
 
+  /** The latest ping at the time when it joined, or last asked for missing slots. */
+  long behindIn;
+
   /** The rest of the state that it is sent; null when it is sent none. */
   @Nullable Iterator<byte[]> snapshot;
 
@@ -40,6 +43,11 @@ final class Peer {
     this.unanswered = new Window(paxos.settings().budget().windowBytes());
     this.accepted = promise.accepted();
     this.lastHeard = env.nanos();
+  }
+
+  /** A node that is behind asks for more before it answers a later ping. */
+  boolean synced() {
+    return snapshot == null && round > behindIn;
   }
 
   void send(Message message) {

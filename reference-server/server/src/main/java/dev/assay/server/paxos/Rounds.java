@@ -13,7 +13,7 @@ class Rounds {
   private List<Runnable> next = new ArrayList<>();
   private List<Runnable> asked = new ArrayList<>();
   private long askedIn;
-  private long round;
+  long round;
 
   Rounds(Leading leader) {
     this.leader = leader;
@@ -37,6 +37,10 @@ class Rounds {
   /** The number of a new ping. */
   long ping() {
     return ++round;
+  }
+
+  int pending() {
+    return asked.size() + next.size();
   }
 
   /** Someone has answered a ping. */

@@ -74,6 +74,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     this.out = new Outbox(channel, loop);
     this.all = all;
     this.view = view;
+    view.lastOperation = codec::lastOperation;
     this.limits = limits;
   }
 

@@ -6,21 +6,26 @@ import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.LongSummaryStatistics;
+import java.util.function.Supplier;
 
 /** What operators see of one client's connection. Only on the loop's thread. */
 final class ClientView {
   private final Channel channel;
   final Traffic own = new Traffic();
+  Supplier<String> lastOperation = () -> "NA";
   private final Traffic all;
   private final SystemClock clock = new SystemClock();
 
   /** When each request came that is not answered yet, in nanoseconds. */
   private final ArrayDeque<Long> waiting = new ArrayDeque<>();
 
+  private final long established = clock.wallMillis();
   private long session;
   private int timeoutMillis;
   private int lastXid;
   private long lastPosition;
+  private long lastNanos;
+  private long lastMillis;
 
   /** What one connection, or all, asked and were answered, and after how many milliseconds. */
   static final class Traffic {
@@ -65,7 +70,10 @@ final class ClientView {
       session = open.session();
       timeoutMillis = open.timeoutMillis();
     } else if (reply instanceof ClientReply.Answer answer && !waiting.isEmpty()) {
-      all.millis.accept((clock.nanos() - waiting.remove()) / 1_000_000);
+      lastNanos = clock.nanos();
+      lastMillis = (lastNanos - waiting.remove()) / 1_000_000;
+      own.millis.accept(lastMillis);
+      all.millis.accept(lastMillis);
       lastXid = answer.xid();
       lastPosition = answer.position();
     }
@@ -75,13 +83,19 @@ final class ClientView {
     return waiting.size();
   }
 
+  /** All of ZooKeeper's fields in its order, because monitors match them with one pattern. */
+  private String details() {
+    long max = Math.max(0, own.millis.getMax());
+    long min = Math.min(max, own.millis.getMin());
+    return ",sid=0x%x,lop=%s,est=%d".formatted(session, lastOperation.get(), established)
+        + ",to=%d,lcxid=0x%x,lzxid=0x%x".formatted(timeoutMillis, lastXid, lastPosition)
+        + ",lresp=%d,llat=%d".formatted(lastNanos / 1_000_000, lastMillis)
+        + ",minlat=%d,avglat=%d,maxlat=%d".formatted(min, (long) own.millis.getAverage(), max);
+  }
+
   /** In the form of ZooKeeper's {@code stat}, or of {@code cons}, which says more. */
   String line(boolean brief) {
-    String more =
-        brief || session == 0
-            ? ""
-            : ",sid=0x%x,to=%d,lcxid=0x%x,lzxid=0x%x"
-                .formatted(session, timeoutMillis, lastXid, lastPosition);
+    String more = brief || session == 0 ? "" : details();
     int reads = channel.config().isAutoRead() ? 1 : 0;
     return " %s[%d](queued=%d,recved=%d,sent=%d%s)%n"
         .formatted(channel.remoteAddress(), reads, waiting.size(), own.received, own.sent, more);

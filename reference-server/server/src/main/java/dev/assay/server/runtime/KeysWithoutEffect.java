@@ -2,6 +2,7 @@ package dev.assay.server.runtime;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.stream.Stream;
 
@@ -12,19 +13,24 @@ final class KeysWithoutEffect {
 
   private KeysWithoutEffect() {}
 
-  /** What to tell the one who set it; also for a key that ZooKeeper does not know. */
+  /** The warning for such a key; also for a key that ZooKeeper does not know. */
   static String warning(Setting setting) {
+    return consequence(setting.key())
+        .map(text -> "%s: %s has no effect: %s".formatted(setting.origin(), setting.key(), text))
+        .orElse("%s: unknown key %s has no effect".formatted(setting.origin(), setting.key()));
+  }
+
+  /** What the server does instead; empty for an unknown key. */
+  static Optional<String> consequence(String key) {
     var file = Objects.requireNonNull(KeysWithoutEffect.class.getResourceAsStream(TABLE), TABLE);
     try (Scanner table = new Scanner(file, StandardCharsets.UTF_8)) {
       return table
           .useDelimiter("\n")
           .tokens()
           .map(line -> line.split("\\|", -1))
-          .filter(line -> Stream.of(line[0].split(",", -1)).anyMatch(setting.key()::startsWith))
+          .filter(line -> Stream.of(line[0].split(",", -1)).anyMatch(key::startsWith))
           .findFirst()
-          .map(line ->
-              "%s: %s has no effect: %s".formatted(setting.origin(), setting.key(), line[1]))
-          .orElse("%s: unknown key %s has no effect".formatted(setting.origin(), setting.key()));
+          .map(line -> line[1]);
     }
   }
 }

@@ -1,14 +1,18 @@
 package dev.assay.server.runtime;
 
+import dev.assay.server.broadcast.AtomicBroadcast.Followers;
 import dev.assay.server.broadcast.AtomicBroadcast.Status;
 import dev.assay.server.node.Node;
 import dev.assay.server.runtime.ClientHandler.Asked;
 import dev.assay.server.runtime.ClientView.Traffic;
 import dev.assay.server.tree.Session;
 import dev.assay.server.tree.State;
+import dev.assay.server.tree.StateMachine;
 import dev.assay.server.wire.FourLetterWord;
 import java.io.File;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -41,9 +45,11 @@ record Monitor(
     Clients clients,
     Standing standing) {
   private static final long ANSWER_SECONDS = 10;
+  private static final String NOT_SERVING =
+      "This ZooKeeper instance is not currently serving requests\n";
 
-  /** The version of the protocol that is spoken, for clients that look for one. */
-  private static final String VERSION = "3.9.5-assay";
+  /** The protocol's version in the form that monitors parse; the build's timestamp is fixed. */
+  private static final String VERSION = "3.9.5-assay, built on 2026-01-01 00:00 UTC";
 
   private static final String ENVIRONMENT =
       "java.version java.vendor java.home java.class.path java.library.path java.io.tmpdir os.name"
@@ -91,18 +97,31 @@ record Monitor(
     metrics.put("approximate_data_size", seen.state().bytes());
     metrics.put("global_sessions", sessions.size());
     metrics.put("open_file_descriptor_count", files(new File("/proc/self/fd"), "").count());
+    descriptorLimit().forEach(limit -> metrics.put("max_file_descriptor_count", limit));
     if (!config.peers().isEmpty()) {
       metrics.put("quorum_size", config.members(false).size());
     }
     if (seen.status().mode().equals("leader")) {
-      List<Integer> followers = ask(standing::followers);
-      long voters = followers.stream().filter(config.members(false)::contains).count();
-      metrics.put("learners", followers.size());
+      Followers followers = ask(node::followers);
+      long voters = followers.synced().stream().filter(config.members(false)::contains).count();
+      metrics.put("learners", followers.linked());
       metrics.put("synced_followers", voters);
-      metrics.put("synced_observers", followers.size() - voters);
+      metrics.put("synced_observers", followers.synced().size() - voters);
+      metrics.put("pending_syncs", followers.pendingSyncs());
       metrics.put("leader_uptime", seen.millis());
     }
     return metrics;
+  }
+
+  /** The limit of open files, as Linux reports it; empty on other systems. */
+  private static Stream<Long> descriptorLimit() {
+    try {
+      return Files.readAllLines(Path.of("/proc/self/limits")).stream()
+          .filter(line -> line.matches("Max open files +\\d+ .*"))
+          .map(line -> Long.valueOf(line.split(" +", -1)[3]));
+    } catch (IOException _) {
+      return Stream.empty();
+    }
   }
 
   private static Map<String, Number> metrics(Traffic all, Collection<ClientView> open) {
@@ -150,16 +169,16 @@ record Monitor(
         "Epoch: %d%nFeature level: %d%n"
             .formatted(seen.status().epoch(), config.core().featureLevel());
     if (!seen.serving()) {
-      String mode = word == FourLetterWord.SRVR ? "Mode: looking\n" + own : "";
-      return word == FourLetterWord.ISRO
-          ? "null"
-          : "This ZooKeeper instance is not currently serving requests\n" + mode;
+      // No line "Mode": zkServer.sh status and readiness probes take that for success.
+      return word == FourLetterWord.ISRO ? "null" : NOT_SERVING;
     }
     return switch (word) {
       case ISRO -> seen.status().mode().equals("read-only") ? "ro" : "rw";
       case SRVR -> standing(seen, "") + own;
       case STAT -> standing(seen, "\nClients:\n" + lines(true)) + own;
       case CONS -> lines(false) + "\n";
+      case HASH ->
+          "%x: %d%n".formatted(seen.status().position(), StateMachine.digest(seen.state()));
       case CONF -> configuration();
       case DIRS -> "datadir_size: %d%nlogdir_size: %d%n".formatted(bytes("snapshot"), bytes("log"));
       case MNTR ->
@@ -222,7 +241,8 @@ record Monitor(
     lines.put("dataLogDir", folders.log().toAbsolutePath().resolve("..").normalize());
     lines.put("dataLogSize", bytes("log"));
     lines.put("tickTime", limits.tickMillis());
-    lines.put("maxClientCnxns", limits.connectionsPerHost());
+    int perHost = limits.connectionsPerHost();
+    lines.put("maxClientCnxns", perHost == ServerConfigReader.MANY ? 0 : perHost);
     lines.put("minSessionTimeout", config.core().minTimeoutMillis());
     lines.put("maxSessionTimeout", config.core().maxTimeoutMillis());
     lines.put("serverId", config.node());
@@ -232,9 +252,10 @@ record Monitor(
     return lines(lines, "%s=%s%n") + (members.isEmpty() ? "" : "membership: \n" + members + "\n");
   }
 
-  private static String environment() {
+  private String environment() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("zookeeper.version", VERSION);
+    lines.put("assay.featureLevel", config.core().featureLevel());
     for (String name : ENVIRONMENT.split(" ", -1)) {
       lines.put(name, System.getProperty(name, "<NA>"));
     }

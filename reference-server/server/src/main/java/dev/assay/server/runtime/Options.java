@@ -53,6 +53,8 @@ final class Options {
       if (name.startsWith(FLAG) || FLAGS.contains(name)) {
         String key = name.startsWith(FLAG) ? name.substring(FLAG.length()) : name;
         settings.add(new Setting("-D" + name, key, value.strip()));
+      } else if (ServerConfig.keys().contains(name) && name.matches(SecurityKeys.FAMILIES)) {
+        throw new StartFailure(StartFailure.USAGE, "-D" + name + ": write -D" + FLAG + name);
       }
     });
     if (arguments.isEmpty()) {

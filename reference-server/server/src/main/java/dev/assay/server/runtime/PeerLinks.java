@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.SocketChannel;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
 final class PeerLinks {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
   private static final int MAX_ACCEPTED = 64;
-  private static final int NOBODY = -1;
 
   private final int node;
   private final Map<Integer, Address> peers;
@@ -90,15 +88,6 @@ final class PeerLinks {
     return dialled;
   }
 
-  /** The peers that have opened a link to this node: those that follow it. */
-  List<Integer> followers() {
-    return links.values().stream()
-        .map(link -> link.follower)
-        .filter(peer -> peer != NOBODY)
-        .distinct()
-        .toList();
-  }
-
   void send(long id, byte[] message) {
     Link link = links.get(id);
     if (link != null) {
@@ -130,7 +119,6 @@ final class PeerLinks {
   /** One link, and what happens on its connection. Only on the loop's thread. */
   private final class Link implements PeerHandler.Receiver {
     private @Nullable Outbox out;
-    private int follower = NOBODY;
     private boolean ended;
 
     /** 0 until the node knows of it. */
@@ -148,7 +136,6 @@ final class PeerLinks {
         close();
       } else if (id == 0) {
         // A peer's link: it exists for the node only now that the greeting has come.
-        follower = peer.from();
         register();
         events.accept(new Event.LinkAccepted(id));
       } else {

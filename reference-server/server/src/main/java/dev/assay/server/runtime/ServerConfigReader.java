@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class ServerConfigReader {
   private static final String SERVER = "server.";
   private static final int HOUR_MILLIS = 3_600_000;
-  private static final int MANY = 1_000_000_000;
+  static final int MANY = 1_000_000_000;
 
   /** So many requests of one client may wait in the node; the sockets let through far less. */
   private static final int PENDING = 10_000;
@@ -57,6 +57,9 @@ final class ServerConfigReader {
   private ServerConfigReader(List<Setting> all) {
     settings = new Settings(all);
     all.forEach(this::look);
+    if (settings.has("enforce.auth.schemes") && !settings.has("enforce.auth.enabled")) {
+      warnings.add("enforce.auth.schemes has no effect without enforce.auth.enabled=true");
+    }
   }
 
   static ServerConfig read(List<Setting> settings) {
@@ -67,13 +70,17 @@ final class ServerConfigReader {
     String key = setting.key();
     if (key.startsWith(SERVER)) {
       String number = key.substring(SERVER.length());
-      servers.put(
-          new Setting(setting.origin(), key, number).number(0, MANY), ServerLine.parse(setting));
+      ServerLine line = ServerLine.parse(setting, settings.host("clientPortAddress"));
+      servers.put(new Setting(setting.origin(), key, number).number(0, MANY), line);
     } else if (key.startsWith("group") || key.startsWith("weight")) {
       throw setting.wrong("groups and weights are not offered: every server has one vote");
-    } else if (!KNOWN.contains(key)
-        && !key.equals("version")
-        && !key.startsWith(Settings.PROVIDER)) {
+    } else if (key.startsWith(Settings.PROVIDER)) {
+      SecurityKeys.checkProvider(setting).ifPresent(warnings::add);
+    } else if (!KNOWN.contains(key) && !key.equals("version")) {
+      // An option may override the file, and the admin port's keys matter only if it is open.
+      if (!key.startsWith("admin.") || !admin().isEmpty()) {
+        SecurityKeys.checkUnsupported(settings.find(key).orElseThrow());
+      }
       warnings.add(KeysWithoutEffect.warning(setting));
     }
   }
@@ -86,12 +93,10 @@ final class ServerConfigReader {
             .orElseThrow(() -> new StartFailure(StartFailure.USAGE, "dataDir is missing"));
     int node = node(data);
     Optional<ServerLine> own = Optional.ofNullable(servers.get(node));
-    Optional<Address> secure =
-        settings
-            .address("secureClientPortAddress", "secureClientPort")
-            .or(() -> own.flatMap(ServerLine::secureClient));
+    Optional<Address> secure = secureClient(own);
+    Optional<Tls> clientTls = tls("ssl.", secure.isPresent(), "client.portUnification");
     boolean plain = settings.has("clientPort") || own.flatMap(ServerLine::client).isPresent();
-    // Who only asks for TLS does not want to be reached without it.
+    // With a TLS port and no clientPort, there is no plain port.
     Address client = secure.filter(_ -> !plain).orElseGet(() -> client(own));
     boolean readOnlyMode = settings.flag("readonlymode.enabled", false);
     ServerConfig.Limits limits = limits();
@@ -109,15 +114,15 @@ final class ServerConfigReader {
         FourLetterWord.allowed(
             settings.find("4lw.commands.whitelist").map(Setting::value), readOnlyMode),
         readOnlyMode,
-        secure.map(_ -> tls("ssl.", "client.portUnification")),
-        peerTls(),
+        clientTls,
+        tls("ssl.quorum.", settings.flag("sslQuorum", false), "portUnification"),
         broadcast(),
-        core(limits),
+        core(limits, clientTls.isPresent()),
         warnings,
         unlikeZooKeeper(client));
   }
 
-  private ServerSettings core(ServerConfig.Limits limits) {
+  private ServerSettings core(ServerConfig.Limits limits, boolean clientTls) {
     int tick = limits.tickMillis();
     int newest = StateMachine.FEATURE_LEVEL;
     long watchBytes = Runtime.getRuntime().maxMemory() / 8;
@@ -129,7 +134,7 @@ final class ServerConfigReader {
           new ClientLimits(limits.clientConnections(), PENDING, watchBytes),
           settings.number("featureLevel", newest, 1, newest),
           bugs(),
-          Flags.of(name -> settings.text(name).orElse("")),
+          Flags.of(name -> flag(name, clientTls)),
           members());
     } catch (IllegalArgumentException e) {
       throw new StartFailure(StartFailure.USAGE, String.valueOf(e.getMessage()));
@@ -147,8 +152,51 @@ final class ServerConfigReader {
     return lines + "version=0";
   }
 
-  private Tls tls(String prefix, String plainToo) {
-    return Tls.of(settings, prefix, settings.flag(plainToo, false));
+  /** A validated flag; a typo in a switch must not turn it off. TLS brings the scheme x509. */
+  private String flag(String name, boolean clientTls) {
+    String text = settings.text(name).orElse("");
+    return switch (name) {
+      case Settings.PROVIDER -> clientTls ? text + "," + SecurityKeys.X509 : text;
+      case "znode.container.checkIntervalMs" ->
+          text.isEmpty() ? "" : "" + settings.number(name, 0, 0, Integer.MAX_VALUE);
+      case "enforce.auth.enabled",
+          "sessionRequireClientSASLAuth",
+          "enforceQuota",
+          "DigestAuthenticationProvider.enabled" ->
+          settings.find(name).map(setting -> "" + setting.flag()).orElse("");
+      default -> text;
+    };
+  }
+
+  /** Empty unless a port uses TLS: exclusively ({@code on}), or through port unification. */
+  private Optional<Tls> tls(String prefix, boolean on, String unification) {
+    boolean unified = settings.flag(unification, false);
+    if (!on && !unified && settings.has(prefix + "keyStore.location")) {
+      String key = prefix.equals("ssl.") ? "secureClientPort" : "sslQuorum=true";
+      warnings.add("%skeyStore.location has no effect without %s: no TLS".formatted(prefix, key));
+    }
+    return on || unified ? Optional.of(Tls.of(settings, prefix, on, unified)) : Optional.empty();
+  }
+
+  /** The TLS port is on the plain port's host, unless it has a host of its own. */
+  private Optional<Address> secureClient(Optional<ServerLine> own) {
+    Optional<Address> line = own.flatMap(ServerLine::secureClient);
+    Optional<String> given = settings.host("secureClientPortAddress");
+    boolean none = line.isEmpty() && settings.find("secureClientPort").isEmpty();
+    if (none && given.isPresent()) {
+      throw settings.find("secureClientPortAddress").orElseThrow().wrong("set secureClientPort");
+    }
+    String host = given.or(() -> line.map(Address::host)).orElseGet(() -> clientHost(own));
+    int port = line.map(Address::port).orElse(0);
+    port = settings.number("secureClientPort", port, 0, Address.MAX_PORT);
+    return none ? Optional.empty() : Optional.of(new Address(host, port));
+  }
+
+  private String clientHost(Optional<ServerLine> own) {
+    return settings
+        .host("clientPortAddress")
+        .or(() -> own.flatMap(ServerLine::client).map(Address::host))
+        .orElse(Address.LOOPBACK);
   }
 
   private Map<Integer, Peer> peers() {
@@ -168,6 +216,7 @@ final class ServerConfigReader {
       warnings.add("jute.maxbuffer is above 15 MiB, and no request may be larger than that");
     }
     int tick = settings.number("tickTime", 2_000, 2, HOUR_MILLIS);
+    int connections = Math.min(MANY, settings.number("maxCnxns", 1_000, -1, Integer.MAX_VALUE));
     return new ServerConfig.Limits(
         tick,
         settings.numberOrDefault("initLimit", 10, 1, MANY),
@@ -175,8 +224,7 @@ final class ServerConfigReader {
         settings.numberOrDefault("snapCount", 100_000, 2, MANY),
         settings.numberOrDefault("snapSizeLimitInKb", 262_144, 1, MANY),
         settings.numberOrDefault("txnLogSizeLimitInKb", 65_536, 1, MANY),
-        settings.numberOrDefault(
-            "maxClients", settings.numberOrDefault("maxCnxns", 1_000, 1, MANY), 1, MANY),
+        settings.numberOrDefault("maxClients", connections > 0 ? connections : MANY, 1, MANY),
         settings.numberOrDefault("maxClientCnxns", MANY, 1, MANY),
         settings.numberOrDefault("nio.sessionlessCnxnTimeout", 10_000, 1, HOUR_MILLIS),
         Math.min(buffer, StateMachine.MAX_DATA_BYTES));
@@ -194,12 +242,6 @@ final class ServerConfigReader {
   /** What the keys for clients say goes before what stands in the server's own line. */
   private Address client(Optional<ServerLine> own) {
     Optional<Address> line = own.flatMap(ServerLine::client);
-    String host =
-        settings
-            .text("clientPortAddress")
-            .map(Address::host)
-            .or(() -> line.map(Address::host))
-            .orElse(Address.LOOPBACK);
     int port =
         settings.number("clientPort", line.map(Address::port).orElse(2181), 0, Address.MAX_PORT);
     line.map(Address::port)
@@ -208,7 +250,7 @@ final class ServerConfigReader {
             warnings.add(
                 "the server's own line has port %d for clients, which has no effect: clientPort=%d"
                     .formatted(other, port)));
-    return new Address(host, port);
+    return new Address(clientHost(own), port);
   }
 
   /** Nowhere, unless a key says where, or that it is on. */
@@ -229,16 +271,14 @@ final class ServerConfigReader {
     return Stream.of(
             "clientPortAddress: only this machine's clients are taken",
             "maxClientCnxns: one host may have any number of connections",
+            "maxCnxns: at most 1000 connections are accepted",
+            "ssl.quorum.clientHostnameVerification: a connecting server's address is not checked",
             "tickTime: a tick has 2000 ms instead of 3000")
         .filter(line -> settings.find(line.split(":", 2)[0]).isEmpty())
         .filter(line -> !line.startsWith("client") || client.host().equals(Address.LOOPBACK))
+        .filter(line -> !line.startsWith("maxCnxns") || !settings.has("maxClients"))
+        .filter(line -> !line.startsWith("ssl") || settings.flag("sslQuorum", false))
         .collect(Collectors.joining("; "));
-  }
-
-  private Optional<Tls> peerTls() {
-    return settings.flag("sslQuorum", false)
-        ? Optional.of(tls("ssl.quorum.", "portUnification"))
-        : Optional.empty();
   }
 
   private BroadcastKind broadcast() {

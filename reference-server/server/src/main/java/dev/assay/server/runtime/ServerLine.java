@@ -19,8 +19,12 @@ record ServerLine(
   private static final Pattern SERVER =
       Pattern.compile("(?<host>.+?):(?<quorum>\\d+):(?<election>\\d+)(:(?<role>[a-zA-Z]\\w*))?");
 
-  /** Throws {@link StartFailure} for what is no such line, and for what is not offered. */
-  static ServerLine parse(Setting setting) {
+  /**
+   * Throws {@link StartFailure} for a malformed line and for an unsupported feature.
+   *
+   * @param clientHost {@code clientPortAddress}, the default host of the TLS port
+   */
+  static ServerLine parse(Setting setting, Optional<String> clientHost) {
     String[] parts = setting.value().split(";", -1);
     if (parts.length > 3) {
       throw setting.wrong("more than two ; stand in it");
@@ -32,21 +36,21 @@ record ServerLine(
       Peer peer = peer(setting, parts[0].replaceAll("\\s*:\\s*", ":").strip());
       String client = parts.length > 1 ? parts[1].strip() : "";
       String shown = client.isEmpty() ? "" : client.contains(":") ? ";" : ";0.0.0.0:";
-      return new ServerLine(peer, client(parts, 1), client(parts, 2), peer + shown + client);
+      Optional<Address> plain = client(parts, 1, Address.LOOPBACK);
+      String host = clientHost.or(() -> plain.map(Address::host)).orElse(Address.LOOPBACK);
+      return new ServerLine(peer, plain, client(parts, 2, host), peer + shown + client);
     } catch (IllegalArgumentException e) {
       throw setting.wrong(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Optional<Address> client(String[] parts, int index) {
+  private static Optional<Address> client(String[] parts, int index, String host) {
     String text = parts.length > index ? parts[index].strip() : "";
     if (text.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        text.contains(":")
-            ? Address.parse(text)
-            : new Address(Address.LOOPBACK, Address.port(text)));
+        text.contains(":") ? Address.parse(text) : new Address(host, Address.port(text)));
   }
 
   private static Peer peer(Setting setting, String text) {

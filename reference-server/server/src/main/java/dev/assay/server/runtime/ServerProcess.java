@@ -209,10 +209,12 @@ public final class ServerProcess implements AutoCloseable {
       datagrams.listen(config.electionListen().orElse(own.election()));
     }
     if (config.secureClient().isPresent()) {
-      secureClientPort = port(clients.listen(config.secureClient().get(), config.clientTls()));
+      Optional<Tls> exclusive = config.clientTls().map(Tls::exclusive);
+      secureClientPort = port(clients.listen(config.secureClient().get(), exclusive));
     }
     boolean plain = !config.secureClient().equals(Optional.of(config.client()));
-    clientPort = plain ? port(clients.listen(config.client(), Optional.empty())) : secureClientPort;
+    Optional<Tls> unified = config.clientTls().filter(Tls::unified);
+    clientPort = plain ? port(clients.listen(config.client(), unified)) : secureClientPort;
     config.admin().forEach(address -> adminPorts.add(new AdminPort(monitor).open(address)));
   }
 

@@ -10,10 +10,10 @@ import java.util.Locale;
  * @param origin where it was written, for messages: {@code zoo.cfg line 3}, {@code --port}
  */
 record Setting(String origin, String key, String value) {
-  /** A whole number from a range; throws {@link StartFailure}. */
+  /** An integer from a range, decimal or {@code 0x} and hex; throws {@link StartFailure}. */
   int number(int least, int most) {
     try {
-      int number = Integer.parseInt(value);
+      int number = value.matches("0[xX].*") ? Integer.decode(value) : Integer.parseInt(value);
       if (number >= least && number <= most) {
         return number;
       }
@@ -43,6 +43,9 @@ record Setting(String origin, String key, String value) {
 
   /** A file or folder; throws {@link StartFailure}. */
   Path path() {
+    if (value.isEmpty()) {
+      throw wrong("the path is empty; write . for the working directory");
+    }
     try {
       return Path.of(value);
     } catch (InvalidPathException e) {

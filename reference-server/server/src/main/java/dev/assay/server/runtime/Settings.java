@@ -51,10 +51,15 @@ final class Settings {
     return find(key).map(Setting::flag).orElse(otherwise);
   }
 
+  /** A host, without the brackets of an IPv6 address. */
+  Optional<String> host(String key) {
+    return text(key).map(Address::host);
+  }
+
   /** An address whose port and host have keys of their own; empty without the port. */
   Optional<Address> address(String host, String port) {
     return find(port)
         .map(setting -> setting.number(0, Address.MAX_PORT))
-        .map(number -> new Address(Address.host(text(host).orElse(Address.LOOPBACK)), number));
+        .map(number -> new Address(host(host).orElse(Address.LOOPBACK), number));
   }
 }

@@ -47,11 +47,6 @@ final class Standing {
     return changed;
   }
 
-  /** Who follows this node, while it leads. */
-  List<Integer> followers() {
-    return links.followers();
-  }
-
   /** How long it has been so. */
   long millis() {
     return (clock.nanos() - sinceNanos) / 1_000_000;

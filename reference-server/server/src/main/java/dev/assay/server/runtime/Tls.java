@@ -1,9 +1,12 @@
 package dev.assay.server.runtime;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -19,29 +22,35 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How both sides of a connection prove who they are, by ZooKeeper's keys: from PEM files, or from
- * key stores of Java.
+ * TLS for client or quorum connections, set by ZooKeeper's keys, from PEM files or key stores.
  *
  * @param accepting for connections that others open
- * @param dialling for those that this server opens
- * @param plainToo whether those are taken too who do not speak TLS
+ * @param dialling for those that this server opens; empty if they are plain
+ * @param unified whether a port accepts both TLS and plain connections
+ * @param checksAddress whether the certificate of a connecting party must name its IP address
  */
-record Tls(SslContext accepting, SslContext dialling, boolean plainToo) {
+record Tls(
+    SslContext accepting, Optional<SslContext> dialling, boolean unified, boolean checksAddress) {
+  /** The first byte of a TLS connection. A plain one begins with a small length or a letter. */
+  private static final byte HANDSHAKE = 22;
+
   /** The keys that are read here; each may begin with {@code ssl.quorum.} as well. */
   static final String KEYS =
       " ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type"
           + " ssl.trustStore.location ssl.trustStore.password ssl.trustStore.passwordPath"
           + " ssl.trustStore.type ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.clientAuth"
-          + " ssl.hostnameVerification";
+          + " ssl.hostnameVerification ssl.clientHostnameVerification";
 
   /** Reads the files; throws {@link StartFailure}. The keys begin with {@code prefix}. */
-  static Tls of(Settings settings, String prefix, boolean plainToo) {
-    String auth = settings.text(prefix + "clientAuth").orElse("need").toUpperCase(Locale.ROOT);
+  static Tls of(Settings settings, String prefix, boolean dials, boolean unified) {
+    ClientAuth auth =
+        settings.find(prefix + "clientAuth").map(Tls::clientAuth).orElse(ClientAuth.REQUIRE);
     boolean names = settings.flag(prefix + "hostnameVerification", true);
     try {
       Store keys = Store.of(settings, prefix + "keyStore");
@@ -57,41 +66,60 @@ record Tls(SslContext accepting, SslContext dialling, boolean plainToo) {
         each.sslProvider(SslProvider.JDK);
         settings
             .text(prefix + "enabledProtocols")
-            .or(() -> settings.text(prefix + "protocol"))
+            .or(() -> settings.text(prefix + "protocol").filter(name -> !name.equals("TLS")))
             .ifPresent(list -> each.protocols(list.split(" *, *", -1)));
         settings
             .text(prefix + "ciphersuites")
             .ifPresent(list -> each.ciphers(List.of(list.split(" *, *", -1))));
-        if (!auth.equals("NONE") || settings.text(prefix + "trustStore.location").isPresent()) {
+        if (auth != ClientAuth.NONE || settings.has(prefix + "trustStore.location")) {
           Store.of(settings, prefix + "trustStore").trustedBy(each);
         }
       }
-      ClientAuth clients =
-          ClientAuth.valueOf(auth.replace("NEED", "REQUIRE").replace("WANT", "OPTIONAL"));
-      return new Tls(
-          server.clientAuth(clients).build(),
-          client.endpointIdentificationAlgorithm(names ? "HTTPS" : "").build(),
-          plainToo);
+      SslContext accepting = server.clientAuth(auth).build();
+      // Unknown protocols and cipher suites are only detected when an engine is created.
+      var _ = accepting.newEngine(ByteBufAllocator.DEFAULT);
+      SslContext dialling = client.endpointIdentificationAlgorithm(names ? "HTTPS" : "").build();
+      boolean addresses = settings.flag(prefix + "clientHostnameVerification", false) && names;
+      return new Tls(accepting, Optional.of(dialling).filter(_ -> dials), unified, addresses);
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new StartFailure(
           StartFailure.USAGE, "the keys %s* do not make TLS: %s".formatted(prefix, e.getMessage()));
     }
   }
 
-  /** Puts TLS in front of what an accepted connection does. */
+  private static ClientAuth clientAuth(Setting setting) {
+    return switch (setting.value().toLowerCase(Locale.ROOT)) {
+      case "need", "require", "" -> ClientAuth.REQUIRE;
+      case "want", "optional" -> ClientAuth.OPTIONAL;
+      case "none" -> ClientAuth.NONE;
+      default -> throw setting.wrong("write need, want or none");
+    };
+  }
+
+  /** The same for a port that never accepts plain connections. */
+  Tls exclusive() {
+    return new Tls(accepting, dialling, false, checksAddress);
+  }
+
+  /** Adds TLS to the pipeline of an accepted connection. */
   void accept(SocketChannel channel) {
-    channel
-        .pipeline()
-        .addLast(
-            plainToo
-                ? new OptionalSslHandler(accepting)
-                // A thousand clients that come at once must not hold up those that are there.
-                : accepting.newHandler(channel.alloc(), ForkJoinPool.commonPool()));
+    channel.pipeline().addLast(unified ? new Unification() : handler(channel));
+  }
+
+  /** Handshakes run outside the loop, so that many new clients do not delay the connected ones. */
+  private SslHandler handler(Channel channel) {
+    String host = ClientView.host(channel);
+    SslHandler handler = accepting.newHandler(channel.alloc(), host, 0, ForkJoinPool.commonPool());
+    SSLParameters parameters = handler.engine().getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm(checksAddress ? "HTTPS" : "");
+    handler.engine().setSSLParameters(parameters);
+    return handler;
   }
 
   /** The same for one that this server opens; the other side must prove that it is at that host. */
   void dial(SocketChannel channel, Address to) {
-    channel.pipeline().addLast(dialling.newHandler(channel.alloc(), to.host(), to.port()));
+    dialling.ifPresent(
+        tls -> channel.pipeline().addLast(tls.newHandler(channel.alloc(), to.host(), to.port())));
   }
 
   /** Who the client of a connection has proven to be, in the form of an access control list. */
@@ -106,11 +134,25 @@ record Tls(SslContext accepting, SslContext dialling, boolean plainToo) {
     }
   }
 
+  /** Decides on the first byte; Netty's own handler waits for five, and a word has four. */
+  private final class Unification extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
+        context.pipeline().replace(this, null, handler(context.channel()));
+      } else {
+        context.pipeline().remove(this);
+      }
+      context.fireChannelRead(message);
+    }
+  }
+
   /** A file of keys or of certificates. */
   private record Store(File file, String password, boolean pem) {
     static Store of(Settings settings, String key) throws IOException {
       File file = new File(settings.text(key + ".location").orElse(""));
-      if (!file.canRead()) {
+      if (file.isDirectory() || !file.canRead()) {
         throw new IOException("cannot read the file of " + key + ".location: '" + file + "'");
       }
       Optional<String> passwordFile = settings.text(key + ".passwordPath");

@@ -106,8 +106,13 @@ public class StateMachine {
 
   /** A hash over the whole state, equal on equal replicas. Takes a walk over all of it. */
   public long digest() {
+    return digest(state);
+  }
+
+  /** The same for any state, on any thread. */
+  public static long digest(State state) {
     long hash = 0xcbf29ce484222325L;
-    for (Iterator<byte[]> chunks = snapshot(); chunks.hasNext(); ) {
+    for (Iterator<byte[]> chunks = new SnapshotWriter(state); chunks.hasNext(); ) {
       for (byte value : chunks.next()) {
         hash = (hash ^ (value & 0xff)) * 0x100000001b3L;
       }

@@ -34,6 +34,7 @@ public final class ClientCodec {
   private int outstandingPings;
   private boolean connectSeen;
   private boolean readOnlyKnown;
+  private String lastOperation = "SESS";
 
   /** Decodes the next frame of the client. */
   public Decoded decode(byte[] frame) {
@@ -59,6 +60,7 @@ public final class ClientCodec {
           header(AUTH_XID, 0, proven ? 0 : Code.AUTH_FAILED.number()).toBytes();
       case ClientReply.Pong pong -> {
         outstandingPings--;
+        lastOperation = OpCode.PING.label;
         yield header(PING_XID, pong.position(), 0).toBytes();
       }
       case ClientReply.WatchFired fired ->
@@ -79,6 +81,11 @@ public final class ClientCodec {
   /** How many bytes the requests have that were not answered. */
   public int outstandingBytes() {
     return outstandingBytes;
+  }
+
+  /** The abbreviation of the operation that was answered last. */
+  public String lastOperation() {
+    return lastOperation;
   }
 
   private ClientRequest connect(ByteReader in) {
@@ -118,6 +125,7 @@ public final class ClientCodec {
           "an answer to request %s, but the oldest one is %s".formatted(answer.xid(), asked));
     }
     outstandingBytes -= asked.bytes();
+    lastOperation = asked.code().label;
     int error = answer.result() instanceof Result.Failed failed ? failed.code().number() : 0;
     ByteWriter out = header(answer.xid(), answer.position(), error);
     ReplyEncoder.write(out, asked.code(), answer.result());

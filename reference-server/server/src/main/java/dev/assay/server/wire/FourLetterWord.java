@@ -17,6 +17,7 @@ public enum FourLetterWord {
   DUMP,
   ENVI,
   GTMK,
+  HASH,
   ISRO,
   MNTR,
   RUOK,

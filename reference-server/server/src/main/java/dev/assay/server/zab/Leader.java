@@ -1,5 +1,6 @@
 package dev.assay.server.zab;
 
+import dev.assay.server.broadcast.AtomicBroadcast.Followers;
 import dev.assay.server.env.Env;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.Storage;
@@ -386,5 +387,11 @@ class Leader implements Role {
   public String mode() {
     boolean alone = settings.voters().size() == 1 && settings.observers().isEmpty();
     return alone ? "standalone" : "leader";
+  }
+
+  Followers progress() {
+    List<Integer> synced =
+        learners.all().stream().filter(each -> each.active).map(each -> each.node).toList();
+    return new Followers(learners.informed().size(), synced, barriers.pending());
   }
 }

@@ -32,6 +32,10 @@ class QuorumRounds {
     }
   }
 
+  int pending() {
+    return waiting.size() + inFlight.size();
+  }
+
   private void next() {
     inFlight = waiting;
     waiting = new ArrayList<>();

@@ -198,6 +198,11 @@ public class Zab implements AtomicBroadcast {
     return new Status(active && role != null ? role.mode() : "looking", activeEpoch, applied);
   }
 
+  @Override
+  public Followers followers() {
+    return role instanceof Leader leader ? leader.progress() : Followers.NONE;
+  }
+
   /** How many bytes of the log are in memory. */
   public long heldBytes() {
     return storage == null ? 0 : storage.history().heldBytes();

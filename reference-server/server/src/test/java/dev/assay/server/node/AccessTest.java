@@ -142,7 +142,15 @@ final class AccessTest {
     assertThat(fixture.env.closed).containsExactly(2L);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> with(Map.of("sessionRequireClientSASLAuth", "true")))
-        .withMessageContaining("sasl");
+        .withMessageContaining("SASL");
+  }
+
+  @Test
+  void aCertificateWithAnEmptySubjectIsNoSuperuser() {
+    assertThat(new Authentication(Flags.DEFAULT).initial(List.of("x509:")))
+        .doesNotContain(Acl.SUPER);
+    Flags named = Flags.of(name -> name.endsWith(".superUser") ? "CN=root" : "");
+    assertThat(new Authentication(named).initial(List.of("x509:CN=root"))).contains(Acl.SUPER);
   }
 
   @Test

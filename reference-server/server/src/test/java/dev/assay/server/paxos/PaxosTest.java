@@ -89,6 +89,21 @@ final class PaxosTest {
   }
 
   @Test
+  void aFollowerCountsAsSyncedOnlyOnceItAsksForNothingMore() {
+    PaxosNode node = PaxosNode.fresh();
+    node.receives(new Message.Promise(2, node.stand(), 1, NOTHING));
+    node.receives(new Message.Pong(node.sent(Message.Ping.class).getLast().round()));
+    node.paxos.barrier(1);
+    assertThat(node.paxos.followers().pendingSyncs()).isEqualTo(1);
+    node.receives(new Message.Missing(1));
+    node.receives(new Message.Pong(node.sent(Message.Ping.class).getLast().round()));
+    assertThat(node.paxos.followers().synced()).isEmpty();
+    node.paxos.barrier(2);
+    node.receives(new Message.Pong(node.sent(Message.Ping.class).getLast().round()));
+    assertThat(node.paxos.followers().synced()).containsExactly(2);
+  }
+
+  @Test
   void requestsThatCameTogetherAreOneBatchAndAFullWindowHoldsTheNextBack() {
     PaxosNode node = PaxosNode.fresh();
     node.receives(new Message.Promise(2, node.stand(), 1, NOTHING));

@@ -86,7 +86,8 @@ class EnsembleIT {
       assertThat(client.exists("/zookeeper/config", false)).isEqualTo(stat);
     }
     assertThat(OperatorsIT.word(process(leader()), "mntr").lines())
-        .contains("zk_learners\t3", "zk_synced_followers\t2", "zk_synced_observers\t1");
+        .contains("zk_learners\t3", "zk_synced_followers\t2", "zk_synced_observers\t1")
+        .contains("zk_pending_syncs\t0");
     assertThat(OperatorsIT.word(process(OBSERVER), "mntr")).doesNotContain("zk_synced_followers");
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.server.runtime;
 
+import dev.assay.server.broadcast.AtomicBroadcast.Followers;
 import dev.assay.server.broadcast.AtomicBroadcast.Status;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
@@ -58,6 +59,11 @@ final class FakeNode implements Node {
     if (event instanceof Event.FromClient(long connection, ClientRequest request)) {
       answer(connection, request);
     }
+  }
+
+  @Override
+  public Followers followers() {
+    return Followers.NONE;
   }
 
   @Override

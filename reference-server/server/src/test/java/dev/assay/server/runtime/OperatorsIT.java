@@ -43,7 +43,12 @@ class OperatorsIT {
         assertThat(word(process, "stat"))
             .containsPattern("Clients:\n /127.0.0.1:\\d+\\[1]\\(queued=0,recved=4,sent=4\\)\n")
             .contains("Mode: standalone\nNode count: 5\n");
-        assertThat(word(process, "cons")).contains("sid=" + session + ",to=", ",lcxid=0x3,");
+        assertThat(word(process, "cons"))
+            .containsPattern(
+                ",sent=\\d+,sid="
+                    + session
+                    + ",lop=(GETC|PING),est=\\d{13},to=\\d+,lcxid=0x3,lzxid=0x\\w+,lresp=\\d+,"
+                    + "llat=\\d+,minlat=\\d+,avglat=\\d+,maxlat=\\d+\\)\n");
         assertThat(word(process, "dump")).contains("(1):\n" + session + ":\n\t/e\n");
         assertThat(word(process, "wchs"))
             .isEqualTo("1 connections watching 2 paths\nTotal watches:2\n");
@@ -51,6 +56,29 @@ class OperatorsIT {
         assertThat(word(process, "wchp")).startsWith("/\n\t" + session + "\n/e\n");
         assertThat(word(process, "mntr").lines())
             .contains("zk_server_state\tstandalone", "zk_ephemerals_count\t1", "zk_watch_count\t2");
+      }
+    }
+  }
+
+  @Test
+  void monitorsFindTheirPatterns() throws Exception {
+    try (ServerProcess process = start("4lw.commands.whitelist=*")) {
+      assertThat(process.awaitServing(DEADLINE)).isPresent();
+
+      assertThat(word(process, "srvr"))
+          .containsPattern(
+              "^Zookeeper version: [A-Za-z0-9.-]+, built on \\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d"
+                  + " UTC\n"
+                  + "Latency min/avg/max: \\d+/[0-9.]+/\\d+\n"
+                  + "Received: \\d+\n"
+                  + "Sent: \\d+\n");
+      assertThat(word(process, "mntr")).containsPattern("zk_max_file_descriptor_count\t\\d+\n");
+      assertThat(word(process, "conf")).contains("\nmaxClientCnxns=0\n");
+      String empty = word(process, "hash");
+      assertThat(empty).matches("[0-9a-f]+: -?\\d+\n");
+      try (OfficialClient client = OfficialClient.connect(process.clientPort(), new Watching())) {
+        client.create("/a", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        assertThat(word(process, "hash")).doesNotEndWith(empty.substring(empty.indexOf(':')));
       }
     }
   }

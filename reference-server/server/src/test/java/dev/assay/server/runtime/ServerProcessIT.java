@@ -40,7 +40,8 @@ class ServerProcessIT {
   @Test
   void servesAndTellsItsState() throws IOException {
     try (ServerProcess process = start(FakeNode.serving())) {
-      assertThat(word(process, "srvr")).contains("not currently serving").contains("looking");
+      assertThat(word(process, "srvr"))
+          .isEqualTo("This ZooKeeper instance is not currently serving requests\n");
 
       assertThat(process.awaitServing(DEADLINE)).isPresent();
 

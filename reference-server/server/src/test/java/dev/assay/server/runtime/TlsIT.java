@@ -3,6 +3,7 @@ package dev.assay.server.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.server.bytes.ByteWriter;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,18 +15,32 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and servers prove who they are, or are turned away. */
 @Tag("simulation")
 class TlsIT {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final int GET_DATA = 4;
   private static final int WHO_AM_I = 107;
   private static final Duration DEADLINE = Duration.ofSeconds(30);
 
@@ -66,13 +81,7 @@ class TlsIT {
 
   @Test
   void onlyServersThatProveThemselvesJoin() throws Exception {
-    List<Integer> ports = FreePorts.some(6);
-    List<String> members = new ArrayList<>();
-    for (int node = 1; node <= 3; node++) {
-      members.add(
-          "server.%d=127.0.0.1:%d:%d"
-              .formatted(node, ports.get(2 * node - 2), ports.get(2 * node - 1)));
-    }
+    List<String> members = members();
     members.add("sslQuorum=true");
     List<String> known = tls("ssl.quorum.", server, false);
     List<String> unknown = tls("ssl.quorum.", stranger, false);
@@ -90,6 +99,115 @@ class TlsIT {
   }
 
   @Test
+  void portUnificationLetsThePlainPortAcceptTlsAndNotTheReverse() throws Exception {
+    List<String> settings = tls("ssl.", server, false);
+    settings.addAll(List.of("client.portUnification=true", "clientPort=0"));
+    settings.add("secureClientPort=" + FreePorts.some(1).getFirst());
+    try (ServerProcess process = start(1, settings, List.of())) {
+      assertThat(process.awaitServing(DEADLINE)).isPresent();
+      int plain = process.clientPort();
+      int secure = process.secureClientPort();
+
+      assertThat(ask(new Socket(LOOPBACK, plain), "ruok")).isEqualTo("imok");
+      assertThat(identities(new Socket(LOOPBACK, plain))).contains("ip").doesNotContain("x509");
+      assertThat(identities(connect(friend, plain))).contains("CN=friend");
+      assertThatThrownBy(() -> ask(connect(stranger, plain))).isInstanceOf(IOException.class);
+      assertThat(identities(connect(friend, secure))).contains("CN=friend");
+      assertThatThrownBy(() -> identities(new Socket(LOOPBACK, secure)))
+          .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void anX509AclNeedsNoFurtherSetting() throws Exception {
+    List<String> settings = tls("ssl.", server, false);
+    settings.addAll(List.of("client.portUnification=true", "clientPort=0"));
+    try (ServerProcess process = start(1, settings, List.of())) {
+      assertThat(process.awaitServing(DEADLINE)).isPresent();
+      int port = process.clientPort();
+      try (OfficialClient plain = OfficialClient.connect(port, new Watching())) {
+        List<ACL> acl = new ArrayList<>(List.of(new ACL(Perms.ALL, new Id("x509", "CN=friend"))));
+        byte[] secret = "secret".getBytes(StandardCharsets.UTF_8);
+        plain.create("/x", secret, acl, CreateMode.PERSISTENT);
+        assertThatThrownBy(() -> plain.getData("/x", false, null))
+            .isInstanceOf(KeeperException.NoAuthException.class);
+      }
+      byte[] read = new ByteWriter().int32(1).int32(GET_DATA).string("/x").int8(0).toBytes();
+      assertThat(request(connect(friend, port), read)).contains("secret");
+      assertThat(request(connect(server, port), read)).doesNotContain("secret");
+    }
+  }
+
+  /** ZooKeeper's three rolling restarts; each restarted node must rejoin the other two. */
+  @Test
+  void quorumTlsIsSwitchedOnWithoutLosingTheQuorum() throws Exception {
+    List<String> members = members();
+    members.addAll(tls("ssl.quorum.", server, false));
+    Map<Integer, ServerProcess> running = new HashMap<>();
+    try {
+      for (int node = 1; node <= 3; node++) {
+        running.put(node, start(node, List.of(), members));
+      }
+      for (List<String> step :
+          List.of(
+              List.of("sslQuorum=false", "portUnification=true"),
+              List.of("sslQuorum=true", "portUnification=true"),
+              List.of("sslQuorum=true", "portUnification=false"))) {
+        for (int node = 1; node <= 3; node++) {
+          Objects.requireNonNull(running.remove(node)).close();
+          running.put(node, start(node, step, members));
+          for (ServerProcess each : running.values()) {
+            assertThat(each.awaitServing(DEADLINE)).as("%s on node %d", step, node).isPresent();
+          }
+        }
+      }
+    } finally {
+      running.values().forEach(ServerProcess::close);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "secureClientPort=2281, 127.0.0.1",
+    "secureClientPort=2281 clientPortAddress=127.0.0.5, 127.0.0.5",
+    "secureClientPort=2281 clientPortAddress=0.0.0.0 secureClientPortAddress=127.0.0.6, 127.0.0.6",
+    "secureClientPort=2281 server.1=a:1:2;127.0.0.5:2181, 127.0.0.5",
+    "server.1=a:1:2;127.0.0.5:2181;2281, 127.0.0.5",
+    "server.1=a:1:2;;2281 clientPortAddress=127.0.0.5, 127.0.0.5",
+    "server.1=a:1:2;127.0.0.5:2181;127.0.0.7:2281, 127.0.0.7",
+    "server.1=a:1:2;;2281 secureClientPortAddress=127.0.0.6, 127.0.0.6"
+  })
+  void theTlsPortIsAtTheConfiguredAddress(String lines, String host) throws Exception {
+    List<String> settings = tls("ssl.", server, false);
+    settings.addAll(List.of(lines.split(" ", -1)));
+    assertThat(config(1, settings, List.of()).secureClient()).contains(new Address(host, 2281));
+  }
+
+  @Test
+  void clientHostnameVerificationRefusesACertificateOfAnotherAddress() throws Exception {
+    List<String> settings = tls("ssl.", server, false);
+    settings.addAll(List.of("secureClientPort=0", "ssl.clientHostnameVerification=true"));
+    try (ServerProcess process = start(1, settings, List.of())) {
+      int port = process.secureClientPort();
+      InetAddress other = InetAddress.ofLiteral("127.0.0.2");
+
+      assertThat(ask(connect(friend, port), "ruok")).isEqualTo("imok");
+      assertThatThrownBy(() -> ask(sockets(friend).createSocket(LOOPBACK, port, other, 0)))
+          .isInstanceOf(IOException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ssl.enabledProtocols=TLSv13", "ssl.ciphersuites=STRONG"})
+  void anUnknownProtocolOrCipherSuiteStopsTheStart(String setting) throws Exception {
+    List<String> settings = tls("ssl.", server, false);
+    settings.addAll(List.of("secureClientPort=0", setting));
+    assertThatThrownBy(() -> config(1, settings, List.of()))
+        .isInstanceOf(StartFailure.class)
+        .hasMessageContaining(setting.substring(setting.indexOf('=') + 1));
+  }
+
+  @Test
   void saysInOneLineWhichFileIsMissing() throws Exception {
     List<String> none = List.of("secureClientPort=0", "ssl.keyStore.location=/none.jks");
     assertThatThrownBy(() -> start(1, none, List.of()).close())
@@ -101,6 +219,17 @@ class TlsIT {
     assertThatThrownBy(() -> start(1, wrong, List.of()).close())
         .isInstanceOf(StartFailure.class)
         .hasMessageContaining("password");
+  }
+
+  private static List<String> members() throws IOException {
+    List<Integer> ports = FreePorts.some(6);
+    List<String> members = new ArrayList<>();
+    for (int node = 1; node <= 3; node++) {
+      members.add(
+          "server.%d=127.0.0.1:%d:%d"
+              .formatted(node, ports.get(2 * node - 2), ports.get(2 * node - 1)));
+    }
+    return members;
   }
 
   private List<String> tls(String prefix, Path keys, boolean pem) throws Exception {
@@ -116,6 +245,10 @@ class TlsIT {
   }
 
   private ServerProcess start(int node, List<String> settings, List<String> members) {
+    return ServerProcess.start(config(node, settings, members));
+  }
+
+  private ServerConfig config(int node, List<String> settings, List<String> members) {
     List<String> options = new ArrayList<>();
     options.addAll(List.of("--data", folder.resolve("data" + node).toString()));
     options.addAll(List.of("--id", Integer.toString(node), "--set", "tickTime=100"));
@@ -124,10 +257,14 @@ class TlsIT {
     if (!members.isEmpty()) {
       options.addAll(List.of("--port", "0"));
     }
-    return ServerProcess.start(Options.parse(options));
+    return Options.parse(options);
   }
 
   private Socket connect(Path keys, int port) throws Exception {
+    return sockets(keys).createSocket(LOOPBACK, port);
+  }
+
+  private static SSLSocketFactory sockets(Path keys) throws Exception {
     char[] password = Certificates.PASSWORD.toCharArray();
     KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
     own.init(KeyStore.getInstance(keys.toFile(), password), password);
@@ -135,11 +272,16 @@ class TlsIT {
     others.init(KeyStore.getInstance(trusted.toFile(), password));
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(own.getKeyManagers(), others.getTrustManagers(), null);
-    return tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+    return tls.getSocketFactory();
   }
 
   /** What the server answers to a client that asks who it is. */
   private static String identities(Socket socket) throws IOException {
+    return request(socket, new ByteWriter().int32(1).int32(WHO_AM_I).toBytes());
+  }
+
+  /** Opens a session and returns the answer to one request. */
+  private static String request(Socket socket, byte[] request) throws IOException {
     try (socket) {
       socket.setSoTimeout((int) DEADLINE.toMillis());
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
@@ -147,9 +289,8 @@ class TlsIT {
       out.writeInt(44);
       out.write(ByteBuffer.allocate(44).putInt(12, 4_000).putInt(24, 16).array());
       in.skipNBytes(in.readInt());
-      out.writeInt(8);
-      out.writeInt(1);
-      out.writeInt(WHO_AM_I);
+      out.writeInt(request.length);
+      out.write(request);
       return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
     }
   }

@@ -72,6 +72,22 @@ class ZooKeeperConfigTest {
   }
 
   @Test
+  void numbersMayBeHexAndALeadingZeroIsNotOctal() throws IOException {
+    ServerConfig.Limits limits =
+        load(ONE + "jute.maxbuffer=0x9fffff\ntickTime=010\nznode.container.checkIntervalMs=0X10")
+            .limits();
+
+    assertThat(limits.frameBytes()).isEqualTo(10_485_759);
+    assertThat(limits.tickMillis()).isEqualTo(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,1000000000", "-1,1000000000", "2147483647,1000000000", "7,7"})
+  void maxCnxnsOfZeroIsNoLimit(int value, int limit) throws IOException {
+    assertThat(load(ONE + "maxCnxns=" + value).limits().clientConnections()).isEqualTo(limit);
+  }
+
+  @Test
   void oneServerAloneNeedsNoNumber() throws IOException {
     assertThat(load("dataDir=/nowhere\nserver.5=a:1:2").node()).isEqualTo(5);
   }
@@ -79,10 +95,10 @@ class ZooKeeperConfigTest {
   @Test
   void saysInOneLineWhatIsUnlikeZooKeeper() throws IOException {
     assertThat(load("dataDir=/d").unlikeZooKeeper())
-        .contains("clientPortAddress", "maxClientCnxns", "tickTime")
+        .contains("clientPortAddress", "maxClientCnxns", "maxCnxns", "tickTime")
         .doesNotContain("\n");
     assertThat(
-            load("dataDir=/d\nclientPortAddress=::\nmaxClientCnxns=0\ntickTime=9")
+            load("dataDir=/d\nclientPortAddress=::\nmaxClientCnxns=0\nmaxCnxns=0\ntickTime=9")
                 .unlikeZooKeeper())
         .isEmpty();
   }
@@ -123,6 +139,10 @@ class ZooKeeperConfigTest {
         "server.1=a:1:2;b:70000 -> no port: 70000",
         "server.1=a:1 -> not host:quorumPort:electionPort",
         "server.1=a:1:70000 -> no port: 70000",
+        "dataDir= -> the path is empty",
+        "dataLogDir= -> the path is empty",
+        "jute.maxbuffer=0x -> not a whole number",
+        "znode.container.checkIntervalMs=soon -> not a whole number",
         "dataDir=\\u12 -> backslash"
       })
   void saysWhatIsNotOfferedInOneLine(String line, String why) {

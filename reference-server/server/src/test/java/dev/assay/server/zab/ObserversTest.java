@@ -61,6 +61,22 @@ class ObserversTest {
   }
 
   @Test
+  void aLearnerCountsAsSyncedOnlyOnceItHasTheHistory() {
+    ScriptedNode node = ScriptedNode.fresh();
+    node.serveAsLeader();
+    node.zab.on(new Event.LinkAccepted(OBSERVER));
+    node.receives(OBSERVER, new Message.FollowerInfo(4, 0, 3));
+    node.receives(OBSERVER, new Message.AckEpoch(0, 0, 0, 0, List.of()));
+    assertThat(node.zab.followers().synced()).containsExactly(2);
+    node.receives(OBSERVER, new Message.AckNewLeader(1));
+    assertThat(node.zab.followers().synced()).containsExactly(2, 4);
+    node.zab.on(new Event.LinkDown(OBSERVER));
+    assertThat(node.zab.followers().synced()).containsExactly(2);
+    node.zab.barrier(5);
+    assertThat(node.zab.followers().pendingSyncs()).isEqualTo(1);
+  }
+
+  @Test
   void aLeaderWithoutOtherVotersStepsDownThoughItIsThere() {
     ScriptedNode node = leader();
     node.zab.on(new Event.LinkDown(7));

@@ -35,6 +35,12 @@ public final class ReferenceSystem implements SystemUnderTest {
   private static final String REHEARSAL = "dev.assay.server.runtime.ImageTraining";
 
   private static final String CLASSES = "/opt/assay/server.aot";
+  private static final String LEVEL = "assay.featureLevel=";
+
+  /** Keeps machine code out of an AOT cache: Java would run it on any processor (JDK-8388703). */
+  private static final List<String> PORTABLE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
   private static final String LOOPBACK = "127.0.0.1";
@@ -52,6 +58,7 @@ public final class ReferenceSystem implements SystemUnderTest {
           "initLimit", "15",
           "syncLimit", "5",
           "snapCount", "1000",
+          "4lw.commands.whitelist", "ruok,envi",
           "txnLogSizeLimitInKb", "32");
 
   /** What the server and its libraries use of Java, as jdeps lists it. */
@@ -188,14 +195,17 @@ public final class ReferenceSystem implements SystemUnderTest {
     File classes = jars.getFirst().toPath().resolve("../../server.aot").normalize().toFile();
     return classes.isFile()
             && jars.stream().allMatch(jar -> jar.lastModified() <= classes.lastModified())
-        ? List.of(
+        ? portable(
             "-XX:AOTCache=" + classes,
             "-Xlog:aot*=off,cds*=off",
-            "-XX:+UnlockDiagnosticVMOptions",
             "-XX:Tier0ProfileDelayFactor=1",
             "-XX:FreqInlineSize=50",
             "-XX:MaxInlineLevel=4")
         : List.of();
+  }
+
+  private static List<String> portable(String... options) {
+    return Stream.concat(PORTABLE.stream(), Stream.of(options)).toList();
   }
 
   /** Nothing but jars: a folder of classes is for tests that start local processes. */
@@ -206,7 +216,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     rehearsal.add(java(Image.JAVA));
     rehearsal.addAll(ServerJvm.options(Map.of()));
     rehearsal.addAll(
-        List.of(
+        portable(
             "-XX:AOTCacheOutput=" + CLASSES,
             "-XX:TieredStopAtLevel=2",
             "-cp",
@@ -228,7 +238,7 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public Command commandInImage(NodePlan plan) {
-    List<String> fast = List.of("-XX:AOTCache=" + CLASSES);
+    List<String> fast = portable("-XX:AOTCache=" + CLASSES);
     return command(plan, Image.JAVA, fast, imageOfJars().classPath());
   }
 
@@ -287,9 +297,27 @@ public final class ReferenceSystem implements SystemUnderTest {
     return host;
   }
 
+  /** Without a quorum only {@code envi} reports the feature level, which proves an upgrade. */
   @Override
   public NodeStatus status(NodePlan plan) {
-    return ServerWord.ask(LOOPBACK, plan.clientPort());
+    NodeStatus status = ServerWord.ask(LOOPBACK, plan.clientPort());
+    if (ring != null
+        || !status.mode().equals("looking")
+        || status.detail().contains(versionLine())) {
+      return status;
+    }
+    try {
+      String level =
+          ServerWord.send(LOOPBACK, plan.clientPort(), "envi")
+              .lines()
+              .filter(line -> line.startsWith(LEVEL))
+              .map(line -> "\n" + versionLine() + line.substring(LEVEL.length()))
+              .findFirst()
+              .orElse("");
+      return new NodeStatus(true, status.mode(), status.epoch(), status.detail() + level);
+    } catch (IOException _) {
+      return status;
+    }
   }
 
   @Override

@@ -49,7 +49,8 @@ final class ReferenceSystemTest {
 
     Path classes = Files.createFile(dist.resolve("server.aot"));
     Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000));
-    assertThat(ReferenceSystem.linkedClasses(jar.toString())).contains("-XX:AOTCache=" + classes);
+    assertThat(ReferenceSystem.linkedClasses(jar.toString()))
+        .contains("-XX:AOTCache=" + classes, "-XX:-AOTAdapterCaching");
 
     Files.setLastModifiedTime(classes, FileTime.fromMillis(0));
     assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();

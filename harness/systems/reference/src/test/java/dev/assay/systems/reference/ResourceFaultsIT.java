@@ -96,6 +96,21 @@ final class ResourceFaultsIT {
   }
 
   @Test
+  void theUpgradeOfANodeWithoutAQuorumIsProven() throws IOException {
+    Set<ActionKind> planned = Set.of(ActionKind.UPGRADE, ActionKind.KILL);
+    try (ProcessCluster cluster =
+        ProcessCluster.open(
+            new ReferenceSystem(), 2, folder, Map.of(), planned, OptionalInt.empty())) {
+      assertThat(ResourceFaultsIT.<String>await(cluster::start)).isEmpty();
+      FaultAction kill = new FaultAction(0, ActionKind.KILL, List.of("n2"), List.of(), Map.of());
+      proven("kill", await(done -> cluster.inject(kill, done)));
+      FaultAction upgrade = new FaultAction(1, ActionKind.UPGRADE, ONE, List.of(), Map.of());
+      assertThat(proven("upgrade", await(done -> cluster.inject(upgrade, done))).proof())
+          .contains("Feature level: 1 before, Feature level: 4 now");
+    }
+  }
+
+  @Test
   void aNodeIsUpgradedAndKeepsWhatItHad() throws IOException {
     try (ProcessCluster cluster = open(Set.of(ActionKind.UPGRADE))) {
       FaultAction upgrade = new FaultAction(0, ActionKind.UPGRADE, ONE, List.of(), Map.of());

@@ -19,17 +19,26 @@ public final class ServerWord {
 
   /** Blocks for about a second at most. */
   public static NodeStatus ask(String host, int port) {
+    try {
+      return parse(send(host, port, "srvr"));
+    } catch (IOException e) {
+      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The answer to any four-letter word; blocks for about a second at most. */
+  public static String send(String host, int port, String word) throws IOException {
     Deadline deadline = Deadline.in(Duration.ofMillis(LIMIT_MILLIS));
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
-      socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+      socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
       byte[] answer = new byte[SIZE_MAXIMUM];
       int length = 0;
       InputStream in = socket.getInputStream();
       while (length < answer.length) {
         long leftMillis = deadline.leftMillis();
         if (leftMillis <= 0) {
-          throw new SocketTimeoutException("no whole answer to srvr");
+          throw new SocketTimeoutException("no whole answer to " + word);
         }
         socket.setSoTimeout((int) leftMillis);
         int count = in.read(answer, length, answer.length - length);
@@ -38,9 +47,7 @@ public final class ServerWord {
         }
         length += count;
       }
-      return parse(new String(answer, 0, length, StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new String(answer, 0, length, StandardCharsets.UTF_8);
     }
   }
 
@@ -48,7 +55,10 @@ public final class ServerWord {
     if (answer.isBlank()) {
       return new NodeStatus(false, "", -1, "an empty answer to srvr");
     }
-    return new NodeStatus(true, value(answer, "Mode").orElse(""), epoch(answer), answer.strip());
+    // A server without a quorum prints no mode.
+    String otherwise = answer.contains("not currently serving") ? "looking" : "";
+    return new NodeStatus(
+        true, value(answer, "Mode").orElse(otherwise), epoch(answer), answer.strip());
   }
 
   /** The line of its own; ZooKeeper has none, but its zxid has the epoch in the upper half. */

@@ -30,5 +30,14 @@ final class ServerWordTest {
     NodeStatus status = ServerWord.parse("not currently serving\nMode: looking\nEpoch: 3\n");
     assertThat(status.reachable()).isTrue();
     assertThat(status.serves()).isFalse();
+    assertThat(status.epoch()).isEqualTo(3);
+  }
+
+  @Test
+  void aServerThatOnlyReportsNotServingIsLooking() {
+    NodeStatus status =
+        ServerWord.parse("This ZooKeeper instance is not currently serving requests\n");
+    assertThat(status.mode()).isEqualTo("looking");
+    assertThat(status.epoch()).isEqualTo(-1);
   }
 }
