@@ -2,6 +2,8 @@ package dev.assay.cli;
 
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.cli.backup.BackupCommand;
+import dev.assay.cli.backup.RestoreCommand;
 import dev.assay.cli.bench.BenchCommand;
 import dev.assay.cli.bugs.BugsCommand;
 import dev.assay.cli.check.CheckCommand;
@@ -89,6 +91,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       BenchCommand.class,
       RingCommand.class,
       Main.ServerCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       InitCommand.class
     })
 public final class Main implements Runnable {

@@ -392,6 +392,7 @@ final class DurableHistory implements SimDisk.Watcher {
           last = base.zxid();
         }
         case LogRecord.Epochs epochs -> epochs(epochs.acceptedEpoch(), epochs.currentEpoch());
+        case LogRecord.Committed mark -> committed(mark.zxid());
         case LogRecord.SnapshotBegin begin -> {
           snapshot = begin.zxid();
           shown = snapshot;
@@ -402,6 +403,13 @@ final class DurableHistory implements SimDisk.Watcher {
           }
         }
         case LogRecord.SnapshotEnd end -> whole = end.chunks() == chunks;
+      }
+    }
+
+    private void committed(long zxid) {
+      if (zxid > last) {
+        broken.accept(
+            "%s: 0x%x is committed in a log that ends at 0x%x".formatted(name, zxid, last));
       }
     }
 

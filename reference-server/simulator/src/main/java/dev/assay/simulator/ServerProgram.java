@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.broadcast.BroadcastKind;
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
@@ -200,6 +201,16 @@ public final class ServerProgram implements Program {
       application.restore(at, new Summed(chunks, sum -> content[0] = sum));
       position = at;
       deliveries.restored(node, at, content[0]);
+    }
+
+    @Override
+    public Lineage lineage() {
+      return application.lineage();
+    }
+
+    @Override
+    public long committed() {
+      return application.committed();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.server.broadcast.HistoryGuard;
 import dev.assay.server.paxos.PaxosText;
 import dev.assay.server.zab.MessageText;
 import java.util.ArrayDeque;
@@ -106,11 +107,13 @@ public final class Traffic {
     return new Parcel(bytes, near(now) ? heard(from, to, now, ofDatagram(bytes)) : null);
   }
 
-  private static String ofLink(byte[] bytes) {
+  private static String ofLink(byte[] tagged) {
+    byte[] bytes = HistoryGuard.untagged(tagged);
     return PaxosText.knows(bytes) ? PaxosText.ofLink(bytes) : MessageText.ofLink(bytes);
   }
 
-  private static String ofDatagram(byte[] bytes) {
+  private static String ofDatagram(byte[] tagged) {
+    byte[] bytes = HistoryGuard.untagged(tagged);
     return PaxosText.knows(bytes) ? PaxosText.ofDatagram(bytes) : MessageText.ofDatagram(bytes);
   }
 

@@ -31,7 +31,7 @@ public final class FaultyOpening extends Opening {
     env.trace("started-empty", 0);
     FaultyOpening opening = new FaultyOpening(env, segmentBytes, budget, bugs);
     History empty = LogRecovery.history(env.disk(), 0, budget.historyBytes(), opening.checks());
-    return opening.take(new Recovered(0, List.of(), empty, LogState.EMPTY, List.of(), 0, 0));
+    return opening.take(new Recovered(0, List.of(), empty, LogState.EMPTY, List.of(), 0, 0, 0));
   }
 
   /** With some bugs holes in the history are not looked for: the bugs could not show otherwise. */
@@ -63,7 +63,8 @@ public final class FaultyOpening extends Opening {
         new LogState(found.standing().lastZxid(), current, current),
         found.segments(),
         found.size(),
-        found.tornBytes());
+        found.tornBytes(),
+        found.committed());
   }
 
   @Override

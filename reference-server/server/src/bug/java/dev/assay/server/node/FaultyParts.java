@@ -24,6 +24,12 @@ final class FaultyParts extends Parts {
     return settings.bugs().contains(bug);
   }
 
+  /** A bug that forks the history must show in what clients see, instead of stopping a node. */
+  @Override
+  boolean recordsTerms() {
+    return false;
+  }
+
   @Override
   StateMachine machine() {
     if (!has(SeededBug.TIME_IN_APPLY)) {

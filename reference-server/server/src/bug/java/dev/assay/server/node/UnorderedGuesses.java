@@ -79,6 +79,7 @@ final class UnorderedGuesses {
       case Request.CreateSession _,
           Request.AttachSession _,
           Request.CloseSession _,
+          Request.BeginTerm _,
           Request.DeleteContainer _ ->
           request;
     };
@@ -110,6 +111,7 @@ final class UnorderedGuesses {
       case Request.CreateSession _,
           Request.AttachSession _,
           Request.CloseSession _,
+          Request.BeginTerm _,
           Request.DeleteContainer _ ->
           new Guess(from, new Applied(new Result.SessionClosed(), List.of()));
     };

@@ -19,6 +19,7 @@ public record Guess(State state, Applied applied) {
           case Request.CreateSession _,
               Request.AttachSession _,
               Request.CloseSession _,
+              Request.BeginTerm _,
               Request.DeleteContainer _ ->
               throw new IllegalArgumentException("not on nodes: " + request);
         };

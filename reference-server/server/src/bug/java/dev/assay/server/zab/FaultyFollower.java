@@ -53,6 +53,12 @@ final class FaultyFollower extends Follower {
     super.takeBack(oneMore ? zab.storage().history().before(zxid) : zxid);
   }
 
+  /** A bug that loses entries must show in what clients see, instead of stopping this node. */
+  @Override
+  boolean refusesReturnTo(long zxid) {
+    return false;
+  }
+
   @Override
   void takeChunk(Message.SnapshotChunk chunk) {
     receiving = true;

@@ -40,6 +40,11 @@ public interface AtomicBroadcast {
    */
   void open(ObjLongConsumer<byte[]> each);
 
+  /** On an active leader, the newest level that all nodes are known to understand; else 1. */
+  default int commonLevel() {
+    return 1;
+  }
+
   /** What the four-letter word {@code srvr} shows. */
   Status status();
 
@@ -75,6 +80,16 @@ public interface AtomicBroadcast {
 
     /** Replaces the state; throws {@link IllegalArgumentException} when the bytes make no sense. */
     void restore(long position, Iterator<byte[]> chunks);
+
+    /** The lineage of the delivered entries. */
+    default Lineage lineage() {
+      return Lineage.NONE;
+    }
+
+    /** A position that is known to be committed; the last delivered one, if there is one. */
+    default long committed() {
+      return 0;
+    }
 
     /** This node serves, in this epoch, as leader or not. */
     void active(boolean leader, long epoch);

@@ -1,10 +1,11 @@
 package dev.assay.server.log;
 
+import dev.assay.server.env.Disk;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files of a node's data directory say, for tests that look at their bytes from outside
+ * What the files of a node's data directory say, for tests and tools that look at them from outside
  * and want to know what the node would find in them. Changes nothing, and asks no node.
  */
 public final class LogBytes {
@@ -27,6 +28,11 @@ public final class LogBytes {
       each.accept(frame.record());
     }
     return sound;
+  }
+
+  /** Reads all files as a starting node does, and throws if it would refuse them. */
+  public static void check(Disk disk) throws CorruptionException {
+    var _ = LogRecovery.read(disk, 0, Checks.ALL);
   }
 
   private static @Nullable Frame at(byte[] file, int offset, int end) {

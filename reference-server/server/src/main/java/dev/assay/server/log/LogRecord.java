@@ -19,6 +19,9 @@ public sealed interface LogRecord {
 
   record Epochs(long acceptedEpoch, long currentEpoch) implements LogRecord {}
 
+  /** All entries up to here are committed. Written by ZAB, once the ensemble has an identity. */
+  record Committed(long zxid) implements LogRecord {}
+
   /** A snapshot file begins. */
   record SnapshotBegin(long zxid) implements LogRecord {}
 
@@ -43,6 +46,7 @@ public sealed interface LogRecord {
       case SnapshotBegin s -> out.int8(6).int64(s.zxid);
       case SnapshotChunk s -> out.int8(7).bytes(s.bytes);
       case SnapshotEnd s -> out.int8(8).int64(s.chunks);
+      case Committed c -> out.int8(9).int64(c.zxid);
     }
     return out.toBytes();
   }
@@ -61,6 +65,7 @@ public sealed interface LogRecord {
           case 6 -> new SnapshotBegin(in.int64());
           case 7 -> new SnapshotChunk(in.bytes());
           case 8 -> new SnapshotEnd(in.int64());
+          case 9 -> new Committed(in.int64());
           default -> throw new IllegalArgumentException("no record type " + type);
         };
     in.expectEnd();

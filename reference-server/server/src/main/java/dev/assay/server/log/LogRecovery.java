@@ -19,6 +19,7 @@ final class LogRecovery {
   private History history;
   private long size;
   private long torn;
+  private long committed;
 
   private LogRecovery(Disk disk, long memoryBytes, Checks checks) {
     this.disk = disk;
@@ -163,6 +164,7 @@ final class LogRecovery {
         }
         history.reset(snapshot);
       }
+      case LogRecord.Committed mark -> committed = mark.zxid();
       case LogRecord.Segment ignored -> {}
       case LogRecord.Epochs ignored -> {}
       case LogRecord.SnapshotBegin ignored -> {}
@@ -182,6 +184,6 @@ final class LogRecovery {
   }
 
   private Recovered result() {
-    return new Recovered(snapshot, snapshots, history, standing, segments, size, torn);
+    return new Recovered(snapshot, snapshots, history, standing, segments, size, torn, committed);
   }
 }

@@ -17,6 +17,7 @@ public record LogState(long lastZxid, long acceptedEpoch, long currentEpoch) {
       case LogRecord.Base base -> withLast(base.zxid());
       case LogRecord.Epochs e -> new LogState(lastZxid, e.acceptedEpoch(), e.currentEpoch());
       case LogRecord.Segment s -> new LogState(s.lastZxid(), s.acceptedEpoch(), s.currentEpoch());
+      case LogRecord.Committed _ -> this;
       case LogRecord.SnapshotBegin begin -> throw notOfTheLog(begin);
       case LogRecord.SnapshotChunk chunk -> throw notOfTheLog(chunk);
       case LogRecord.SnapshotEnd end -> throw notOfTheLog(end);

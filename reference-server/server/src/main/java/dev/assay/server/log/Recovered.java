@@ -12,6 +12,7 @@ import java.util.List;
  * @param segments the segments on disk, oldest first
  * @param size sound bytes of the last segment
  * @param tornBytes bytes behind them, left by a crash in the middle of a write
+ * @param committed the newest position that the log records as committed, 0 for none
  */
 record Recovered(
     long snapshot,
@@ -20,4 +21,5 @@ record Recovered(
     LogState standing,
     List<Wal.Segment> segments,
     long size,
-    long tornBytes) {}
+    long tornBytes,
+    long committed) {}

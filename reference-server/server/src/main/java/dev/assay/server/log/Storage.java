@@ -4,6 +4,7 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Disk;
 import dev.assay.server.env.Env;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -26,6 +27,8 @@ public class Storage {
 
   private long snapshotBytes;
   private long applied;
+  private long committed;
+  private long recordedCommit;
   private @Nullable SnapshotWriter writer;
   private @Nullable SnapshotInstallation installation;
   private @Nullable LongSupplier needed;
@@ -36,6 +39,7 @@ public class Storage {
     this.checks = checks;
     this.wal = wal;
     this.history = recovered.history();
+    this.recordedCommit = recovered.committed();
     this.snapshots.addAll(recovered.snapshots());
     this.snapshotBytes = Math.max(0, env.disk().size(SnapshotFile.name(recovered.snapshot())));
   }
@@ -97,7 +101,12 @@ public class Storage {
 
   /** Appends an entry, which must follow the last one. */
   public void append(LogEntry entry) {
-    wal.append(entry, history.append(entry));
+    KeptEntry kept = history.append(entry);
+    if (committed > recordedCommit) {
+      recordedCommit = committed;
+      wal.appendWithNext(new LogRecord.Committed(committed));
+    }
+    wal.append(entry, kept);
     release();
   }
 
@@ -110,6 +119,24 @@ public class Storage {
   /** The node has applied all entries up to here, and will not ask for them again itself. */
   public void applied(long zxid) {
     applied = zxid;
+  }
+
+  /** Notes a committed position; it is written with the next entry or by {@link #recordCommit}. */
+  public void committed(long zxid) {
+    committed = zxid;
+  }
+
+  /** Writes the committed position, unless the log has it. */
+  public void recordCommit() {
+    if (committed > recordedCommit) {
+      recordedCommit = committed;
+      wal.append(new LogRecord.Committed(committed));
+    }
+  }
+
+  /** The newest position that the log records as committed, 0 for none. */
+  public long recordedCommit() {
+    return recordedCommit;
   }
 
   /** Takes back all entries above a zxid. */
@@ -186,11 +213,12 @@ public class Storage {
   private void written(SnapshotWriter own) {
     writer = null;
     long zxid = own.zxid();
-    long before = snapshots.isEmpty() ? 0 : snapshots.first();
+    long before = Objects.requireNonNullElse(snapshots.lower(zxid), 0L);
     snapshots.add(zxid);
     snapshotBytes = own.size();
-    history.dropThrough(Math.min(lowestNeeded(), Math.min(before, zxid)));
-    while (snapshots.first() < zxid) {
+    history.dropThrough(Math.min(lowestNeeded(), before));
+    // The previous snapshot stays, for a program that is copying the directory.
+    while (snapshots.first() < before) {
       env.snapshotDisk().delete(SnapshotFile.name(snapshots.removeFirst()));
     }
     wal.purgeThrough(history.base());

@@ -130,11 +130,20 @@ class Wal {
     append(new Appended(new LogRecord.Entry(entry.zxid(), entry.payload()), kept));
   }
 
+  /** Appends a record that shares the write of the next one, which must follow at once. */
+  void appendWithNext(LogRecord record) {
+    buffer(new Appended(record, null));
+  }
+
   private void append(Appended next) {
+    buffer(next);
+    write();
+  }
+
+  private void buffer(Appended next) {
     appended = appended.after(next.record());
     appendedCount++;
     buffer.add(next);
-    write();
   }
 
   long durableZxid() {

@@ -84,7 +84,7 @@ class Clients {
     switch (envelope.request()) {
       case Request.CreateSession request -> opened(request.nonce(), envelope, applied.result());
       case Request.AttachSession request -> opened(request.nonce(), envelope, applied.result());
-      case Request.DeleteContainer _ -> {}
+      case Request.DeleteContainer _, Request.BeginTerm _ -> {}
       case Request.CloseSession _ when envelope.attachment() == 0 ->
           expired(envelope.session(), applied.result());
       case Request.CloseSession _, Request.Single _, Request.Multi _ ->

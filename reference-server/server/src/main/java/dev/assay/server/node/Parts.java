@@ -24,6 +24,11 @@ class Parts {
     return new StateMachine(settings.bugs());
   }
 
+  /** Whether leaders record their terms, so that nodes with conflicting histories are refused. */
+  boolean recordsTerms() {
+    return settings.featureLevel() >= StateMachine.LINEAGE_LEVEL;
+  }
+
   SessionExpiry expiry() {
     return new SessionExpiry(settings);
   }

@@ -1,6 +1,7 @@
 package dev.assay.server.node;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.tree.Applied;
@@ -44,11 +45,16 @@ public final class ServerNode implements Node {
   private final long beatNanos;
   private final long containerNanos;
   private final int level;
+  private final boolean recordsTerms;
   private long timer = NO_TIMER;
   private long patience = NO_TIMER;
   private long containersSeen;
   private long lastSealMillis;
   private boolean halted;
+  private boolean termDue;
+
+  /** Whether the log proves that an entry was committed before there was a lineage. */
+  private boolean olderCommit;
 
   /**
    * A node that does nothing yet.
@@ -61,6 +67,7 @@ public final class ServerNode implements Node {
     this.env = env;
     Parts parts = Parts.of(env, settings);
     level = settings.featureLevel();
+    recordsTerms = parts.recordsTerms();
     machine = parts.machine();
     broadcast = factory.create(new Upcalls());
     touches = new SessionTouches(broadcast);
@@ -76,6 +83,13 @@ public final class ServerNode implements Node {
   public void start() {
     readOnly.await();
     broadcast.start();
+    if (recordsTerms && machine.position() == 0) {
+      // Older logs do not record commits, but a client's request follows that of its session.
+      broadcast.open((entry, _) ->
+          olderCommit |=
+              EnvelopeCodec.level(entry) < StateMachine.LINEAGE_LEVEL
+                  && EnvelopeCodec.client(entry) != 0);
+    }
   }
 
   @Override
@@ -151,6 +165,7 @@ public final class ServerNode implements Node {
    */
   private void beat() {
     timer = env.timer(beatNanos);
+    beginTerm();
     clients.beat();
     for (long session : expiry.expired(sessionClock.getAsLong())) {
       submit(session, new Request.CloseSession());
@@ -162,6 +177,16 @@ public final class ServerNode implements Node {
       machine.state().over(wallMillis).stream()
           .limit(MOST_CONTAINERS)
           .forEach(path -> submit(0, new Request.DeleteContainer(path)));
+    }
+  }
+
+  /** A leader records its term as soon as all nodes understand that. */
+  private void beginTerm() {
+    if (termDue
+        && (machine.state().lineage().identified()
+            || broadcast.commonLevel() >= StateMachine.LINEAGE_LEVEL)) {
+      termDue = false;
+      submit(0, new Request.BeginTerm(env.random()));
     }
   }
 
@@ -261,6 +286,16 @@ public final class ServerNode implements Node {
     }
 
     @Override
+    public Lineage lineage() {
+      return machine.state().lineage();
+    }
+
+    @Override
+    public long committed() {
+      return Math.max(machine.position(), olderCommit ? 1 : 0);
+    }
+
+    @Override
     public void active(boolean leader, long epoch) {
       readOnly.end();
       env.cancelTimer(patience);
@@ -271,6 +306,8 @@ public final class ServerNode implements Node {
       }
       env.cancelTimer(timer);
       timer = env.timer(beatNanos);
+      termDue = leader && recordsTerms;
+      beginTerm();
       clients.activate();
     }
 

@@ -77,6 +77,9 @@ final class Following implements Role {
   }
 
   private void giveUpOnSilence() {
+    if (!installing()) {
+      paxos.recordChosen();
+    }
     ZabSettings settings = paxos.settings();
     boolean waiting = link != NO_LINK && incoming == null;
     long ticks = waiting ? settings.syncLimit() : settings.initLimit();
@@ -105,7 +108,9 @@ final class Following implements Role {
   public void linkUp(long which) {
     up = true;
     lastHeard = env.nanos();
-    send(new Message.Promise(paxos.self(), number, paxos.application().level(), slots.open()));
+    Message promise =
+        new Message.Promise(paxos.self(), number, paxos.application().level(), slots.open());
+    env.send(link, paxos.guard().tagged(promise.toBytes()));
   }
 
   @Override

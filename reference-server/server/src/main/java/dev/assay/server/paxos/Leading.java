@@ -253,7 +253,7 @@ class Leading implements Role {
    * The newest level that every node understands. One that has not been heard of may not have been
    * upgraded; but an ensemble is new under its first numbers, as long as nothing was inherited.
    */
-  private int commonLevel() {
+  int commonLevel() {
     boolean first = number <= settings.voters().size() && inherited == 0;
     int unheard = first ? paxos.application().level() : 1;
     int common = Integer.MAX_VALUE;
@@ -406,6 +406,7 @@ class Leading implements Role {
       prepare();
     }
     ping();
+    paxos.recordChosen();
   }
 
   void ping() {

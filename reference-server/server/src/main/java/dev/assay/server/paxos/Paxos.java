@@ -1,6 +1,7 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
+import dev.assay.server.broadcast.HistoryGuard;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
@@ -15,6 +16,7 @@ public class Paxos implements AtomicBroadcast {
   private final Env env;
   private final ZabSettings settings;
   private final Application application;
+  private final HistoryGuard guard;
   private @Nullable Slots slots;
   private Role role = new Starting();
 
@@ -36,6 +38,8 @@ public class Paxos implements AtomicBroadcast {
     this.env = env;
     this.settings = settings;
     this.application = application;
+    this.guard =
+        new HistoryGuard(env, settings.self(), settings.voters(), settings::knows, application);
   }
 
   /** A node that does nothing yet, with the seeded bugs that are switched on. */
@@ -108,20 +112,28 @@ public class Paxos implements AtomicBroadcast {
   private void received(long link, byte[] bytes) {
     Message message;
     try {
-      message = Message.of(bytes);
+      byte[] admitted = guard.admit(bytes, active);
+      message = admitted == null ? null : Message.of(admitted);
     } catch (IllegalArgumentException malformed) {
       env.trace("malformed-message", link);
+      message = null;
+    }
+    if (message == null) {
       env.closeLink(link);
       role.linkDown(link);
-      return;
+    } else {
+      role.received(link, message);
     }
-    role.received(link, message);
   }
 
   private void called(byte[] bytes) {
     Call call;
     try {
-      call = Call.of(bytes);
+      byte[] admitted = guard.admit(bytes, active);
+      if (admitted == null) {
+        return;
+      }
+      call = Call.of(admitted);
     } catch (IllegalArgumentException malformed) {
       env.trace("malformed-call", bytes.length);
       return;
@@ -155,7 +167,7 @@ public class Paxos implements AtomicBroadcast {
   }
 
   void call(Call.Kind kind, int node, long number) {
-    env.datagram(node, new Call(kind, self(), number, slots().chosen()).toBytes());
+    env.datagram(node, guard.tagged(new Call(kind, self(), number, slots().chosen()).toBytes()));
   }
 
   @Override
@@ -193,6 +205,11 @@ public class Paxos implements AtomicBroadcast {
   }
 
   @Override
+  public int commonLevel() {
+    return active && role instanceof Leading leading ? leading.commonLevel() : 1;
+  }
+
+  @Override
   public Status status() {
     return new Status(active ? role.mode() : "looking", activeNumber, position);
   }
@@ -219,6 +236,17 @@ public class Paxos implements AtomicBroadcast {
 
   Application application() {
     return application;
+  }
+
+  HistoryGuard guard() {
+    return guard;
+  }
+
+  /** Called periodically: an idle node writes down what it has learned, to protect it. */
+  void recordChosen() {
+    if (application.lineage().identified()) {
+      slots().recordChosen();
+    }
   }
 
   int self() {
@@ -286,6 +314,7 @@ public class Paxos implements AtomicBroadcast {
 
   void activate(boolean leader, long number) {
     active = true;
+    guard.joined();
     activeNumber = number;
     failures = 0;
     env.trace(leader ? "leader-active" : "follower-active", number);

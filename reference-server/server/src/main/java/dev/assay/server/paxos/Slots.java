@@ -37,6 +37,9 @@ class Slots {
   /** All decisions up to here were known before the last start. */
   private long recorded;
 
+  /** The newest vote written since the start says that all decisions up to here are known. */
+  private long written;
+
   /** The newest snapshot. */
   private long snapshot;
 
@@ -69,7 +72,15 @@ class Slots {
     }
   }
 
+  /** Writes an empty vote if no vote says yet how far the decisions are known. */
+  void recordChosen() {
+    if (chosen > Math.max(recorded, written)) {
+      write(new Vote(0, 0, chosen, NOTHING));
+    }
+  }
+
   private long write(Vote vote) {
+    written = vote.chosen();
     long last = storage.history().last();
     long next =
         last == 0 ? Zxid.PAXOS : Zxid.exhausted(last) ? Zxid.of(Zxid.epoch(last) + 1, 1) : last + 1;

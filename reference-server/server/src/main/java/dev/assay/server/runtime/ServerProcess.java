@@ -327,6 +327,10 @@ public final class ServerProcess implements AutoCloseable {
 
     @Override
     public void trace(String moment, long value) {
+      if (moment.equals("conflicting-history")) {
+        LOG.warn(
+            "ignoring server {}: its data are of another ensemble, or of a forked history", value);
+      }
       LOG.atLevel(RARE.contains(moment) ? Level.INFO : Level.DEBUG)
           .log("{} 0x{}", moment, Long.toHexString(value));
     }

@@ -47,6 +47,7 @@ public final class EnvelopeCodec {
   private static final int SET_ACL = 9;
   private static final int REFUSED = 10;
   private static final int DELETE_CONTAINER = 11;
+  private static final int BEGIN_TERM = 12;
 
   private EnvelopeCodec() {}
 
@@ -213,6 +214,7 @@ public final class EnvelopeCodec {
         }
       }
       case Request.DeleteContainer delete -> writer.int8(DELETE_CONTAINER).string(delete.path());
+      case Request.BeginTerm term -> writer.int8(BEGIN_TERM).int64(term.token());
       case Request.CloseSession _ -> writer.int8(CLOSE_SESSION);
     }
   }
@@ -262,6 +264,7 @@ public final class EnvelopeCodec {
       case ATTACH_SESSION ->
           new Request.AttachSession(reader.int64(), reader.bytes(), full ? reader.int32() : 0);
       case CLOSE_SESSION -> new Request.CloseSession();
+      case BEGIN_TERM -> new Request.BeginTerm(reader.int64());
       case DELETE_CONTAINER -> new Request.DeleteContainer(reader.string());
       default -> readSingle(reader, kind, full);
     };

@@ -73,4 +73,7 @@ public sealed interface Request {
 
   /** Deletes a container or a TTL node, if its time is over. Only the leader asks for it. */
   record DeleteContainer(String path) implements Request {}
+
+  /** Adds a term to the history's lineage. Each leader asks for it once, from level 4 on. */
+  record BeginTerm(long token) implements Request {}
 }

@@ -1,5 +1,6 @@
 package dev.assay.server.tree;
 
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.bytes.ByteReader;
 import java.util.Iterator;
 import java.util.zip.CRC32C;
@@ -40,9 +41,10 @@ class SnapshotReader {
     int nodeCount = header.int32();
     boolean full = version == SnapshotWriter.FULL;
     int level = full ? header.int32() : State.FIRST_LEVEL;
+    Lineage lineage = header.remaining() > 0 ? Lineage.read(header) : Lineage.NONE;
     header.expectEnd();
     expect(nextSession > 0 && sessionCount >= 0 && nodeCount >= 0, "a negative count");
-    state = new State(state.tree(), sessions(sessionCount), nextSession, lastTime, level);
+    state = new State(state.tree(), sessions(sessionCount), nextSession, lastTime, level, lineage);
     expect(
         sessionCount == 0 || state.sessions().lastKey() < nextSession, "a session of the future");
     for (int index = 0; index < nodeCount; index++) {

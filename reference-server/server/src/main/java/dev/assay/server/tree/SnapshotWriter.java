@@ -94,7 +94,13 @@ final class SnapshotWriter implements Iterator<byte[]> {
             .int64(state.nextSession())
             .int32(state.sessions().size())
             .int32(state.tree().size());
-    return full ? header.int32(state.level()) : header;
+    if (full) {
+      header.int32(state.level());
+    }
+    if (state.lineage().identified()) {
+      state.lineage().write(header);
+    }
+    return header;
   }
 
   private ByteWriter session(Session session) {

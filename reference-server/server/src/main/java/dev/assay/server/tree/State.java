@@ -1,5 +1,6 @@
 package dev.assay.server.tree;
 
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.client.ReadRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,19 +16,29 @@ import org.pcollections.TreePMap;
  * @param lastTimeMillis the newest time of any envelope so far
  * @param level the newest feature level of any envelope so far, so that all nodes understand it;
  *     {@link #FIRST_LEVEL} at least
+ * @param lineage identifies the ensemble and the history that led to this state
  */
 public record State(
-    Tree tree, TreePMap<Long, Session> sessions, long nextSession, long lastTimeMillis, int level) {
+    Tree tree,
+    TreePMap<Long, Session> sessions,
+    long nextSession,
+    long lastTimeMillis,
+    int level,
+    Lineage lineage) {
   /** Up to here snapshots do not tell the levels apart. */
   static final int FIRST_LEVEL = 2;
 
   static State initial() {
-    return new State(Tree.initial(), TreePMap.empty(), 1, 0, FIRST_LEVEL);
+    return new State(Tree.initial(), TreePMap.empty(), 1, 0, FIRST_LEVEL, Lineage.NONE);
   }
 
   /** With other nodes, and what sessions know of them. */
   State with(Tree changed, TreePMap<Long, Session> theirSessions) {
-    return new State(changed, theirSessions, nextSession, lastTimeMillis, level);
+    return new State(changed, theirSessions, nextSession, lastTimeMillis, level, lineage);
+  }
+
+  State with(Lineage longer) {
+    return new State(tree, sessions, nextSession, lastTimeMillis, level, longer);
   }
 
   /** When an envelope comes: time goes on, and everybody is known to understand its level. */
@@ -37,7 +48,8 @@ public record State(
         sessions,
         nextSession,
         Math.max(lastTimeMillis, envelope.timeMillis()),
-        Math.max(level, envelope.featureLevel()));
+        Math.max(level, envelope.featureLevel()),
+        lineage);
   }
 
   /** Whether all nodes understand ACLs, containers, TTLs and quotas. */

@@ -18,6 +18,9 @@ public class StateMachine {
    */
   public static final int FEATURE_LEVEL = 4;
 
+  /** From this level on a history has a lineage. */
+  public static final int LINEAGE_LEVEL = 4;
+
   /** The most data that one node holds, in bytes. */
   public static final int MAX_DATA_BYTES = 15 << 20;
 
@@ -63,6 +66,9 @@ public class StateMachine {
     }
     if (at <= position) {
       throw new IllegalStateException("position " + at + " after position " + position);
+    }
+    if (envelope.request() instanceof Request.BeginTerm(long token)) {
+      state = state.with(state.lineage().plus(token, position));
     }
     position = at;
     return change(at, envelope);

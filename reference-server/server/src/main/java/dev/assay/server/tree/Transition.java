@@ -28,6 +28,7 @@ class Transition {
       case Request.AttachSession request -> attachSession(request);
       case Request.CloseSession _ when envelope.attachment() == 0 -> expire();
       case Request.DeleteContainer(String path) -> deleteContainer(path);
+      case Request.BeginTerm _ -> unchanged(new Result.Checked());
       case Request.CloseSession _ -> inTurn();
       case Request.Multi _ -> inTurn();
       case Request.Single _ -> inTurn();
@@ -43,7 +44,8 @@ class Transition {
             state.sessions().plus(id, session),
             id + 1,
             state.lastTimeMillis(),
-            state.level());
+            state.level(),
+            state.lineage());
     return unchanged(new Result.SessionCreated(id, session.timeoutMillis(), session.attachment()));
   }
 
@@ -117,6 +119,7 @@ class Transition {
       case Request.CreateSession _,
           Request.AttachSession _,
           Request.CloseSession _,
+          Request.BeginTerm _,
           Request.DeleteContainer _ ->
           throw new IllegalStateException("not on nodes: " + request);
     };

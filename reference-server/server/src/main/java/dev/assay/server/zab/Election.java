@@ -64,7 +64,9 @@ class Election implements Role {
   }
 
   private void tell(int peer) {
-    env.datagram(peer, new Notification(zab.self(), state(), zab.round(), vote).toBytes());
+    env.datagram(
+        peer,
+        zab.guard().tagged(new Notification(zab.self(), state(), zab.round(), vote).toBytes()));
   }
 
   @Override

@@ -65,6 +65,7 @@ class Follower implements Role {
   }
 
   private void giveUpOnSilence() {
+    storage.recordCommit();
     ZabSettings settings = zab.settings();
     boolean serving = stage == Stage.BROADCAST;
     long limit = (serving ? settings.syncLimit() : settings.initLimit()) * settings.tickNanos();
@@ -103,7 +104,10 @@ class Follower implements Role {
 
   void send(Message message) {
     if (up) {
-      env.send(link, MessageCodec.encode(message));
+      byte[] bytes = MessageCodec.encode(message);
+      // The leader checks the tag again before it synchronises: it may have committed since.
+      boolean early = stage == Stage.DISCOVERY || message instanceof Message.AckEpoch;
+      env.send(link, early ? zab.guard().tagged(bytes) : bytes);
     }
   }
 
@@ -220,8 +224,10 @@ class Follower implements Role {
       unexpected(new Message.Truncate(zxid));
       return;
     }
-    env.trace("truncated", zxid);
-    takeBack(zxid);
+    if (!refusesReturnTo(zxid)) {
+      env.trace("truncated", zxid);
+      takeBack(zxid);
+    }
   }
 
   /** All above a position. */
@@ -234,7 +240,18 @@ class Follower implements Role {
       unexpected(new Message.SnapshotBegin(zxid));
       return;
     }
-    incoming = storage.install(zxid);
+    if (!refusesReturnTo(zxid)) {
+      incoming = storage.install(zxid);
+    }
+  }
+
+  /** Stops this node if the leader's history ends before an entry that is committed here. */
+  boolean refusesReturnTo(long zxid) {
+    boolean loses = zxid < zab.application().committed();
+    if (loses) {
+      env.halt(zab.guard().refusal("server " + leader, zab.application().lineage()));
+    }
+    return loses;
   }
 
   void takeChunk(Message.SnapshotChunk chunk) {

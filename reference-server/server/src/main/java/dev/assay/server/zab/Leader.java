@@ -184,6 +184,10 @@ class Leader implements Role {
     whenDurable(() -> countItself(zxid));
   }
 
+  int commonLevel() {
+    return discovery.commonLevel();
+  }
+
   void whenDurable(Runnable action) {
     storage.whenDurable(action);
   }
@@ -242,6 +246,7 @@ class Leader implements Role {
       return;
     }
     barriers.beat();
+    storage.recordCommit();
   }
 
   long initNanos() {

@@ -1,6 +1,7 @@
 package dev.assay.server.zab;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
+import dev.assay.server.broadcast.HistoryGuard;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
@@ -18,6 +19,7 @@ public class Zab implements AtomicBroadcast {
   private final Env env;
   private final ZabSettings settings;
   private final Application application;
+  private final HistoryGuard guard;
   private @Nullable Storage storage;
   private @Nullable Role role;
   private long round;
@@ -37,6 +39,8 @@ public class Zab implements AtomicBroadcast {
     this.env = env;
     this.settings = settings;
     this.application = application;
+    this.guard =
+        new HistoryGuard(env, settings.self(), settings.voters(), settings::knows, application);
   }
 
   /** A node that does nothing yet, with the seeded bugs that are switched on. */
@@ -72,7 +76,10 @@ public class Zab implements AtomicBroadcast {
     storage = opened.storage();
     applied = opened.snapshot();
     committed = applied;
-    storage.whenDurable(this::elect);
+    storage.whenDurable(() -> {
+      commitThrough(Math.min(storage().recordedCommit(), storage().history().last()));
+      elect();
+    });
   }
 
   /**
@@ -137,14 +144,16 @@ public class Zab implements AtomicBroadcast {
   private void received(long link, byte[] bytes) {
     Message message;
     try {
-      message = MessageCodec.decode(bytes);
+      byte[] admitted = guard.admit(bytes, active);
+      message = admitted == null ? null : MessageCodec.decode(admitted);
     } catch (IllegalArgumentException malformed) {
       env.trace("malformed-message", link);
+      message = null;
+    }
+    if (message == null) {
       env.closeLink(link);
       withRole(each -> each.linkDown(link));
-      return;
-    }
-    if (role != null) {
+    } else if (role != null) {
       role.received(link, message);
     }
   }
@@ -152,7 +161,11 @@ public class Zab implements AtomicBroadcast {
   private void notified(byte[] bytes) {
     Notification said;
     try {
-      said = Notification.of(bytes);
+      byte[] admitted = guard.admit(bytes, active);
+      if (admitted == null) {
+        return;
+      }
+      said = Notification.of(admitted);
     } catch (IllegalArgumentException malformed) {
       env.trace("malformed-notification", bytes.length);
       return;
@@ -194,6 +207,11 @@ public class Zab implements AtomicBroadcast {
   }
 
   @Override
+  public int commonLevel() {
+    return active && role instanceof Leader leader ? leader.commonLevel() : 1;
+  }
+
+  @Override
   public Status status() {
     return new Status(active && role != null ? role.mode() : "looking", activeEpoch, applied);
   }
@@ -220,6 +238,10 @@ public class Zab implements AtomicBroadcast {
 
   Application application() {
     return application;
+  }
+
+  HistoryGuard guard() {
+    return guard;
   }
 
   int self() {
@@ -272,7 +294,9 @@ public class Zab implements AtomicBroadcast {
   void answer(Notification said, int leader) {
     if (said.state() == Notification.State.LOOKING && role != null) {
       Vote vote = new Vote(storage().currentEpoch(), storage().history().last(), leader);
-      env.datagram(said.sender(), new Notification(self(), role.state(), round, vote).toBytes());
+      env.datagram(
+          said.sender(),
+          guard.tagged(new Notification(self(), role.state(), round, vote).toBytes()));
     }
   }
 
@@ -324,6 +348,7 @@ public class Zab implements AtomicBroadcast {
 
   void activate(boolean leader, long epoch) {
     active = true;
+    guard.joined();
     activeEpoch = epoch;
     env.trace(leader ? "leader-active" : "follower-active", epoch);
     application.active(leader, epoch);
@@ -345,6 +370,9 @@ public class Zab implements AtomicBroadcast {
     }
     delivering = false;
     storage().applied(applied);
+    if (application.lineage().identified()) {
+      storage().committed(applied);
+    }
   }
 
   /** Whether there is an entry that is committed and not applied. */

@@ -173,7 +173,10 @@ final class EnvelopeCodecTest {
       case 6 -> new Request.AttachSession(random.nextLong(), bytes());
       case 7 -> new Request.CloseSession();
       case 8 -> new Request.AttachSession(random.nextLong(), bytes(), random.nextInt());
-      case 9 -> new Request.DeleteContainer(text());
+      case 9 ->
+          random.nextBoolean()
+              ? new Request.DeleteContainer(text())
+              : new Request.BeginTerm(random.nextLong());
       case 10 -> new Request.SetAcl(text(), acl(), random.nextInt());
       case 11 -> new Request.Refused(Code.NO_AUTH);
       case 12 ->

@@ -5,6 +5,7 @@ import static dev.assay.server.tree.Replica.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.bug.SeededBug;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,7 +117,13 @@ final class SnapshotTest {
     State state = replica.machine.state();
     Znode node = Znode.created(new byte[0], Acl.OPEN, 1, 1, 77);
     State orphan =
-        new State(state.tree().created("/e", node), state.sessions(), state.nextSession(), 0, 2);
+        new State(
+            state.tree().created("/e", node),
+            state.sessions(),
+            state.nextSession(),
+            0,
+            2,
+            Lineage.NONE);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(orphan)))
         .withMessageContaining("session 77");
@@ -127,7 +134,8 @@ final class SnapshotTest {
             state.sessions(),
             state.nextSession(),
             0,
-            2);
+            2,
+            Lineage.NONE);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(hanging)))
         .withMessageContaining("no parent");
@@ -137,7 +145,8 @@ final class SnapshotTest {
             state.sessions(),
             state.nextSession(),
             0,
-            2);
+            2,
+            Lineage.NONE);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(bare)))
         .withMessageContaining("no node /zookeeper");

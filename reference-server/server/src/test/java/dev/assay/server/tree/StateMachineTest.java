@@ -8,6 +8,7 @@ import static dev.assay.server.tree.Replica.set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.client.ReadRequest;
 import dev.assay.server.client.WatchType;
@@ -117,7 +118,8 @@ final class StateMachineTest {
     Znode bare = Znode.created(bytes(""), Acl.OPEN, 1, 1, 0);
     Znode full = bare.withChildren(bare.children(), 1, Edit.MAX_SEQUENCE);
     State state = State.initial();
-    State prepared = new State(state.tree().created("/q", full), state.sessions(), 1, 1, 2);
+    State prepared =
+        new State(state.tree().created("/q", full), state.sessions(), 1, 1, 2, Lineage.NONE);
     StateMachine machine = new StateMachine(EnumSet.noneOf(SeededBug.class));
     machine.restore(0, new SnapshotWriter(prepared));
     Request next = newNode("/q/n-", CreateMode.PERSISTENT_SEQUENTIAL);
@@ -133,7 +135,7 @@ final class StateMachineTest {
   private static State withCreations(State state, long creations) {
     Znode bare = Znode.created(bytes(""), Acl.OPEN, 1, 1, 0);
     Znode full = bare.withChildren(bare.children(), 1, creations);
-    return new State(state.tree().replaced("/q", full), state.sessions(), 1, 1, 2);
+    return new State(state.tree().replaced("/q", full), state.sessions(), 1, 1, 2, Lineage.NONE);
   }
 
   @Test
@@ -262,10 +264,10 @@ final class StateMachineTest {
 
   @Test
   void stopsAtAnUnknownFeatureLevel() {
-    Envelope newer = new Envelope(1, 1, 1, List.of(), 0, 4, newNode("/a"));
+    Envelope newer = new Envelope(1, 1, 1, List.of(), 0, 5, newNode("/a"));
     assertThatThrownBy(() -> replica.machine.apply(9, newer))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("feature level 4");
+        .hasMessageContaining("feature level 5");
   }
 
   @Test
