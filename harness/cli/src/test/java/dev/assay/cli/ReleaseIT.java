@@ -90,6 +90,18 @@ class ReleaseIT {
   }
 
   @Test
+  void theShippedAotCacheHoldsNoMachineCode() throws Exception {
+    String commands =
+        """
+        tar -xzf "${ASSAY_URL#file://}" && cd assay-1
+        runtime/bin/java -Xmx256m -XX:+UseSerialGC -XX:AOTMode=on -XX:AOTCache=server.aot \\
+          -Xlog:aot+codecache+init -cp "$(LC_ALL=C ls server/*.jar | paste -sd:)" \\
+          dev.assay.server.runtime.Main --help
+        """;
+    assertThat(type(0, commands)).contains("AOT Code Cache is empty");
+  }
+
+  @Test
   void theJobOfKubernetesMakesAWhole() throws Exception {
     JsonNode job = yaml(DocPage.of("docs/shards.md"), "kind: Job");
     for (int index = 0; index < job.findValue("completions").asInt(); index++) {
