@@ -5,6 +5,7 @@ import java.util.Optional;
 /** Refuses security settings that cannot be honoured, because ignoring one would fail open. */
 final class SecurityKeys {
   private static final String PROVIDERS = "org.apache.zookeeper.server.auth.";
+  private static final String SCHEMES = "(X509|Ensemble|Key|Digest|IP)";
   static final String X509 = PROVIDERS + "X509AuthenticationProvider";
 
   /** An unknown key of these families is probably a misspelt restriction. */
@@ -35,13 +36,20 @@ final class SecurityKeys {
     }
   }
 
-  /** Throws {@link StartFailure} for a class that is not built in; returns a warning for SASL. */
-  static Optional<String> checkProvider(Setting setting) {
-    String builtIn = PROVIDERS + "(X509|Ensemble|Key|Digest|IP|SASL)";
-    if (!setting.value().matches("(" + builtIn + "AuthenticationProvider)?")) {
+  /**
+   * Returns a warning for a class that is not built in: its scheme grants nothing. Throws {@link
+   * StartFailure} if it may replace a built-in scheme, which would then admit more than intended.
+   */
+  static Optional<String> checkProvider(Setting setting, boolean enforced) {
+    String name = setting.value();
+    if (name.isEmpty() || name.matches(PROVIDERS + SCHEMES + "AuthenticationProvider")) {
+      return Optional.empty();
+    }
+    String line = setting.key() + "=" + name;
+    boolean sasl = name.equals(PROVIDERS + "SASLAuthenticationProvider");
+    if (!sasl && (enforced || line.matches("(?i).*(x509|digest|\\." + SCHEMES + "(=|Auth)).*"))) {
       throw setting.wrong("only ZooKeeper's own providers are built in; remove it");
     }
-    return Optional.of("%s: clients cannot authenticate by SASL".formatted(setting.origin()))
-        .filter(_ -> setting.value().contains("SASL"));
+    return Optional.of(setting.origin() + ": " + line + " has no effect: its scheme is refused");
   }
 }

@@ -75,7 +75,8 @@ final class ServerConfigReader {
     } else if (key.startsWith("group") || key.startsWith("weight")) {
       throw setting.wrong("groups and weights are not offered: every server has one vote");
     } else if (key.startsWith(Settings.PROVIDER)) {
-      SecurityKeys.checkProvider(setting).ifPresent(warnings::add);
+      boolean enforced = settings.flag("enforce.auth.enabled", false);
+      SecurityKeys.checkProvider(setting, enforced).ifPresent(warnings::add);
     } else if (!KNOWN.contains(key) && !key.equals("version")) {
       // An option may override the file, and the admin port's keys matter only if it is open.
       if (!key.startsWith("admin.") || !admin().isEmpty()) {

@@ -39,6 +39,8 @@ class SecuritySettingsTest {
         "quorum.auth.learnerRequireSasl=true -> not supported",
         "quorum.auth.serverRequiresSasl=true -> unknown security setting",
         "authProvider.1=com.example.X509AuthenticationProvider -> own providers",
+        "authProvider.ip=com.example.Strict -> own providers",
+        "authProvider.1=com.example.Ldap enforce.auth.enabled=true -> own providers",
         "ssl.authProvider=custom -> not supported"
       })
   void authenticationThatCannotBeHonouredStopsTheStart(String settings, String why) {
@@ -91,6 +93,7 @@ class SecuritySettingsTest {
         "quorum.auth.enableSasl=true quorum.auth.serverRequireSasl=false",
         "admin.enableServer=false admin.forceHttps=true",
         "authProvider.sasl=" + AUTH + "SASLAuthenticationProvider",
+        "authProvider.1=com.example.Ldap",
         "enforce.auth.schemes=digest",
         "ssl.keyStore.location=/k",
         "ssl.quorum.keyStore.location=/k"
