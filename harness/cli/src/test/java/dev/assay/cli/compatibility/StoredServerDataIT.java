@@ -1,7 +1,9 @@
 package dev.assay.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.cli.LocalServer;
 import dev.assay.cluster.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,21 +15,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The server starts on the log and the snapshot of an earlier version, which held 117 nodes up to
- * position 0x96 of epoch 1; the snapshot is of position 0x78.
- */
+/** The server starts on the logs and the snapshots of earlier versions. */
 final class StoredServerDataIT {
   private static final int ATTEMPTS = 300;
 
   @TempDir private Path folder;
 
+  /** The data held 117 nodes up to position 0x96 of epoch 1; the snapshot is of position 0x78. */
   @Test
   void nothingOfAnEarlierVersionIsLost() throws IOException, InterruptedException {
-    copyData();
+    copyData("server");
     int port = freePort();
     Files.writeString(
         folder.resolve("zoo.cfg"),
@@ -47,9 +51,32 @@ final class StoredServerDataIT {
     }
   }
 
-  private void copyData() throws IOException {
+  /** The second start reads the old files together with what this version has added. */
+  @ParameterizedTest
+  @ValueSource(strings = {"zab", "paxos"})
+  void valuesAndAclsOfFeatureLevelThreeAreKept(String broadcast) throws Exception {
+    copyData("server-" + broadcast);
+    for (int start = 0; start < 2; start++) {
+      try (LocalServer server = new LocalServer(folder.resolve("data"), "broadcast=" + broadcast)) {
+        ZooKeeper client = server.client();
+        assertThat(client.getChildren("/open", false)).hasSize(30);
+        for (int i = 0; i < 30; i++) {
+          assertThat(client.getData("/open/" + i, false, null)).asString().isEqualTo("value " + i);
+        }
+        for (String path : List.of("/early", "/late")) {
+          assertThatThrownBy(() -> client.getData(path, false, null))
+              .isInstanceOf(KeeperException.NoAuthException.class);
+        }
+        client.addAuthInfo("digest", "alice:secret".getBytes(StandardCharsets.UTF_8));
+        assertThat(client.getData("/early", false, null)).asString().isEqualTo("in the snapshot");
+        assertThat(client.getData("/late", false, null)).asString().isEqualTo("in the log");
+      }
+    }
+  }
+
+  private void copyData(String stored) throws IOException {
     Path state = Files.createDirectories(folder.resolve("data/state"));
-    try (Stream<Path> files = Files.list(StoredFilesTest.STORED.resolve("server/state"))) {
+    try (Stream<Path> files = Files.list(StoredFilesTest.STORED.resolve(stored).resolve("state"))) {
       for (Path file : files.toList()) {
         Files.copy(file, state.resolve(file.getFileName()));
       }
