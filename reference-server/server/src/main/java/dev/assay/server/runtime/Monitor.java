@@ -256,6 +256,7 @@ record Monitor(
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("zookeeper.version", VERSION);
     lines.put("assay.featureLevel", config.core().featureLevel());
+    lines.put("assay.ensembleIdentity", node.state().lineage().identity());
     for (String name : ENVIRONMENT.split(" ", -1)) {
       lines.put(name, System.getProperty(name, "<NA>"));
     }

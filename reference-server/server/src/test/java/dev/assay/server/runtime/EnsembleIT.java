@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,6 +90,39 @@ class EnsembleIT {
         .contains("zk_learners\t3", "zk_synced_followers\t2", "zk_synced_observers\t1")
         .contains("zk_pending_syncs\t0");
     assertThat(OperatorsIT.word(process(OBSERVER), "mntr")).doesNotContain("zk_synced_followers");
+  }
+
+  @Test
+  void twoServersThatStartEmptyDoNotEraseTheThird() throws Exception {
+    start(OBSERVER);
+    awaitAll();
+    awaitIdentity(1);
+    kill(leader() == 3 ? 2 : 3); // So every write is on the disk of server 1.
+    try (OfficialClient client = connect(1)) {
+      write(client, "/kept", "1");
+      write(client, "/later", "2");
+    }
+    List.copyOf(running.keySet()).forEach(this::kill);
+    for (int node = 2; node <= 3; node++) {
+      Files.move(directory.resolve("node" + node), directory.resolve("lost" + node));
+      start(node);
+    }
+    awaitAll();
+    try (OfficialClient client = connect(2)) {
+      write(client, "/new", "3");
+    }
+
+    start(1);
+
+    assertThat(process(1).ended().get(DEADLINE.toSeconds(), TimeUnit.SECONDS))
+        .hasValueSatisfying(reason -> assertThat(reason).contains("nothing was discarded"));
+    List.copyOf(running.keySet()).forEach(this::kill);
+    members.clear();
+    start(1);
+    assertThat(process(1).await(now -> now.mode().equals("standalone"), DEADLINE)).isPresent();
+    try (OfficialClient client = connect(1)) {
+      assertThat(client.getChildren("/", false)).containsOnly("kept", "later", "zookeeper");
+    }
   }
 
   @Test
@@ -282,6 +316,13 @@ class EnsembleIT {
         assertThat(process.await(now -> modes.contains(now.mode()), DEADLINE))
             .as("node " + node)
             .isPresent());
+  }
+
+  private void awaitIdentity(int node) throws IOException {
+    long end = System.nanoTime() + DEADLINE.toNanos();
+    while (!OperatorsIT.word(process(node), "envi").matches("(?s).*Identity=[0-9a-f]+\\n.*")) {
+      assertThat(System.nanoTime()).as("an identity in time").isLessThan(end);
+    }
   }
 
   private int leader() {

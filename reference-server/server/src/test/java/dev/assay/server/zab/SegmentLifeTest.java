@@ -35,6 +35,25 @@ class SegmentLifeTest {
     assertDeletionsAreSafe(node.env.diskCalls);
   }
 
+  /** A program that has listed the directory can still copy all that it needs. */
+  @Test
+  void thePreviousSnapshotStaysAndOlderOnesGo() {
+    ScriptedNode node = new ScriptedNode(new ScriptedEnv(), 3);
+    node.env.completeSyncs();
+    long link = node.follow();
+    node.serve(link, 2);
+    for (int i = 0; i < 12; i++) {
+      node.receives(link, new Message.Proposal(FIRST + i, new byte[60]));
+      node.receives(link, new Message.Commit(FIRST + i));
+      node.env.completeSyncs();
+    }
+
+    assertThat(node.env.disk().list())
+        .filteredOn(name -> name.startsWith("snapshot."))
+        .containsExactly(
+            "snapshot.%016x".formatted(FIRST + 8), "snapshot.%016x".formatted(FIRST + 11));
+  }
+
   private static void assertDeletionsAreSafe(List<String> calls) {
     TreeSet<String> created = new TreeSet<>();
     TreeSet<String> durable = new TreeSet<>();
