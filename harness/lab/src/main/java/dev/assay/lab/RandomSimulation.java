@@ -134,6 +134,7 @@ public final class RandomSimulation {
     drawn.put(WorldSettings.MEMORY_BYTES, List.of("524288", "4194304").get(dice.nextInt(2)));
     drawn.put(
         WorldSettings.SNAPSHOT_AFTER_BYTES, List.of("50000", "67108864").get(dice.nextInt(2)));
+    drawn.put(WorldSettings.REPLY_BYTES, List.of("65536", "4194304").get(dice.nextInt(2)));
     drawn.putAll(spec.settings());
     RunSpec completed = spec.withSettings(drawn);
     world(completed);

@@ -2,12 +2,15 @@ package dev.assay.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import dev.assay.simulator.Traffic;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
   private static final int SEEDS = 60;
@@ -50,6 +53,20 @@ class SimulationTest {
     assertThat(heard)
         .extracting(Traffic.Transfer::text)
         .anyMatch(text -> text.startsWith("COMMIT"));
+  }
+
+  /** The leader alone decides what is refused, and responses wait for each other. */
+  @ParameterizedTest
+  @ValueSource(strings = {"zab", "paxos"})
+  void aFullTreeAndFewBytesForResponsesBreakNoGuarantee(String broadcast) {
+    Map<String, String> tight =
+        Map.of("treeBytes", "30000", "replyBytes", "4096", "broadcast", broadcast);
+    Simulation.Result result = Simulation.run(RandomSimulation.draw(3, "set", "", tight));
+    assertThat(result.judgement().verdict())
+        .as(result.judgement().reason())
+        .isEqualTo(Verdict.VALID);
+    assertThat(result.history())
+        .anyMatch(entry -> String.valueOf(entry.error()).contains("BAD_ARGUMENTS"));
   }
 
   /** Nodes of an older version are replaced one by one, while others fail. */

@@ -1,5 +1,7 @@
 package dev.assay.simulator;
 
+import dev.assay.server.client.ClientReply;
+import dev.assay.server.client.ReplySize;
 import dev.assay.simulator.Network.Pair;
 import dev.assay.simulator.Network.Receiver;
 import java.util.ArrayDeque;
@@ -22,6 +24,9 @@ final class Connection {
   private final Lane forth;
   private final Lane back;
   private boolean open = true;
+  private long socketBytes;
+
+  private record Reply(ClientReply reply, long bytes, Runnable read) {}
 
   /** What the other end hears when one end closes. */
   private enum Close {
@@ -103,6 +108,19 @@ final class Connection {
 
   void sendBack(Object message) {
     back.send(message);
+  }
+
+  /** Sends a reply to a client. {@code read} runs on arrival if the server had a backlog. */
+  void reply(ClientReply reply, long socketBuffer, Runnable read) {
+    socketBytes = socketBuffer;
+    long bytes = ReplySize.of(reply).bytes();
+    back.unread += bytes;
+    back.send(new Reply(reply, bytes, read));
+  }
+
+  /** The bytes of replies that have not arrived and do not fit the socket's buffer. */
+  long unsentReplies() {
+    return Math.max(0, back.unread - socketBytes);
   }
 
   boolean crosses(Pair pair) {
@@ -213,6 +231,13 @@ final class Connection {
         }
       } else if (dead && !network.isDark(pair.to())) {
         fail();
+      } else if (message instanceof Reply(ClientReply reply, long bytes, Runnable read)) {
+        boolean backlog = unsentReplies() > 0;
+        unread -= bytes;
+        if (backlog) {
+          read.run();
+        }
+        deliver(reply);
       } else if (to != null) {
         to.received(message);
       }

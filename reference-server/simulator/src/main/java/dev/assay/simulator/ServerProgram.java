@@ -7,6 +7,7 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.MemoryBudget;
+import dev.assay.server.node.ClientLimits;
 import dev.assay.server.node.Flags;
 import dev.assay.server.node.ServerNode;
 import dev.assay.server.node.ServerSettings;
@@ -50,6 +51,7 @@ public final class ServerProgram implements Program {
    * @param snapshotEvery entries between two snapshots
    * @param segmentBytes size of a segment of the log
    * @param budget how much memory its log and its followers may take
+   * @param limits what clients may ask
    */
   public record Settings(
       BroadcastKind broadcast,
@@ -59,6 +61,7 @@ public final class ServerProgram implements Program {
       int snapshotEvery,
       long segmentBytes,
       MemoryBudget budget,
+      ClientLimits limits,
       Set<SeededBug> bugs) {
     public Settings {
       bugs = Collections.unmodifiableSet(new TreeSet<>(bugs));
@@ -88,6 +91,7 @@ public final class ServerProgram implements Program {
             ServerSettings.of(TICK_MILLIS)
                 .withBugs(settings.bugs())
                 .withFeatureLevel(level)
+                .withLimits(settings.limits())
                 .withFlags(FLAGS),
             settings.readOnlyMode(),
             application -> {

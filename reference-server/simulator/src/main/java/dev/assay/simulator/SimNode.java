@@ -6,6 +6,7 @@ import dev.assay.server.client.ClientRequest;
 import dev.assay.server.env.Disk;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
+import dev.assay.server.node.ClientLimits;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class SimNode implements Env {
     this.name = Ensemble.name(number);
     this.disk = new SimDisk(world, ensemble.seed().fork("disk-" + number).random());
     this.random = ensemble.seed().fork("node-" + number).random();
-    this.memory = new Memory(name, disk, links);
+    this.memory = new Memory(name, disk, links, clients);
     this.clock = new SimClock(world);
     this.timers = new Timers(world, clock, token -> held.offer(new Event.TimerFired(token)));
   }
@@ -208,6 +209,7 @@ final class SimNode implements Env {
       case Event.LinkMessage message -> links.containsKey(message.link());
       case Event.LinkDown down -> links.remove(down.link()) != null;
       case Event.FromClient from -> clients.containsKey(from.connection());
+      case Event.ClientRead read -> clients.containsKey(read.connection());
       case Event.ClientGone gone -> clients.remove(gone.connection()) != null;
       case Event.Datagram _, Event.Synced _, Event.DiskFailed _ -> true;
     };
@@ -221,6 +223,7 @@ final class SimNode implements Env {
       case Event.LinkMessage m -> world.witness(name, "message", World.hashOf(m.message()));
       case Event.LinkDown down -> world.witness(name, "link down", down.link());
       case Event.FromClient from -> world.witness(name, "client", from.connection());
+      case Event.ClientRead read -> world.witness(name, "client read", read.connection());
       case Event.ClientGone gone -> world.witness(name, "client gone", gone.connection());
       case Event.Datagram m -> world.witness(name, "datagram", World.hashOf(m.message()));
       case Event.Synced synced -> world.witness(name, "synced", synced.token());
@@ -337,10 +340,18 @@ final class SimNode implements Env {
   @Override
   public void reply(long connection, ClientReply reply) {
     ensemble.replied(name, reply);
+    long mine = incarnation;
     Connection client = clients.get(connection);
     if (client != null) {
-      client.sendBack(reply);
+      client.reply(
+          reply, memory.socketBytes(), () -> later(mine, new Event.ClientRead(connection)));
     }
+  }
+
+  @Override
+  public long unsentBytes(long connection) {
+    Connection client = clients.get(connection);
+    return client == null ? 0 : client.unsentReplies();
   }
 
   @Override
@@ -403,21 +414,24 @@ final class SimNode implements Env {
 
   /**
    * The memory that a node uses besides its state: for its log, for bytes that its disk has not
-   * written, and for messages that other nodes have not read. A process that holds more than it has
-   * memory for is ended.
+   * written, and for messages that other nodes and clients have not read. A process that holds more
+   * than it has memory for is ended.
    */
   static final class Memory {
     private final String node;
     private final SimDisk disk;
     private final Map<Long, Connection> links;
+    private final Map<Long, Connection> clients;
     private long most = Long.MAX_VALUE;
+    private long replyBudget = ClientLimits.DEFAULT.replyBytes();
 
     /**
      * Of a node, by the links that it has.
      *
      * @param links changes with them
      */
-    Memory(String node, SimDisk disk, Map<Long, Connection> links) {
+    Memory(String node, SimDisk disk, Map<Long, Connection> links, Map<Long, Connection> clients) {
+      this.clients = clients;
       this.node = node;
       this.disk = disk;
       this.links = links;
@@ -426,6 +440,16 @@ final class SimNode implements Env {
     /** So many bytes it may hold. */
     void most(long bytes) {
       most = bytes;
+    }
+
+    /** It has memory for twice so many bytes of unread responses. */
+    void replyBudget(long bytes) {
+      replyBudget = bytes;
+    }
+
+    /** What the socket of a client takes before the node has to keep its responses. */
+    long socketBytes() {
+      return replyBudget / 64;
     }
 
     /** Its program is about to handle an event. */
@@ -440,6 +464,11 @@ final class SimNode implements Env {
 
     /** What it holds when that is more than it may; empty when all is well. */
     String tooMuch(Program program) {
+      long replies = unsentReplies();
+      if (replies > 2 * replyBudget) {
+        return "%d bytes of responses that clients have not read, with a budget of %d"
+            .formatted(replies, replyBudget);
+      }
       long history = program.heldBytes();
       long log = disk.log().waiting();
       long snapshots = disk.snapshots().waiting();
@@ -453,6 +482,14 @@ final class SimNode implements Env {
           : ("%d bytes more than it has: %d of entries, %d of the log and %d of snapshots that are"
                   + " not written, %d that others have not read")
               .formatted(bytes - most, history, log, snapshots, unread);
+    }
+
+    private long unsentReplies() {
+      long bytes = 0;
+      for (Connection client : clients.values()) {
+        bytes += client.unsentReplies();
+      }
+      return bytes;
     }
   }
 

@@ -4,6 +4,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.MemoryBudget;
+import dev.assay.server.node.ClientLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,9 @@ import java.util.function.Function;
  * @param snapshotEvery {@code snapshotEvery}: entries between two snapshots
  * @param segmentBytes {@code segmentBytes}: size of a segment of the log
  * @param memoryBytes {@code memoryBytes}: how much a node may hold besides its state
+ * @param replyBytes {@code replyBytes}: a node's budget for responses that clients have not read;
+ *     it has memory for twice as much
+ * @param treeBytes {@code treeBytes}: the size of the tree beyond which growth is refused
  * @param snapshotAfterBytes {@code snapshotAfterBytes}: how much is applied between two snapshots
  *     at most
  * @param diskKilobytes {@code diskKilobytes}: how many KiB a disk writes in a second
@@ -47,6 +51,8 @@ public record WorldSettings(
     int snapshotEvery,
     long segmentBytes,
     long memoryBytes,
+    long replyBytes,
+    long treeBytes,
     long snapshotAfterBytes,
     long diskKilobytes,
     long syncMicros,
@@ -63,6 +69,8 @@ public record WorldSettings(
   public static final String SNAPSHOT_EVERY = "snapshotEvery";
   public static final String SEGMENT_BYTES = "segmentBytes";
   public static final String MEMORY_BYTES = "memoryBytes";
+  public static final String REPLY_BYTES = "replyBytes";
+  public static final String TREE_BYTES = "treeBytes";
   public static final String SNAPSHOT_AFTER_BYTES = "snapshotAfterBytes";
   public static final String DISK_KILOBYTES = "diskKilobytes";
   public static final String SYNC_MICROS = "syncMicros";
@@ -83,6 +91,8 @@ public record WorldSettings(
           SNAPSHOT_EVERY,
           SEGMENT_BYTES,
           MEMORY_BYTES,
+          REPLY_BYTES,
+          TREE_BYTES,
           SNAPSHOT_AFTER_BYTES,
           DISK_KILOBYTES,
           SYNC_MICROS,
@@ -109,6 +119,8 @@ public record WorldSettings(
     whole(SNAPSHOT_EVERY, snapshotEvery, 1, Integer.MAX_VALUE);
     whole(SEGMENT_BYTES, segmentBytes, 100, 1L << 30);
     whole(MEMORY_BYTES, memoryBytes, LEAST_MEMORY, 1L << 40);
+    whole(REPLY_BYTES, replyBytes, 1 << 10, 1L << 40);
+    whole(TREE_BYTES, treeBytes, 1, 1L << 40);
     whole(SNAPSHOT_AFTER_BYTES, snapshotAfterBytes, 1, 1L << 40);
     whole(DISK_KILOBYTES, diskKilobytes, 1, 1L << 30);
     whole(SYNC_MICROS, syncMicros, 0, MOST_MICROS);
@@ -162,6 +174,8 @@ public record WorldSettings(
         Math.toIntExact(Math.min(whole(texts, SNAPSHOT_EVERY, 1_000), Integer.MAX_VALUE)),
         whole(texts, SEGMENT_BYTES, 4 << 20),
         whole(texts, MEMORY_BYTES, 4 << 20),
+        whole(texts, REPLY_BYTES, 4 << 20),
+        whole(texts, TREE_BYTES, 1L << 40),
         whole(texts, SNAPSHOT_AFTER_BYTES, 64 << 20),
         whole(texts, DISK_KILOBYTES, 100 << 10),
         whole(texts, SYNC_MICROS, 500),
@@ -237,6 +251,12 @@ public record WorldSettings(
             snapshotEvery,
             segmentBytes,
             MemoryBudget.of(memoryBytes, snapshotAfterBytes),
+            new ClientLimits(
+                ClientLimits.DEFAULT.connections(),
+                ClientLimits.DEFAULT.pendingPerConnection(),
+                ClientLimits.DEFAULT.watchBytes(),
+                replyBytes,
+                treeBytes),
             bugs);
     Ensemble ensemble = new Ensemble(world, seed, nodes, ServerProgram.factory(server, deliveries));
     ensemble.observers(observers);
@@ -266,6 +286,7 @@ public record WorldSettings(
       node.simDisk().meanSyncNanos(sync * 1_000);
       node.simDisk().nanosPerByte(NANOS_A_SECOND / (diskKilobytes << 10));
       node.memory().most(memoryBytes);
+      node.memory().replyBudget(replyBytes);
       node.clockRate(clockRates.getOrDefault(name, 1.0));
       node.timersFirst(timersFirst);
     }

@@ -8,6 +8,7 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.log.MemoryBudget;
+import dev.assay.server.node.ClientLimits;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,7 +142,8 @@ final class OperatorMistakesTest {
       world = new World(new Seed(seed));
       MemoryBudget budget = MemoryBudget.of(1 << 20, 1 << 20);
       var settings =
-          new ServerProgram.Settings(broadcast, 4, 1, false, 20, 2_000, budget, Set.of());
+          new ServerProgram.Settings(
+              broadcast, 4, 1, false, 20, 2_000, budget, ClientLimits.DEFAULT, Set.of());
       ensemble = new Ensemble(world, 4, ServerProgram.factory(settings, new DeliveryListener() {}));
       ensemble.observe(this);
     }

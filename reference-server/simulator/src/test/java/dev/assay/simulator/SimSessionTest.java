@@ -12,6 +12,7 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.log.MemoryBudget;
+import dev.assay.server.node.ClientLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,7 @@ final class SimSessionTest {
                   1_000,
                   1 << 20,
                   MemoryBudget.of(1 << 20, 1 << 20),
+                  ClientLimits.DEFAULT,
                   Set.of()),
               new DeliveryListener() {}));
 

@@ -174,6 +174,17 @@ public final class Hunts {
                 40,
                 busy(Kind.KILL_LEADER).with("snapshotEvery", "1000"),
                 AnomalyClasses.DIED),
+            // Many clients of one node read lists over slow links.
+            Hunt.of(
+                SeededBug.REPLIES_PILE_UP,
+                40,
+                HuntScenario.of("append", Kind.DELAY)
+                    .nodes(1)
+                    .clients(60)
+                    .rate(1_000)
+                    .lasting(4_000, 2_000)
+                    .with("replyBytes", "1024"),
+                AnomalyClasses.DIED),
             // It comes back to a long log, which is read to it faster than its disk writes.
             Hunt.of(
                 SeededBug.SLOW_DISK_PILES_UP,
@@ -192,6 +203,7 @@ public final class Hunts {
           .clients(20)
           .rate(400)
           .with("memoryBytes", LITTLE_MEMORY)
+          .with("replyBytes", "4194304")
           .with("snapshotAfterBytes", "1000000000");
     }
 

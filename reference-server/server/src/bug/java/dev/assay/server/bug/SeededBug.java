@@ -228,6 +228,10 @@ public enum SeededBug {
       "a server takes entries in however far its disk is behind",
       "a buffer without a bound, as old as buffers",
       "a server goes on under load"),
+  REPLIES_PILE_UP(
+      "responses that clients have not read are kept without a bound on their total",
+      "a buffer that is bounded for each client and not for all of them",
+      "a server goes on under load"),
   OTHERS_IGNORED(
       "a server that starts again does not know who the others are, and serves alone",
       "ZooKeeper's dynamicConfigFile, for servers that do not read it",

@@ -88,6 +88,13 @@ final class FaultyParts extends Parts {
   }
 
   @Override
+  ReplyMemory replies() {
+    return has(SeededBug.REPLIES_PILE_UP)
+        ? new ReplyMemory(env, Long.MAX_VALUE / 4)
+        : super.replies();
+  }
+
+  @Override
   Watches watches(StateMachine machine, WatchTable table, ConnectionTable connections) {
     return new FaultyWatches(env, settings, machine, table, connections);
   }
@@ -95,6 +102,6 @@ final class FaultyParts extends Parts {
   @Override
   Pipeline pipeline(
       StateMachine machine, AtomicBroadcast broadcast, ConnectionTable table, Watches watches) {
-    return new FaultyPipeline(env, settings, authentication(), machine, broadcast, table, watches);
+    return new FaultyPipeline(settings, authentication(), machine, broadcast, table, watches);
   }
 }

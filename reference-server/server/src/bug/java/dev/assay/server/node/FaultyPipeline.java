@@ -3,7 +3,6 @@ package dev.assay.server.node;
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.client.ReadRequest;
-import dev.assay.server.env.Env;
 import dev.assay.server.tree.Acl;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.EnvelopeCodec;
@@ -23,14 +22,13 @@ final class FaultyPipeline extends Pipeline {
   private final UnorderedGuesses guesses;
 
   FaultyPipeline(
-      Env env,
       ServerSettings settings,
       Authentication authentication,
       StateMachine machine,
       AtomicBroadcast broadcast,
       ConnectionTable table,
       Watches watches) {
-    super(env, settings, authentication, machine, broadcast, table, watches);
+    super(settings, authentication, machine, broadcast, table, watches);
     this.machine = machine;
     this.watches = watches;
     this.bugs = settings.bugs();

@@ -55,7 +55,15 @@ public interface Env {
   /** Sends to a client; silently nothing when the connection is gone. */
   void reply(long connection, ClientReply reply);
 
-  /** Ends a client's connection after what was sent to it. No event about it follows. */
+  /**
+   * How many bytes of replies wait for a client's socket. When that becomes less, {@link
+   * Event.ClientRead} follows.
+   */
+  default long unsentBytes(long connection) {
+    return 0;
+  }
+
+  /** Ends a client's connection; {@link #unsentBytes} may be lost. No event about it follows. */
   void closeClient(long connection);
 
   /**

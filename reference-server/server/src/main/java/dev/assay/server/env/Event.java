@@ -34,6 +34,9 @@ public sealed interface Event {
   /** A client sent something; the first one on a connection is a {@link ClientRequest.Connect}. */
   record FromClient(long connection, ClientRequest request) implements Event {}
 
+  /** A client has read some of the replies that waited for it. */
+  record ClientRead(long connection) implements Event {}
+
   /** A client's connection ended. */
   record ClientGone(long connection) implements Event {}
 }

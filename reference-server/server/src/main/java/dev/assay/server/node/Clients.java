@@ -12,6 +12,8 @@ import dev.assay.server.tree.EnvelopeCodec;
 import dev.assay.server.tree.Request;
 import dev.assay.server.tree.Result;
 import dev.assay.server.tree.StateMachine;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -23,6 +25,12 @@ class Clients {
   /** Ours have 16 bytes; what is much longer was never given out. */
   private static final int MAX_PASSWORD_BYTES = 64;
 
+  /** While memory is exhausted, a client that reads nothing for so long loses its connection. */
+  private static final long STALL_NANOS = 3_000_000_000L;
+
+  /** After so long, a client that waits for the server and reads nothing is in a deadlock. */
+  private static final long DEADLOCK_NANOS = 10_000_000_000L;
+
   private final Env env;
   private final ServerSettings settings;
   private final StateMachine machine;
@@ -32,6 +40,11 @@ class Clients {
   final Watches watches;
   final ConnectionTable table;
   final Pipeline pipeline;
+
+  private final ReplyMemory replies;
+
+  /** The connections whose next request waits for {@link ReplyMemory}, the longest first. */
+  private final ArrayDeque<Connection> waiting = new ArrayDeque<>();
 
   private boolean active;
 
@@ -47,7 +60,8 @@ class Clients {
     this.machine = machine;
     this.broadcast = broadcast;
     this.touches = touches;
-    table = new ConnectionTable(env, watchTable);
+    replies = parts.replies();
+    table = new ConnectionTable(env, watchTable, replies);
     watches = parts.watches(machine, watchTable, table);
     pipeline = parts.pipeline(machine, broadcast, table, watches);
   }
@@ -56,14 +70,39 @@ class Clients {
     Connection connection = table.find(id);
     if (connection == null) {
       connect(id, request);
-    } else if (connection.open() && active) {
+    } else if (connection.waiting && active && request instanceof ClientRequest.Ping) {
       touches.add(connection.session());
-      pipeline.accept(connection, request);
+      table.reply(connection, new ClientReply.Pong(machine.position()));
     } else {
       connection.early().add(request);
       if (connection.early().size() > settings.limits().pendingPerConnection()) {
         table.end(connection);
+      } else if (!connection.waiting) {
+        takeEarly(connection);
       }
+    }
+  }
+
+  /** A client has read some of its responses. */
+  void read(long id) {
+    replies.progress(id);
+  }
+
+  /** After each event: gives freed memory to waiting connections. Those served go to the back. */
+  void resume() {
+    while (!waiting.isEmpty() && active && replies.takeFreed()) {
+      List<Connection> all = List.copyOf(waiting);
+      List<Connection> served = new ArrayList<>();
+      waiting.clear();
+      for (Connection connection : all) {
+        int before = connection.early().size();
+        connection.waiting = false;
+        takeEarly(connection);
+        if (connection.waiting && connection.early().size() < before) {
+          served.add(waiting.removeLast());
+        }
+      }
+      waiting.addAll(served);
     }
   }
 
@@ -76,7 +115,25 @@ class Clients {
 
   /** Half a tick has gone by. */
   void beat() {
+    if (!waiting.isEmpty()) {
+      endStalled();
+    }
     touches.flush();
+  }
+
+  private void endStalled() {
+    boolean exhausted = replies.exhausted();
+    for (Connection connection : table.all()) {
+      long stalled = replies.stalledNanos(connection.id);
+      if ((exhausted && stalled > STALL_NANOS)
+          || (connection.waiting && stalled > DEADLOCK_NANOS)) {
+        table.endSlow(connection);
+      } else if (connection.waiting && stalled < STALL_NANOS) {
+        // It waits for this server, which may not be reading its pings.
+        touches.add(connection.session());
+      }
+    }
+    waiting.removeIf(Connection::ended);
   }
 
   void delivered(Envelope envelope, Applied applied) {
@@ -100,7 +157,7 @@ class Clients {
   void activate() {
     active = true;
     pipeline.askAgain();
-    table.all().forEach(this::takeEarly);
+    table.all().stream().filter(connection -> !connection.waiting).forEach(this::takeEarly);
   }
 
   /**
@@ -116,6 +173,7 @@ class Clients {
   void deactivate() {
     active = false;
     table.endAll();
+    waiting.clear();
     pipeline.clear();
     watchTable.clear();
   }
@@ -227,7 +285,13 @@ class Clients {
 
   private void takeEarly(Connection connection) {
     while (active && connection.open() && !connection.early().isEmpty()) {
-      on(connection.id, connection.early().remove());
+      if (!replies.admit(connection, connection.early().element(), machine.state())) {
+        connection.waiting = true;
+        waiting.add(connection);
+        return;
+      }
+      touches.add(connection.session());
+      pipeline.accept(connection, connection.early().remove());
     }
   }
 

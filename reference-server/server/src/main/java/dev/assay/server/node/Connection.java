@@ -7,12 +7,17 @@ import java.util.List;
 
 /**
  * A client's connection: new, then opening (its session's opening is submitted), then open, then
- * ended. What the client sends while it is opening, or during an election, is kept for later.
+ * ended. What the client sends while it is opening, during an election, or while memory is short,
+ * is kept for later.
  */
 final class Connection {
   final long id;
   final long nonce;
   final byte[] password;
+
+  /** Whether its next request waits for {@link ReplyMemory}. */
+  boolean waiting;
+
   private final ArrayDeque<ClientRequest> early = new ArrayDeque<>();
   private final ArrayDeque<PendingRequest> pending = new ArrayDeque<>();
   private final ArrayDeque<PendingRequest.Write> submitted = new ArrayDeque<>();

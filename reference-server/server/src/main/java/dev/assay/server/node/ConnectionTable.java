@@ -1,5 +1,6 @@
 package dev.assay.server.node;
 
+import dev.assay.server.client.ClientReply;
 import dev.assay.server.env.Env;
 import dev.assay.server.tree.Session;
 import dev.assay.server.tree.State;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionTable {
   private final Env env;
   private final WatchTable watches;
+  private final ReplyMemory replies;
   private final TreeMap<Long, Connection> connections = new TreeMap<>();
   private final TreeMap<Attachment, Connection> byAttachment =
       new TreeMap<>(
@@ -27,7 +29,8 @@ final class ConnectionTable {
     }
   }
 
-  ConnectionTable(Env env, WatchTable watches) {
+  ConnectionTable(Env env, WatchTable watches, ReplyMemory replies) {
+    this.replies = replies;
     this.env = env;
     this.watches = watches;
   }
@@ -71,6 +74,22 @@ final class ConnectionTable {
     byAttachment.put(Attachment.of(connection), connection);
   }
 
+  /** Sends a reply. If that overflows the memory of responses, some connections end. */
+  void reply(Connection connection, ClientReply reply) {
+    if (!connection.ended()) {
+      replies.send(connection, reply);
+    }
+    while (replies.overflowing().orElse(null) instanceof Connection largest) {
+      endSlow(largest);
+    }
+  }
+
+  /** Ends the connection of a client that does not read its responses. Its session goes on. */
+  void endSlow(Connection connection) {
+    env.trace("slow-reader-closed", connection.session());
+    end(connection);
+  }
+
   /** Ends a connection from this side. */
   void end(Connection connection) {
     if (!connection.ended()) {
@@ -85,6 +104,7 @@ final class ConnectionTable {
     byNonce.remove(connection.nonce, connection);
     byAttachment.remove(Attachment.of(connection), connection);
     watches.remove(connection.id);
+    replies.forget(connection.id);
     connection.end();
   }
 

@@ -50,12 +50,16 @@ class Parts {
     return new Authentication(settings.flags());
   }
 
+  ReplyMemory replies() {
+    return new ReplyMemory(env, settings.limits().replyBytes());
+  }
+
   Watches watches(StateMachine machine, WatchTable table, ConnectionTable connections) {
     return new Watches(env, settings, machine, table, connections);
   }
 
   Pipeline pipeline(
       StateMachine machine, AtomicBroadcast broadcast, ConnectionTable table, Watches watches) {
-    return new Pipeline(env, settings, authentication(), machine, broadcast, table, watches);
+    return new Pipeline(settings, authentication(), machine, broadcast, table, watches);
   }
 }

@@ -4,7 +4,6 @@ import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.client.ReadRequest;
-import dev.assay.server.env.Env;
 import dev.assay.server.tree.Caller;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Envelope;
@@ -26,7 +25,8 @@ import java.util.function.Supplier;
  * that the client sent after it.
  */
 class Pipeline {
-  private final Env env;
+  private static final int MOST_IDENTITY_CHARS = 16 << 10;
+
   private final ServerSettings settings;
   private final StateMachine machine;
   private final AtomicBroadcast broadcast;
@@ -40,14 +40,12 @@ class Pipeline {
   private record Round(Connection connection, PendingRequest.Sync sync) {}
 
   Pipeline(
-      Env env,
       ServerSettings settings,
       Authentication authentication,
       StateMachine machine,
       AtomicBroadcast broadcast,
       ConnectionTable table,
       Watches watches) {
-    this.env = env;
     this.settings = settings;
     this.machine = machine;
     this.broadcast = broadcast;
@@ -81,8 +79,11 @@ class Pipeline {
   /** Answered at once, as ZooKeeper does: clients know the answer by its own number. */
   private void authenticate(Connection connection, ClientRequest.Authenticate proof) {
     Code code = authentication.authenticate(connection, proof, machine.state());
+    if (connection.identities().stream().mapToInt(String::length).sum() > MOST_IDENTITY_CHARS) {
+      code = Code.AUTH_FAILED;
+    }
     if (code != Code.BAD_ARGUMENTS) {
-      env.reply(connection.id, new ClientReply.Authenticated(code == Code.OK));
+      table.reply(connection, new ClientReply.Authenticated(code == Code.OK));
     }
     if (code != Code.OK) {
       table.end(connection);
@@ -308,7 +309,7 @@ class Pipeline {
       return new Result.Failed(Code.THROTTLED);
     }
     State state = seenBy(read).showing(settings.members(), read);
-    Result result = state.read(read, caller(connection));
+    Result result = state.read(read, caller(connection), settings.limits().replyBytes());
     watches.set(connection.id, read, result);
     return result;
   }
@@ -329,12 +330,16 @@ class Pipeline {
 
   private Result setWatches(Connection connection, ClientRequest.SetWatches request) {
     watches.setAgain(connection.id, request);
+    if (connection.ended()) {
+      // Its own notifications overflowed, and some watches were set after that.
+      table.forget(connection);
+    }
     return new Result.WatchesSet();
   }
 
   private void answer(Connection connection, PendingRequest pending, Result result) {
-    env.reply(
-        connection.id,
+    table.reply(
+        connection,
         pending instanceof PendingRequest.Ping
             ? new ClientReply.Pong(machine.position())
             : new ClientReply.Answer(pending.xid, machine.position(), result));

@@ -41,6 +41,7 @@ public final class ServerNode implements Node {
   private final ReadOnlyMode readOnly;
   private final SessionTouches touches;
   private final SessionExpiry expiry;
+  private final TreeLimit treeLimit;
   private final LongSupplier sessionClock;
   private final long beatNanos;
   private final long containerNanos;
@@ -72,6 +73,7 @@ public final class ServerNode implements Node {
     broadcast = factory.create(new Upcalls());
     touches = new SessionTouches(broadcast);
     expiry = parts.expiry();
+    treeLimit = new TreeLimit(env, settings.limits().treeBytes());
     containerNanos = settings.flags().containerCheckMillis() * NANOS_PER_MILLI;
     sessionClock = parts.sessionClock();
     clients = parts.clients(machine, broadcast, touches);
@@ -96,6 +98,7 @@ public final class ServerNode implements Node {
   public void on(Event event) {
     switch (event) {
       case Event.FromClient(var connection, var request) -> served().on(connection, request);
+      case Event.ClientRead(var connection) -> served().read(connection);
       case Event.ClientGone(var connection) -> served().gone(connection);
       case Event.TimerFired(var token) when readOnly.awaits(token) -> readOnly.start();
       case Event.TimerFired(var token) when token == timer -> beat();
@@ -110,6 +113,7 @@ public final class ServerNode implements Node {
           Event.DiskFailed _ ->
           broadcast.on(event);
     }
+    served().resume();
   }
 
   /** The clients of a member of a quorum, or those that put up with reads. */
@@ -254,7 +258,9 @@ public final class ServerNode implements Node {
       // What one entry of the history needs, all that follow may use.
       int needed = machine.state().full() ? machine.state().level() : 1;
       return EnvelopeCodec.sealed(
-          request, lastSealMillis, Math.min(Math.max(common, needed), level));
+          treeLimit.admitted(request, machine.state()),
+          lastSealMillis,
+          Math.min(Math.max(common, needed), level));
     }
 
     @Override
@@ -264,6 +270,7 @@ public final class ServerNode implements Node {
         return;
       }
       Applied applied = machine.apply(position, envelope);
+      treeLimit.applied();
       watchLife(envelope, applied.result());
       clients.delivered(envelope, applied);
     }
@@ -316,6 +323,7 @@ public final class ServerNode implements Node {
       env.cancelTimer(timer);
       expiry.follow();
       touches.clear();
+      treeLimit.clear();
       clients.suspend();
       patience = env.timer(Math.min(beatNanos, MOST_ELECTION_NANOS));
       readOnly.await();

@@ -142,6 +142,8 @@ class Watches {
 
   private void tell(long connection, WatchType type, String path) {
     env.trace("watch-fired", connection);
-    env.reply(connection, new ClientReply.WatchFired(type, path, machine.position()));
+    if (connections.find(connection) instanceof Connection open) {
+      connections.reply(open, new ClientReply.WatchFired(type, path, machine.position()));
+    }
   }
 }

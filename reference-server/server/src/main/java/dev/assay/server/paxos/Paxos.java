@@ -103,7 +103,7 @@ public class Paxos implements AtomicBroadcast {
       }
       case Event.LinkMessage message -> received(message.link(), message.message());
       case Event.Datagram datagram -> called(datagram.message());
-      case Event.FromClient _, Event.ClientGone _ ->
+      case Event.FromClient _, Event.ClientRead _, Event.ClientGone _ ->
           throw new IllegalArgumentException("not for the broadcast");
     }
     snapshotWhenDue();

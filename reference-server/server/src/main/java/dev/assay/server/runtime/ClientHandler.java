@@ -2,6 +2,8 @@ package dev.assay.server.runtime;
 
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
+import dev.assay.server.client.ReplySize;
+import dev.assay.server.tree.Result;
 import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.Decoded;
 import dev.assay.server.wire.FourLetterWord;
@@ -22,12 +24,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection. It is read from only while the client may go on: not between its connect
- * request and the answer, not with too much outstanding, and not while it does not take its
- * answers.
+ * request and the answer, and not with too much outstanding. It is read from even if the client
+ * does not read, since a client may finish a write first; the node bounds the responses.
  */
 final class ClientHandler extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
-  private static final long MAX_UNSENT_BYTES = 64 << 20;
+
+  /** A client without outstanding requests may send one of this size even if memory is short. */
+  static final int SMALL_BYTES = 4 << 10;
+
+  /** While memory is short, a larger request must arrive within this time. */
+  private static final long FRAME_SECONDS = 10;
 
   /** A stranger may make the server hold so much. */
   private static final int CONNECT_BYTES = 1_024;
@@ -45,6 +52,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   private final ServerConfig.Limits limits;
   private final Runnable later = this::readOn;
   private int counted;
+
+  /** The length of a large frame that is counted and has not arrived whole. */
+  private int receiving;
+
+  private long frames;
+  private boolean watchingFrame;
   private boolean connectSeen;
   private boolean connectAnswered;
   private boolean wordSeen;
@@ -71,7 +84,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     this.channel = channel;
     this.loop = loop;
     this.in = new Inbox(channel.alloc());
-    this.out = new Outbox(channel, loop);
+    this.out = new Outbox(channel, loop, receiver::read);
     this.all = all;
     this.view = view;
     view.lastOperation = codec::lastOperation;
@@ -80,7 +93,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    loop.reads.offer(channel);
+    loop.reads.offer(
+        channel,
+        () -> Math.max(receiving - in.unread().readableBytes(), all.readAhead(receiver.peers())));
     var _ =
         context
             .executor()
@@ -117,8 +132,15 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     byte[] frame =
         in.next(connectSeen ? limits.frameBytes() : Math.min(limits.frameBytes(), CONNECT_BYTES));
     if (frame == null) {
+      if (in.nextLength() > SMALL_BYTES) {
+        receiving = in.nextLength();
+        count(codec.outstandingBytes() + receiving);
+        watchFrame();
+      }
       return false;
     }
+    receiving = 0;
+    frames++;
     view.received();
     switch (codec.decode(frame)) {
       case Decoded.Request(ClientRequest request) -> {
@@ -128,10 +150,31 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         view.asked(known);
         receiver.request(known);
       }
+      case Decoded.Sasl _ when out.behind(SMALL_BYTES) ->
+          throw new CorruptedFrameException("it sends SASL requests and reads no responses");
       case Decoded.Sasl(byte[] answer) -> out.add(answer);
       case Decoded.Malformed(String reason) -> throw new CorruptedFrameException(reason);
     }
     return true;
+  }
+
+  /** Closes the connection if one frame blocks memory that other clients wait for. */
+  private void watchFrame() {
+    if (watchingFrame || receiving == 0 || !channel.isActive()) {
+      return;
+    }
+    watchingFrame = true;
+    long before = frames;
+    Runnable look =
+        () -> {
+          watchingFrame = false;
+          if (frames == before && all.isShort()) {
+            complain("a request has not arrived whole within " + FRAME_SECONDS + " s");
+            out.close();
+          }
+          watchFrame();
+        };
+    var _ = channel.eventLoop().schedule(look, FRAME_SECONDS, TimeUnit.SECONDS);
   }
 
   /** With what its connection says of the client. */
@@ -162,16 +205,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   void reply(ClientReply reply) {
     connectAnswered = true;
     view.answered(reply);
-    out.add(codec.encode(reply));
-    if (out.behind(MAX_UNSENT_BYTES)) {
-      complain("it has not taken " + MAX_UNSENT_BYTES + " bytes of answers");
-      out.close();
+    if (reply instanceof ClientReply.Answer answer
+        && answer.result() instanceof Result.Data found
+        && ReplySize.shared(found) instanceof byte[] data) {
+      out.add(codec.encodeInParts(answer, data, found.stat()));
+    } else {
+      out.add(codec.encode(reply));
     }
-    readOn();
-  }
-
-  @Override
-  public void channelWritabilityChanged(ChannelHandlerContext context) {
     readOn();
   }
 
@@ -224,9 +264,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   }
 
   private boolean mayGoOn() {
-    count(codec.outstandingBytes());
+    count(codec.outstandingBytes() + receiving);
     return !connectSeen
-        || (connectAnswered && !codec.saturated() && channel.isWritable() && all.mayGoOn(later));
+        || receiving > 0
+        || (connectAnswered
+            && !codec.saturated()
+            && (all.mayGoOn(later) || (counted == 0 && in.nextLength() <= SMALL_BYTES)));
   }
 
   private void complain(String why) {

@@ -80,11 +80,16 @@ final class Clients {
     }
   }
 
-  /** Closes after what was sent; a client that does not take it is cut off. */
+  long unsentBytes(long connection) {
+    Connection to = known.get(connection);
+    return to == null ? 0 : to.handler.out.unsent();
+  }
+
+  /** Closes after what the socket has taken. */
   void close(long connection) {
     Connection ended = known.remove(connection);
     if (ended != null) {
-      ended.handler.out.flush();
+      ended.handler.out.dropBacklog();
       closeAfter(ended.channel, "");
     }
   }
@@ -163,6 +168,20 @@ final class Clients {
           events.accept(new Event.FromClient(id, request));
         }
       });
+    }
+
+    /** The socket has taken replies that had to wait. */
+    void read() {
+      loop.post(() -> {
+        if (known.containsKey(id)) {
+          events.accept(new Event.ClientRead(id));
+        }
+      });
+    }
+
+    /** How many connections there are. */
+    int peers() {
+      return open.size();
     }
 
     void word(ClientHandler.Asked word) {

@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,41 +21,46 @@ final class Inbox {
   private boolean closed;
 
   /** The one buffer that all sockets of a loop are read into, in turn. */
-  static final class Shared extends DefaultMaxMessagesRecvByteBufAllocator {
+  static final class Shared {
     private static final int BYTES = 64 << 10;
     private static final int READS_AT_ONCE = 16;
 
     private final ByteBuf buffer = Unpooled.directBuffer(BYTES, BYTES);
 
-    Shared() {
-      super(READS_AT_ONCE);
+    void offer(Channel channel) {
+      offer(channel, () -> BYTES);
     }
 
-    /** Not behind TLS, which keeps the buffers that it is given. */
-    void offer(Channel channel) {
-      if (Network.plain(channel)) {
-        channel.config().setRecvByteBufAllocator(this);
+    /** Not behind TLS, which keeps its buffers. One read takes no more than {@code most} bytes. */
+    void offer(Channel channel, IntSupplier most) {
+      if (!Network.plain(channel)) {
+        return;
       }
+      channel
+          .config()
+          .setRecvByteBufAllocator(
+              new DefaultMaxMessagesRecvByteBufAllocator(READS_AT_ONCE) {
+                @Override
+                public MaxMessageHandle newHandle() {
+                  return new MaxMessageHandle() {
+                    @Override
+                    public ByteBuf allocate(ByteBufAllocator unused) {
+                      int size = guess();
+                      return (size == BYTES ? buffer : buffer.slice(0, size)).clear().retain();
+                    }
+
+                    @Override
+                    public int guess() {
+                      return Math.min(BYTES, most.getAsInt());
+                    }
+                  };
+                }
+              });
     }
 
     /** When the loop has ended. */
     void release() {
       buffer.release();
-    }
-
-    @Override
-    public MaxMessageHandle newHandle() {
-      return new MaxMessageHandle() {
-        @Override
-        public ByteBuf allocate(ByteBufAllocator unused) {
-          return buffer.clear().retain();
-        }
-
-        @Override
-        public int guess() {
-          return BYTES;
-        }
-      };
     }
   }
 
@@ -90,6 +96,11 @@ final class Inbox {
     byte[] frame = new byte[length];
     bytes.skipBytes(Integer.BYTES).readBytes(frame);
     return frame;
+  }
+
+  /** The length of the next frame; 0 if it is not known yet. */
+  int nextLength() {
+    return bytes.readableBytes() < Integer.BYTES ? 0 : bytes.getInt(bytes.readerIndex());
   }
 
   /** All that was not taken, for what is no frame. */

@@ -3,35 +3,50 @@ package dev.assay.server.runtime;
 import dev.assay.server.bytes.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.nio.AbstractNioChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is sent on one connection: each frame behind its length, and those of a turn of the loop in
- * one write. Only on the loop's thread.
+ * What is sent on one connection: each frame behind its length, and the small ones of a turn of the
+ * loop in one write. What the socket does not take waits on the heap, uncopied, and only one chunk
+ * of it is in direct memory. Only on the loop's thread.
  */
 final class Outbox {
   /** So much does not wait for the end of the turn. */
   private static final int FULL_BYTES = 16 << 10;
 
+  private static final int CHUNK_BYTES = 32 << 10;
+
   private final Channel channel;
   private final NodeLoop loop;
+  private final Runnable progress;
   private final Runnable flush = this::flush;
+  private final ArrayDeque<ByteBuffer> backlog = new ArrayDeque<>();
   private @Nullable ByteWriter frames;
+  private long unsent;
+  private boolean writing;
 
   Outbox(Channel channel, NodeLoop loop) {
+    this(channel, loop, () -> {});
+  }
+
+  /** {@code progress} runs when the socket has taken bytes that had to wait. */
+  Outbox(Channel channel, NodeLoop loop, Runnable progress) {
     this.channel = channel;
     this.loop = loop;
+    this.progress = progress;
   }
 
   void add(byte[] frame) {
     if (frame.length >= FULL_BYTES) {
-      flush();
-      queue(buffer(Integer.BYTES + frame.length).writeInt(frame.length).writeBytes(frame));
+      add(List.of(ByteBuffer.wrap(frame)));
       return;
     }
     if (frames == null) {
@@ -43,20 +58,75 @@ final class Outbox {
     }
   }
 
-  /** Whether the other side has not taken so many bytes that were written. */
+  /** Adds one frame in parts, which are not copied and must not change. */
+  void add(List<ByteBuffer> parts) {
+    flush();
+    int length = parts.stream().mapToInt(ByteBuffer::remaining).sum();
+    backlog.add(ByteBuffer.allocate(Integer.BYTES).putInt(0, length));
+    backlog.addAll(parts);
+    unsent += Integer.BYTES + length;
+    write();
+  }
+
+  /** How many bytes wait for the socket; 0 if it has taken all that was offered. */
+  long unsent() {
+    return unsent == 0 || frames == null ? unsent : unsent + frames.size();
+  }
+
+  /** Whether more than so many bytes wait for the socket. */
   boolean behind(long bytes) {
-    return channel.isOpen() && channel.bytesBeforeWritable() > bytes;
+    return channel.isOpen() && unsent > bytes;
   }
 
   void flush() {
     if (frames != null) {
       ByteBuffer bytes = frames.view();
       frames = null;
-      writeAtOnce(bytes);
+      if (unsent == 0) {
+        writeAtOnce(bytes);
+      }
       if (bytes.hasRemaining()) {
-        queue(buffer(bytes.remaining()).writeBytes(bytes));
+        backlog.add(bytes);
+        unsent += bytes.remaining();
+        write();
       }
     }
+  }
+
+  private void write() {
+    while (!writing && !backlog.isEmpty() && channel.isOpen()) {
+      int size = (int) Math.min(CHUNK_BYTES, unsent);
+      ByteBuf chunk = channel.alloc().ioBuffer(size, size);
+      while (chunk.isWritable()) {
+        ByteBuffer next = backlog.element();
+        int length = Math.min(next.remaining(), chunk.writableBytes());
+        chunk.writeBytes(next.slice(next.position(), length));
+        if (!next.position(next.position() + length).hasRemaining()) {
+          backlog.remove();
+        }
+      }
+      ChannelFuture written = channel.writeAndFlush(chunk);
+      writing = !written.isDone();
+      if (writing) {
+        var _ = written.addListener(_ -> written(size));
+      } else {
+        unsent -= size;
+      }
+    }
+  }
+
+  private void written(int size) {
+    writing = false;
+    unsent -= size;
+    write();
+    progress.run();
+  }
+
+  /** Drops what the socket has not taken, but for the chunk that is being written. */
+  void dropBacklog() {
+    flush();
+    backlog.forEach(part -> unsent -= part.remaining());
+    backlog.clear();
   }
 
   /** As much as the kernel takes, where neither TLS nor earlier bytes stand in the way. */
@@ -76,17 +146,9 @@ final class Outbox {
     }
   }
 
-  private ByteBuf buffer(int bytes) {
-    return channel.alloc().ioBuffer(bytes);
-  }
-
-  private void queue(ByteBuf bytes) {
-    var _ = channel.writeAndFlush(bytes, channel.voidPromise());
-  }
-
   /** Ends the connection behind what the kernel takes at once. */
   void close() {
-    flush();
+    dropBacklog();
     var _ = channel.close();
   }
 

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The bytes of all requests that clients have sent and that were not answered. When there are too
- * many, no client is read from until half of them are answered: TCP holds all of them back. Only on
- * the loop's thread.
+ * The bytes of all requests that are being received or have not been answered. When there are too
+ * many, TCP holds clients back until half of them are answered. Only on the loop's thread.
  */
 final class RequestMemory {
   private final long most;
@@ -40,6 +39,15 @@ final class RequestMemory {
       heldBack.add(later);
     }
     return may;
+  }
+
+  boolean isShort() {
+    return !heldBack.isEmpty();
+  }
+
+  /** How much one of so many connections may read ahead of the requests that it may send. */
+  int readAhead(int connections) {
+    return Math.clamp(most / Math.max(1, connections), ClientHandler.SMALL_BYTES, 1 << 20);
   }
 
   /** A client is gone, and needs not be told. */

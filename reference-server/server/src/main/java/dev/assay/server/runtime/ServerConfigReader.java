@@ -40,6 +40,7 @@ final class ServerConfigReader {
       4lw.commands.whitelist readonlymode.enabled admin.enableServer admin.serverPort \
       admin.serverAddress metricsProvider.httpPort metricsProvider.httpHost \
       nio.sessionlessCnxnTimeout myid featureLevel bug broadcast sslQuorum portUnification \
+      treeSizeLimitInKb \
       client.portUnification\
       """;
 
@@ -126,13 +127,18 @@ final class ServerConfigReader {
   private ServerSettings core(ServerConfig.Limits limits, boolean clientTls) {
     int tick = limits.tickMillis();
     int newest = StateMachine.FEATURE_LEVEL;
-    long watchBytes = Runtime.getRuntime().maxMemory() / 8;
+    long heap = Runtime.getRuntime().maxMemory();
+    long replyBytes = Math.max(heap / 16, 2L * limits.frameBytes());
+    long treeBytes =
+        1024L
+            * settings.number(
+                "treeSizeLimitInKb", (int) (heap * 2 / 5 >> 10), 1, Integer.MAX_VALUE);
     try {
       return new ServerSettings(
           tick,
           settings.numberOrDefault("minSessionTimeout", 2 * tick, 1, Integer.MAX_VALUE),
           settings.numberOrDefault("maxSessionTimeout", 20 * tick, 1, Integer.MAX_VALUE),
-          new ClientLimits(limits.clientConnections(), PENDING, watchBytes),
+          new ClientLimits(limits.clientConnections(), PENDING, heap / 8, replyBytes, treeBytes),
           settings.number("featureLevel", newest, 1, newest),
           bugs(),
           Flags.of(name -> flag(name, clientTls)),

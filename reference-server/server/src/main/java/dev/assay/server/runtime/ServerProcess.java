@@ -31,6 +31,7 @@ import org.slf4j.event.Level;
 /** One running server: its node, its loop, its files and its sockets. */
 public final class ServerProcess implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
+  private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final Duration ANSWER_DEADLINE = Duration.ofSeconds(10);
 
   /** What is on its way to a follower is far less; what clients ask of a leader may be more. */
@@ -315,6 +316,11 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     @Override
+    public long unsentBytes(long connection) {
+      return clients.unsentBytes(connection);
+    }
+
+    @Override
     public void closeClient(long connection) {
       clients.close(connection);
     }
@@ -327,9 +333,19 @@ public final class ServerProcess implements AutoCloseable {
 
     @Override
     public void trace(String moment, long value) {
-      if (moment.equals("conflicting-history")) {
-        LOG.warn(
-            "ignoring server {}: its data are of another ensemble, or of a forked history", value);
+      switch (moment) {
+        case "tree-full" ->
+            LOG.warn(
+                "the tree takes {} MB, which is its limit, so requests that grow it are refused:"
+                    + " delete nodes, or raise --heap or treeSizeLimitInKb on all servers",
+                value >> 20);
+        case "slow-reader-closed" ->
+            COMPLAINTS.warn("closing a client", "it reads no responses while memory is short");
+        case "conflicting-history" ->
+            LOG.warn(
+                "ignoring server {}: its data are of another ensemble, or of a forked history",
+                value);
+        default -> {}
       }
       LOG.atLevel(RARE.contains(moment) ? Level.INFO : Level.DEBUG)
           .log("{} 0x{}", moment, Long.toHexString(value));

@@ -56,6 +56,11 @@ public record Acl(List<Entry> entries) {
     return identities.contains(SUPER);
   }
 
+  /** About how many bytes it has on the wire. */
+  public long bytes() {
+    return entries.stream().mapToLong(entry -> 11 + entry.identity().length()).sum();
+  }
+
   /**
    * The bits of an address, after the 4 or the 6 of its kind; of a range ({@code 10.1.0.0/16}),
    * those that it fixes. Empty when the text is neither.

@@ -2,7 +2,9 @@ package dev.assay.server.tree;
 
 import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.client.ReadRequest;
+import dev.assay.server.client.ReplySize;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -69,6 +71,32 @@ public record State(
         .sum();
   }
 
+  /** An estimate of the heap that the tree takes. */
+  public long footprint() {
+    return tree.footprint();
+  }
+
+  /** By how much a request would change the {@link #footprint}. Only a delete makes it less. */
+  public long growth(Request.Single request) {
+    return switch (request) {
+      case Request.Create create -> {
+        Znode present = create.mode().sequential() ? null : tree.find(create.path());
+        long cost = Tree.cost(create.path(), create.data(), create.acl());
+        yield Math.max(0, cost - (present == null ? 0 : Tree.cost(create.path(), present)));
+      }
+      case Request.SetData set when tree.find(set.path()) instanceof Znode node ->
+          Math.max(0, Tree.cost(set.path(), set.data(), node.acl()) - Tree.cost(set.path(), node));
+      case Request.SetAcl set when tree.find(set.path()) instanceof Znode node ->
+          Math.max(0, Tree.cost(set.path(), node.data(), set.acl()) - Tree.cost(set.path(), node));
+      // The node may be created by a request that is ordered and not yet applied.
+      case Request.SetData set -> Tree.cost("", set.data(), Acl.OPEN);
+      case Request.SetAcl set -> Tree.cost("", null, set.acl());
+      case Request.Delete delete when tree.find(delete.path()) instanceof Znode node ->
+          -Tree.cost(delete.path(), node);
+      case Request.Delete _, Request.Check _, Request.Refused _ -> 0;
+    };
+  }
+
   /** The stat of a node; null when absent. */
   public @Nullable Stat stat(String path) {
     Znode node = tree.find(path);
@@ -117,10 +145,19 @@ public record State(
 
   /** Answers a read from this state. */
   public Result read(ReadRequest request, Caller caller) {
+    return read(request, caller, Long.MAX_VALUE);
+  }
+
+  /** The same, but a list or a multi-read of more than {@code mostBytes} is refused. */
+  public Result read(ReadRequest request, Caller caller, long mostBytes) {
     return switch (request) {
-      case ReadRequest.OfNode ofNode -> read(ofNode, caller);
-      case ReadRequest.Several several ->
-          new Result.Several(several.reads().stream().map(each -> read(each, caller)).toList());
+      case ReadRequest.OfNode ofNode -> {
+        Result result = read(ofNode, caller);
+        boolean tooLarge =
+            result instanceof Result.Children && ReplySize.of(result).bytes() > mostBytes;
+        yield tooLarge ? new Result.Failed(Code.BAD_ARGUMENTS) : result;
+      }
+      case ReadRequest.Several several -> read(several, caller, mostBytes);
       case ReadRequest.GetEphemerals(String prefix) -> {
         Session session = sessions.get(caller.session());
         yield new Result.Ephemerals(
@@ -129,6 +166,19 @@ public record State(
                 : session.ephemerals().stream().filter(path -> path.startsWith(prefix)).toList());
       }
     };
+  }
+
+  private Result read(ReadRequest.Several several, Caller caller, long mostBytes) {
+    List<Result> results = new ArrayList<>();
+    long bytes = 0;
+    for (ReadRequest.OfNode each : several.reads()) {
+      results.add(read(each, caller));
+      bytes += ReplySize.of(results.getLast()).bytes();
+      if (bytes > mostBytes) {
+        return new Result.Failed(Code.BAD_ARGUMENTS);
+      }
+    }
+    return new Result.Several(results);
   }
 
   private Result read(ReadRequest.OfNode request, Caller caller) {

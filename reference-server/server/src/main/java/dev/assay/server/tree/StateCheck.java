@@ -23,9 +23,12 @@ final class StateCheck {
     for (String path : Tree.initial().nodes().keySet()) {
       require(state.tree().find(path) != null, "there is no node ", path);
     }
+    long footprint = 0;
     for (Map.Entry<String, Znode> entry : state.tree().entries()) {
       node(entry.getKey(), entry.getValue());
+      footprint += Tree.cost(entry.getKey(), entry.getValue());
     }
+    require(footprint == state.footprint(), "the footprint", " is not that of the nodes");
     state.sessions().values().forEach(this::session);
     return found;
   }

@@ -18,8 +18,30 @@ import org.pcollections.TreePSet;
  *
  * @param nodes each as {@link PackedZnode} holds it
  * @param passing the containers and TTL nodes
+ * @param footprint the sum of the {@link #cost} of all nodes
  */
-record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing) {
+record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint) {
+  private static final int NODE_BYTES = 160;
+  private static final int ACL_ENTRY_BYTES = 80;
+
+  /** The G1 collector gives an array of half this size or more whole regions. */
+  private static final int REGION_BYTES = 1 << 20;
+
+  /** An estimate of the heap that a node takes. */
+  static long cost(String path, byte @Nullable [] data, Acl acl) {
+    long length = data == null ? 0 : data.length + 16L;
+    return NODE_BYTES
+        + 2L * path.length()
+        + (length < REGION_BYTES / 2 ? length : Math.ceilDiv(length, REGION_BYTES) * REGION_BYTES)
+        + (acl.equals(Acl.OPEN)
+            ? 0
+            : acl.bytes() + (long) ACL_ENTRY_BYTES * (acl.entries().size() + 1));
+  }
+
+  static long cost(String path, Znode node) {
+    return cost(path, node.data(), node.acl());
+  }
+
   /** The nodes that exist always; as in ZooKeeper they are not counted as created. */
   static Tree initial() {
     Znode bare = Znode.created(new byte[0], Acl.OPEN, 0, 0, 0);
@@ -55,20 +77,24 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing) {
     Znode parent = existing(above).withChildCreated(node.czxid());
     return new Tree(
         nodes.plus(above, pack(parent)).plus(path, pack(node)),
-        node.passing() ? passing.plus(path) : passing);
+        node.passing() ? passing.plus(path) : passing,
+        footprint + cost(path, node));
   }
 
   /** Takes away a node without children. */
   Tree deleted(String path, long position) {
     String above = ZnodePath.parent(path);
     Znode parent = existing(above).withChildDeleted(position);
+    Znode node = existing(path);
     return new Tree(
         nodes.minus(path).plus(above, pack(parent)),
-        existing(path).passing() ? passing.minus(path) : passing);
+        node.passing() ? passing.minus(path) : passing,
+        footprint - cost(path, node));
   }
 
   Tree replaced(String path, Znode node) {
-    return new Tree(nodes.plus(path, pack(node)), passing);
+    long before = find(path) instanceof Znode old ? cost(path, old) : 0;
+    return new Tree(nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before);
   }
 
   /** The names of a node's children, in order. What lies deeper is jumped over. */
@@ -109,10 +135,12 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing) {
     private final TreeMap<String, Object> nodes = new TreeMap<>();
     private final TreeMap<String, int[]> children = new TreeMap<>();
     private TreePSet<String> passing = TreePSet.empty();
+    private long footprint;
 
     /** Adds a node, whatever it says of its children. */
     void add(String path, Znode node) {
       nodes.put(path, pack(node));
+      footprint += cost(path, node);
       passing = node.passing() ? passing.plus(path) : passing;
       if (!path.equals(ZnodePath.ROOT)) {
         children.computeIfAbsent(ZnodePath.parent(path), _ -> new int[1])[0]++;
@@ -132,7 +160,7 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing) {
         }
         nodes.put(path, parent.withChildren(count[0], parent.pzxid(), parent.creations()));
       });
-      return new Tree(TreePMap.fromSortedMap(nodes), passing);
+      return new Tree(TreePMap.fromSortedMap(nodes), passing, footprint);
     }
   }
 }

@@ -6,6 +6,8 @@ import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Result;
+import dev.assay.server.tree.Stat;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -28,8 +30,13 @@ public final class ClientCodec {
   private static final int AUTH_XID = -4;
   private static final int CONNECTED_STATE = 3;
   private static final int PASSWORD_BYTES = 16;
+  private static final int DATA_OFFSET = 20;
+
+  /** What the objects of a request take besides its bytes. */
+  private static final int REQUEST_OVERHEAD = 256;
 
   private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
+  private final ArrayDeque<Integer> proofs = new ArrayDeque<>();
   private int outstandingBytes;
   private int outstandingPings;
   private boolean connectSeen;
@@ -40,7 +47,9 @@ public final class ClientCodec {
   public Decoded decode(byte[] frame) {
     ByteReader in = new ByteReader(frame);
     try {
-      return connectSeen ? request(in, frame.length) : new Decoded.Request(connect(in));
+      return connectSeen
+          ? request(in, frame.length + REQUEST_OVERHEAD)
+          : new Decoded.Request(connect(in));
     } catch (IllegalArgumentException e) {
       return new Decoded.Malformed(
           "a frame of %s bytes that is no %s: %s"
@@ -56,8 +65,10 @@ public final class ClientCodec {
       case ClientReply.Connected connected -> connectFrame(connected);
       case ClientReply.SessionExpired _ ->
           connectFrame(new ClientReply.Connected(0, 0, new byte[PASSWORD_BYTES]));
-      case ClientReply.Authenticated(boolean proven) ->
-          header(AUTH_XID, 0, proven ? 0 : Code.AUTH_FAILED.number()).toBytes();
+      case ClientReply.Authenticated(boolean proven) -> {
+        outstandingBytes -= proofs.isEmpty() ? 0 : proofs.remove();
+        yield header(AUTH_XID, 0, proven ? 0 : Code.AUTH_FAILED.number()).toBytes();
+      }
       case ClientReply.Pong pong -> {
         outstandingPings--;
         lastOperation = OpCode.PING.label;
@@ -72,13 +83,23 @@ public final class ClientCodec {
     };
   }
 
+  /** Encodes an answer with large data as one frame in parts, without a copy of the data. */
+  public List<ByteBuffer> encodeInParts(ClientReply.Answer answer, byte[] data, Stat stat) {
+    Result empty = new Result.Data(new byte[0], stat);
+    byte[] around = answer(new ClientReply.Answer(answer.xid(), answer.position(), empty));
+    return List.of(
+        ByteBuffer.wrap(around, 0, DATA_OFFSET).putInt(DATA_OFFSET - Integer.BYTES, data.length),
+        ByteBuffer.wrap(data),
+        ByteBuffer.wrap(around, DATA_OFFSET, around.length - DATA_OFFSET));
+  }
+
   /** As much is outstanding as one client may have. */
   public boolean saturated() {
     return outstanding.size() + outstandingPings >= MAX_OUTSTANDING
         || outstandingBytes >= MAX_OUTSTANDING_BYTES;
   }
 
-  /** How many bytes the requests have that were not answered. */
+  /** How much memory the requests take that were not answered. */
   public int outstandingBytes() {
     return outstandingBytes;
   }
@@ -111,7 +132,10 @@ public final class ClientCodec {
     ClientRequest request = RequestDecoder.decode(xid, code, in);
     if (code == OpCode.PING) {
       outstandingPings++;
-    } else if (code != OpCode.AUTH) {
+    } else if (code == OpCode.AUTH) {
+      proofs.add(bytes);
+      outstandingBytes += bytes;
+    } else {
       outstanding.add(new Outstanding(xid, code, bytes));
       outstandingBytes += bytes;
     }

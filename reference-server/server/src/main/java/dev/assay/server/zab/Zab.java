@@ -130,7 +130,8 @@ public class Zab implements AtomicBroadcast {
       case Event.LinkMessage message -> received(message.link(), message.message());
       case Event.Datagram datagram -> notified(datagram.message());
       case Event.FromClient ignored -> throw new IllegalArgumentException("not for the broadcast");
-      case Event.ClientGone ignored -> throw new IllegalArgumentException("not for the broadcast");
+      case Event.ClientGone _, Event.ClientRead _ ->
+          throw new IllegalArgumentException("not for the broadcast");
     }
     snapshotWhenDue();
   }

@@ -1,10 +1,12 @@
 package dev.assay.server.node;
 
 import dev.assay.server.client.ClientReply;
+import dev.assay.server.client.ReplySize;
 import dev.assay.server.env.Disk;
 import dev.assay.server.env.Env;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,10 @@ final class RecordingEnv implements Env {
   final TreeMap<Long, List<ClientReply>> replies = new TreeMap<>();
   final TreeSet<Long> closed = new TreeSet<>();
   final TreeSet<Long> timers = new TreeSet<>();
+
+  /** What waits for each slow client; the sockets of all others take everything at once. */
+  final Map<Long, Long> unsent = new TreeMap<>();
+
   long nanos;
   long wall = 5000;
   @Nullable String halted;
@@ -57,6 +63,12 @@ final class RecordingEnv implements Env {
   @Override
   public void reply(long connection, ClientReply reply) {
     replies.computeIfAbsent(connection, _ -> new ArrayList<>()).add(reply);
+    unsent.computeIfPresent(connection, (_, bytes) -> bytes + ReplySize.of(reply).bytes());
+  }
+
+  @Override
+  public long unsentBytes(long connection) {
+    return unsent.getOrDefault(connection, 0L);
   }
 
   @Override

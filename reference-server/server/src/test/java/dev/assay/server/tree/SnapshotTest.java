@@ -141,7 +141,7 @@ final class SnapshotTest {
         .withMessageContaining("no parent");
     State bare =
         new State(
-            new Tree(TreePMap.<String, Object>singleton("/", plain), TreePSet.empty()),
+            new Tree(TreePMap.<String, Object>singleton("/", plain), TreePSet.empty(), 0),
             state.sessions(),
             state.nextSession(),
             0,

@@ -46,7 +46,11 @@ final class StateCheckTest {
 
   private static State without(State state, String path) {
     return state.with(
-        new Tree(state.tree().nodes().minus(path), state.tree().passing()), state.sessions());
+        new Tree(
+            state.tree().nodes().minus(path),
+            state.tree().passing(),
+            state.tree().footprint() - Tree.cost(path, state.tree().existing(path))),
+        state.sessions());
   }
 
   private static State withSessions(State state, TreePMap<Long, Session> sessions) {

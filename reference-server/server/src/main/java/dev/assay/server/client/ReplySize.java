@@ -1,0 +1,83 @@
+package dev.assay.server.client;
+
+import dev.assay.server.tree.Result;
+import dev.assay.server.tree.Stat;
+import dev.assay.server.tree.State;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * About how large a reply is on the wire; never more than it really is.
+ *
+ * @param data the part that is sent from the tree's own array instead of a copy
+ * @param position where that data was written
+ */
+public record ReplySize(long bytes, byte @Nullable [] data, long position) {
+  /** Data of at least this size is not copied. */
+  public static final int SHARED_BYTES = 16 << 10;
+
+  private static final int HEADER_BYTES = 16;
+
+  /** Assumed for the name of a child that has not been read yet. */
+  private static final int NAME_BYTES = 32;
+
+  public static ReplySize of(ClientReply reply) {
+    return switch (reply) {
+      case ClientReply.Answer answer -> of(answer.result());
+      case ClientReply.WatchFired fired -> copied(fired.path().length());
+      default -> copied(0);
+    };
+  }
+
+  public static ReplySize of(Result result) {
+    return switch (result) {
+      case Result.Data(byte[] data, Stat stat) when data != null ->
+          new ReplySize(HEADER_BYTES + data.length, shared(result), stat.mzxid());
+      case Result.Children children -> texts(children.names());
+      case Result.Ephemerals(List<String> paths) -> texts(paths);
+      case Result.Identities(List<String> identities) -> texts(identities);
+      case Result.Several(List<Result> results) -> parts(results);
+      case Result.MultiDone(List<Result> results) -> parts(results);
+      case Result.MultiFailed failed -> copied(13L * failed.codes().size());
+      case Result.AclRead read -> copied(read.acl().bytes());
+      case Result.Created created -> copied(created.path().length());
+      case Result.Synced synced -> copied(synced.path().length());
+      default -> copied(0);
+    };
+  }
+
+  /** The data of a result if it is large enough to be sent without a copy. */
+  public static byte @Nullable [] shared(Result result) {
+    return result instanceof Result.Data(byte[] data, Stat _)
+            && data != null
+            && data.length >= SHARED_BYTES
+        ? data
+        : null;
+  }
+
+  /** An estimate of what a read would return now, without executing it. */
+  public static ReplySize expected(ReadRequest read, State state) {
+    return switch (read) {
+      case ReadRequest.GetData(String path, boolean _) when state.stat(path) instanceof Stat stat ->
+          of(new Result.Data(state.data(path), stat));
+      case ReadRequest.GetChildren(String path, boolean _)
+          when state.stat(path) instanceof Stat stat ->
+          copied((long) NAME_BYTES * stat.numChildren());
+      case ReadRequest.Several several ->
+          copied(several.reads().stream().mapToLong(each -> expected(each, state).bytes()).sum());
+      default -> copied(0);
+    };
+  }
+
+  private static ReplySize texts(List<String> texts) {
+    return copied(texts.stream().mapToLong(text -> Integer.BYTES + text.length()).sum());
+  }
+
+  private static ReplySize parts(List<Result> results) {
+    return copied(results.stream().mapToLong(each -> of(each).bytes() - 7).sum());
+  }
+
+  private static ReplySize copied(long bytes) {
+    return new ReplySize(HEADER_BYTES + bytes, null, 0);
+  }
+}
