@@ -65,8 +65,8 @@ class SimulationTest {
     assertThat(result.judgement().verdict())
         .as(result.judgement().reason())
         .isEqualTo(Verdict.VALID);
-    assertThat(result.history())
-        .anyMatch(entry -> String.valueOf(entry.error()).contains("BAD_ARGUMENTS"));
+    assertThat(result.history().stream().map(entry -> String.valueOf(entry.error())).distinct())
+        .anyMatch(error -> error.startsWith("the addition was refused"));
   }
 
   /** Nodes of an older version are replaced one by one, while others fail. */

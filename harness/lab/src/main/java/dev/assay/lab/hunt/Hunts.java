@@ -160,12 +160,14 @@ public final class Hunts {
                 40,
                 busy(Kind.KILL_LEADER).with("snapshotEvery", "100000"),
                 AnomalyClasses.DIED),
-            // A follower that was away for longer than the log reaches back gets all of the state.
+            // A follower that was away for longer than the log reaches back gets all of the state,
+            // which at this rate is well above the leader's memory.
             Hunt.of(
                 SeededBug.SNAPSHOT_SENT_AT_ONCE,
                 40,
                 busy()
                     .nodes(3)
+                    .rate(600)
                     .drill("15000; kill 9000 4000 order=n1+n2+n3 size=1")
                     .with("snapshotEvery", "200"),
                 AnomalyClasses.DIED),
