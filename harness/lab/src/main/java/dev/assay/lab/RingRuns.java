@@ -21,7 +21,9 @@ public final class RingRuns {
 
   /** Workloads whose checks ask for what a ring does not promise, and why. */
   private static final Map<String, String> UNSERVED =
-      Map.of("replicas", "it compares nodes by their positions, which a move gives out anew");
+      Map.of(
+          "replicas",
+          "it compares nodes by their positions, which the ensembles of a ring do not share");
 
   private RingRuns() {}
 

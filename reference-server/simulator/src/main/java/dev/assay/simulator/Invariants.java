@@ -147,10 +147,15 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
 
   @Override
   public void replied(String node, ClientReply reply) {
-    if (on && RevealedPosition.newest(reply) > order.lastPosition()) {
+    if (!on || RevealedPosition.newest(reply, 0) <= order.lastPosition()) {
+      return;
+    }
+    @Nullable Program program = programs.get(Ensemble.number(node));
+    long newest = RevealedPosition.newest(reply, program == null ? 0 : program.zxidOffset());
+    if (newest > order.lastPosition()) {
       broken(
           "%s tells a client of 0x%x, and nothing above 0x%x was applied anywhere"
-              .formatted(node, RevealedPosition.newest(reply), order.lastPosition()));
+              .formatted(node, newest, order.lastPosition()));
     }
   }
 
@@ -165,9 +170,11 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   static final class RevealedPosition {
     private RevealedPosition() {}
 
-    static long newest(ClientReply reply) {
+    /** The zxids in a stat are {@code offset} higher than their positions. */
+    static long newest(ClientReply reply, long offset) {
       return switch (reply) {
-        case ClientReply.Answer answer -> Math.max(answer.position(), newest(answer.result()));
+        case ClientReply.Answer answer ->
+            Math.max(answer.position(), newest(answer.result()) - offset);
         case ClientReply.Pong pong -> pong.position();
         case ClientReply.WatchFired fired -> fired.position();
         case ClientReply.Connected _, ClientReply.SessionExpired _, ClientReply.Authenticated _ ->

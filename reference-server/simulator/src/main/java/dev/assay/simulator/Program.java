@@ -18,6 +18,11 @@ public interface Program {
     return 0;
   }
 
+  /** The difference between a new zxid in a stat and its log position; 0 outside a ring. */
+  default long zxidOffset() {
+    return 0;
+  }
+
   /** How many items the state holds: what a look at all of it costs. */
   default long stateSize() {
     return 0;

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.ring.admin.TestedRing;
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.broadcast.Lineage;
@@ -34,6 +35,7 @@ public final class ServerProgram implements Program {
           switch (name) {
             case "extendedTypesEnabled" -> "true";
             case "znode.container.checkIntervalMs" -> "200";
+            case "DigestAuthenticationProvider.superDigest" -> TestedRing.SUPER_DIGEST;
             default -> "";
           });
 
@@ -139,6 +141,11 @@ public final class ServerProgram implements Program {
   @Override
   public AtomicBroadcast.Status status() {
     return server.status();
+  }
+
+  @Override
+  public long zxidOffset() {
+    return server.state().zxidOffset();
   }
 
   @Override

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
  * a node or a link hits all ensembles there; each server has a disk of its own, which fails alone.
  */
 public final class SimRing implements Cluster, Coordination.Factory {
+  private static final long ROUTER_BYTES = 64 << 20;
+
   private final List<Ensemble> ensembles;
   private final List<SimCluster> clusters;
   private final SimCluster first;
@@ -46,7 +48,8 @@ public final class SimRing implements Cluster, Coordination.Factory {
     if (known == null || !known.transport.alive()) {
       known =
           new RouterProcess(
-              new SimTransport(ensembles, node), Routing.of(ring.firstServers(), bugs, _ -> {}));
+              new SimTransport(ensembles, node),
+              Routing.of(ring.firstServers(), ROUTER_BYTES, bugs, _ -> {}));
       routers.put(node, known);
     }
     return known;

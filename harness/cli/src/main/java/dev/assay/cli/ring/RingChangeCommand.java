@@ -45,8 +45,7 @@ abstract class RingChangeCommand implements Callable<Integer> {
     } catch (IllegalArgumentException wrong) {
       throw new UsageException(wrong);
     } catch (RingException stopped) {
-      throw new EnvironmentException(
-          stopped.getMessage() + "; what was begun is carried on by ring resume");
+      throw new EnvironmentException(String.valueOf(stopped.getMessage()));
     }
   }
 
@@ -112,6 +111,18 @@ abstract class RingChangeCommand implements Callable<Integer> {
     @Override
     String change(RingAdministration.Command command) {
       return RingAdministration.resume(command) ? "done" : "there was nothing to finish";
+    }
+  }
+
+  /** Undoes one. */
+  @Command(
+      name = "abort",
+      description = "Undoes a join or a leave that has not flipped, and unfreezes its keys.",
+      mixinStandardHelpOptions = true)
+  static final class Abort extends RingChangeCommand {
+    @Override
+    String change(RingAdministration.Command command) {
+      return RingAdministration.abort(command);
     }
   }
 }

@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
       RingChangeCommand.Join.class,
       RingChangeCommand.Leave.class,
       RingChangeCommand.Resume.class,
+      RingChangeCommand.Abort.class,
       RingMeasureCommand.class,
       RingLoadCommand.class
     })

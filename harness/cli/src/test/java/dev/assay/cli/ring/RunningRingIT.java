@@ -58,6 +58,7 @@ final class RunningRingIT {
         assertThat(said("ring", "--at", first)).startsWith("view 3,").contains("  north ");
         assertThat(said("ring", "resume", "--at", first))
             .isEqualTo("there was nothing to finish\n");
+        assertThat(said("ring", "abort", "--at", first)).isEqualTo("there was nothing to abort\n");
         assertThat(said("ring", "leave", "--at", first, "north")).isEqualTo("north has left\n");
         assertThat(Main.execute("ring", "leave", "--at", first, "east")).isEqualTo(ExitCode.USAGE);
       }

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 final class FaultyRouting extends Routing {
   private final Set<SeededBug> bugs;
 
-  FaultyRouting(List<String> firstServers, Consumer<String> warnings, Set<SeededBug> bugs) {
-    super(firstServers, warnings);
+  FaultyRouting(
+      List<String> firstServers, long memoryBytes, Consumer<String> warnings, Set<SeededBug> bugs) {
+    super(firstServers, memoryBytes, warnings);
     this.bugs = bugs;
   }
 

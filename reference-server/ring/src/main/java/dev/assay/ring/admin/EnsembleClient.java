@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A session of a command at one ensemble. Each call waits for the answer, for a while. */
 final class EnsembleClient {
@@ -39,7 +40,7 @@ final class EnsembleClient {
     transport.after(
         millis,
         () -> {
-          if (link.tick(true)) {
+          if (link.tick(true, false)) {
             tickEvery(millis);
           } else {
             link.close();
@@ -144,6 +145,11 @@ final class EnsembleClient {
 
   /** Who waits for each answer hears of the end by that. */
   private static final class Deaf implements Link.Listener {
+    @Override
+    public @Nullable String client() {
+      return null;
+    }
+
     @Override
     public void notified(Link link, byte[] frame) {}
 

@@ -56,7 +56,9 @@ class Ensembles implements AutoCloseable {
 
   private EnsembleClient open(String name, List<String> servers, Login login) {
     EnsembleClient client = new EnsembleClient(transport, choice, name, servers, login);
-    proofs.forEach(client::prove);
+    if (client.login().session() != 0) {
+      proofs.forEach(client::prove);
+    }
     return client;
   }
 

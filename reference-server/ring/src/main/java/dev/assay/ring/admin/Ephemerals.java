@@ -1,5 +1,6 @@
 package dev.assay.ring.admin;
 
+import dev.assay.ring.admin.Subtree.Exported;
 import dev.assay.ring.link.Login;
 import dev.assay.ring.request.Changes;
 import dev.assay.ring.request.OwnRequests;
@@ -8,17 +9,15 @@ import dev.assay.ring.request.OwnRequests.Data;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.request.SessionEntry;
 import dev.assay.ring.request.SessionEntry.Backing;
-import dev.assay.ring.request.StoredNode;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates ephemeral nodes at their next owner, on behalf of the sessions that they belong to. Where
@@ -30,10 +29,10 @@ final class Ephemerals {
 
   private final Ensembles ensembles;
   private final View view;
-  private final List<Moving> all = new ArrayList<>();
   private final Map<String, EnsembleClient> opened = new TreeMap<>();
 
-  private record Moving(StoredNode node, Ensemble from, Ensemble to) {}
+  /** Read once, after the freeze: no later session has a node that moves. */
+  private @Nullable Map<String, String> frozenOwners;
 
   /** What the first ensemble keeps of a client, and in which version. */
   private record Stored(String path, int version, SessionEntry entry) {}
@@ -41,10 +40,6 @@ final class Ephemerals {
   Ephemerals(Ensembles ensembles, View view) {
     this.ensembles = ensembles;
     this.view = view;
-  }
-
-  void add(StoredNode node, Ensemble from, Ensemble to) {
-    all.add(new Moving(node, from, to));
   }
 
   /**
@@ -78,20 +73,14 @@ final class Ephemerals {
     throw new RingException("somebody else goes on with this change, or keeps changing " + path);
   }
 
-  void copy() {
-    if (all.isEmpty()) {
-      return;
+  /** Copies nothing if the node's session has ended. */
+  void copy(Exported moving, Ensemble from, Ensemble to) {
+    if (frozenOwners == null) {
+      frozenOwners = owners();
     }
-    Map<String, String> owners = owners();
-    for (Moving each : all) {
-      String entry = owners.get(each.from.name() + " " + each.node.owner());
-      if (entry == null || !copied(each, entry)) {
-        // Its session is over, and the node would be too.
-        String path = each.node.path();
-        FencedBatch batch = new FencedBatch(ensembles.at(each.to), view.version());
-        batch.formerChildren(path.substring(0, path.lastIndexOf('/')), 1);
-        boolean _ = batch.finish();
-      }
+    String entry = frozenOwners.get(from.name() + " " + moving.node().ephemeralOwner());
+    if (entry != null) {
+      copyInSession(moving, to, entry);
     }
   }
 
@@ -144,26 +133,27 @@ final class Ephemerals {
     return Optional.of(new Stored(path, data.version(), SessionEntry.read(data.text())));
   }
 
-  private boolean copied(Moving moving, String path) {
-    RingException last = new RingException("no session for " + moving.node.path());
+  private void copyInSession(Exported moving, Ensemble to, String path) {
+    RingException last = new RingException("no session for " + moving.path());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      String key = path + " " + moving.to.name();
+      String key = path + " " + to.name();
       try {
         EnsembleClient client = opened.get(key);
         if (client == null) {
           Optional<Stored> stored = stored(path);
           if (stored.isEmpty()) {
-            return false;
+            return;
           }
-          client = session(stored.get(), moving.to);
+          client = session(stored.get(), to);
           if (client.login().session() == 0) {
-            return false;
+            return;
           }
           opened.put(key, client);
         }
         FencedBatch batch = new FencedBatch(client, view.version());
-        batch.create(moving.node);
-        return batch.finish();
+        batch.create(moving.path(), moving.node());
+        boolean _ = batch.finish();
+        return;
       } catch (RingException taken) {
         opened.remove(key);
         last = taken;
@@ -191,6 +181,14 @@ final class Ephemerals {
         .require(
             "note a session at " + to.name(),
             OwnRequests.setData(stored.path, stored.entry.write(), stored.version));
+    if (view.ensemble(to.name()).isPresent()) {
+      // Makes the client reconnect, so that its router keeps the new part alive even if the move
+      // stops here. Otherwise the part would expire, and the whole session with it.
+      Backing home = stored.entry.at(view.first().name()).orElseThrow();
+      ensembles
+          .as(view.first(), new Login(home.session(), home.password(), home.timeoutMillis()))
+          .leave();
+    }
     return client;
   }
 

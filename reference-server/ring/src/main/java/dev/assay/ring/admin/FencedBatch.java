@@ -2,14 +2,12 @@ package dev.assay.ring.admin;
 
 import dev.assay.ring.request.Changes;
 import dev.assay.ring.request.Changes.Outcome;
-import dev.assay.ring.request.StoredNode;
+import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.tree.Code;
+import dev.assay.server.tree.Znode;
 
 /** Changes at one ensemble, many in one request, and all for one version of the view. */
 class FencedBatch {
-  /** Stands for a child that was deleted, so that the next one gets the next number. */
-  private static final String FORMER_CHILD = "ring-former-child";
-
   private static final int MOST_CHANGES = 500;
   private static final int MOST_BYTES = 512 << 10;
 
@@ -24,35 +22,23 @@ class FencedBatch {
     changes = Changes.within(version);
   }
 
-  /** With as many versions as the original has. */
-  void create(StoredNode node) {
-    boolean changed = node.version() != 0;
-    next()
-        .create(
-            node.path(), changed ? null : node.data(), node.acl(), node.mode(), node.ttlMillis());
-    for (int left = node.version(); left > 1; left--) {
-      next().setData(node.path(), null);
-    }
-    if (changed) {
-      next().setData(node.path(), node.data());
-    }
+  void create(String path, Znode node) {
+    ByteWriter record = new ByteWriter().string(path);
+    node.write(record);
+    next(record.size()).importNode(path, node);
   }
 
-  /** Children that a node had; nobody numbers those of the root. */
-  void formerChildren(String parent, long count) {
-    for (long left = parent.isEmpty() ? 0 : count; left > 0; left--) {
-      String path = parent + "/" + FORMER_CHILD;
-      next().create(path);
-      next().delete(path);
-    }
+  void raiseZxids(long zxid) {
+    next(0).raiseZxids(zxid);
   }
 
   void delete(String path) {
-    next().delete(path);
+    next(new ByteWriter().string(path).size()).delete(path);
   }
 
-  private Changes next() {
-    if (!changes.fewerThan(MOST_CHANGES, MOST_BYTES)) {
+  /** The request that has room for a part of this size; a large part goes alone. */
+  private Changes next(int bytes) {
+    if (changes.count() > 1 && !changes.fewerThan(MOST_CHANGES, MOST_BYTES - bytes)) {
       send();
     }
     return changes;

@@ -1,16 +1,15 @@
 package dev.assay.ring.admin;
 
+import dev.assay.ring.admin.Subtree.Exported;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
-import dev.assay.ring.request.StoredNode;
+import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.view.Change;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
-import dev.assay.server.tree.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Brings keys from their owners to the next ones, and deletes them where nobody owns them. */
@@ -19,8 +18,11 @@ final class KeyCopies {
 
   private static final int ATTEMPTS = 10;
 
-  /** So many nodes are read together, each of a megabyte at most. */
-  private static final int AT_ONCE = 32;
+  /**
+   * Sessions expire at the old owner during a move, which takes zxids. The new owner starts this
+   * far above the zxid of the freeze.
+   */
+  private static final long ZXID_MARGIN = 1L << 32;
 
   private final Ensembles ensembles;
   private final View view;
@@ -34,27 +36,20 @@ final class KeyCopies {
     ephemerals = new Ephemerals(ensembles, view);
   }
 
-  /** Copies all that moves, and what belongs to sessions as the last. */
+  /** Copies all that moves, one key at a time. */
   void copy() {
     steps.accept("clear what an earlier attempt has copied");
     forget(ensembles, view, steps);
     view.change()
         .filter(change -> change.phase() == Change.Phase.JOINING)
         .ifPresent(change -> ephemerals.forgetParts(change.ensemble()));
+    raiseZxids();
     for (Ensemble from : view.ensembles()) {
-      EnsembleClient source = ensembles.at(from);
-      source.ask(OwnRequests.sync("/"));
-      for (String key : keys(source)) {
-        String path = "/" + key;
-        // A next owner lists the copies that it has just got, too.
-        if (view.moves(path) && view.owner(path).equals(from)) {
-          steps.accept("copy " + path);
-          copy(path, from, view.nextOwner(path));
-        }
+      for (String path : moving(ensembles.at(from), from, view)) {
+        steps.accept("copy " + path);
+        copy(path, from, view.nextOwner(path));
       }
     }
-    steps.accept("copy ephemeral nodes");
-    ephemerals.copy();
     view.change()
         .filter(change -> change.phase() == Change.Phase.LEAVING)
         .ifPresent(change -> ephemerals.expireIncomplete(change.ensemble()));
@@ -66,66 +61,65 @@ final class KeyCopies {
     ephemerals.endOrphans();
   }
 
-  private static List<String> keys(EnsembleClient client) {
+  /** The keys that an ensemble loses with this view, as paths. */
+  static List<String> moving(EnsembleClient source, Ensemble from, View view) {
+    source.ask(OwnRequests.sync("/"));
+    return keys(source).stream()
+        .map(key -> "/" + key)
+        // A next owner also lists the copies that it has just received.
+        .filter(path -> view.moves(path) && view.owner(path).equals(from))
+        .toList();
+  }
+
+  /** The ensembles that get a part of the ring with this view. */
+  static List<Ensemble> receivers(View view) {
+    Change change = view.change().orElseThrow();
+    boolean joins = change.phase() == Change.Phase.JOINING;
+    return view.participants().stream()
+        .filter(each -> each.equals(change.ensemble()) == joins)
+        .toList();
+  }
+
+  /** Also covers keys that do not exist now: they may have existed, and may be created again. */
+  private void raiseZxids() {
+    List<Ensemble> receivers = receivers(view);
+    byte[] fence = OwnRequests.exists(RingNodes.fence(view.version()));
+    long frozenAt = 0;
+    for (Ensemble from : view.ensembles()) {
+      if (!receivers.contains(from)) {
+        long czxid = ensembles.at(from).require("read its fence", fence).body().int64();
+        frozenAt = Math.max(frozenAt, czxid);
+      }
+    }
+    for (Ensemble to : receivers) {
+      FencedBatch batch = ensembles.copies(to, view.version());
+      batch.raiseZxids(frozenAt + ZXID_MARGIN);
+      boolean _ = batch.finish();
+    }
+  }
+
+  static List<String> keys(EnsembleClient client) {
     Answer answer = client.require("list its keys", OwnRequests.getChildren("/"));
     return OwnRequests.names(answer.body());
   }
 
   private void copy(String top, Ensemble from, Ensemble to) {
-    EnsembleClient source = ensembles.at(from);
     FencedBatch batch = ensembles.copies(to, view.version());
-    ArrayDeque<String> left = new ArrayDeque<>(List.of(top));
-    while (!left.isEmpty()) {
-      List<String> paths = some(left);
-      List<byte[]> questions = new ArrayList<>();
-      for (String path : paths) {
-        questions.add(OwnRequests.getData(path));
-        questions.add(OwnRequests.getAcl(path));
-        questions.add(OwnRequests.getChildren(path));
-      }
-      List<Answer> answers = source.askAll(questions);
-      for (int index = 0; index < paths.size(); index++) {
-        String path = paths.get(index);
-        List<Answer> own = answers.subList(3 * index, 3 * index + 3);
-        Optional<StoredNode> node = node(source, path, own);
-        if (node.isEmpty()) {
-          // It has ended meanwhile: a container, or the node of a session.
-          batch.formerChildren(path.substring(0, path.lastIndexOf('/')), 1);
-        } else if (node.get().ephemeral()) {
-          ephemerals.add(node.get(), from, to);
-        } else {
-          batch.create(node.get());
-          List<String> children = OwnRequests.names(own.getLast().body());
-          batch.formerChildren(path, node.get().created() - children.size());
-          children.forEach(child -> left.add(path + "/" + child));
-        }
-      }
-    }
+    List<Exported> owned = new ArrayList<>();
+    Subtree.read(
+        ensembles.at(from),
+        top,
+        each -> {
+          if (each.node().ephemeral()) {
+            owned.add(each);
+          } else {
+            batch.create(each.path(), each.node());
+          }
+        });
     if (!batch.finish()) {
       throw new RingException(top + " was deleted while it was copied");
     }
-  }
-
-  private static List<String> some(ArrayDeque<String> left) {
-    List<String> some = new ArrayList<>();
-    while (!left.isEmpty() && some.size() < AT_ONCE) {
-      some.add(left.remove());
-    }
-    return some;
-  }
-
-  /** Of its data, its ACL and its children; empty when it is not there. */
-  private static Optional<StoredNode> node(
-      EnsembleClient source, String path, List<Answer> answers) {
-    for (Answer each : answers) {
-      if (each.error() == Code.NO_NODE.number()) {
-        return Optional.empty();
-      }
-      if (each.error() != 0) {
-        throw source.failed("read " + path, each.error());
-      }
-    }
-    return Optional.of(StoredNode.of(path, answers.get(0).body(), answers.get(1).body()));
+    owned.forEach(each -> ephemerals.copy(each, from, to));
   }
 
   /** Deletes what lies at an ensemble that does not own it. */
@@ -155,7 +149,7 @@ final class KeyCopies {
     List<String> paths = new ArrayList<>();
     ArrayDeque<String> left = new ArrayDeque<>(List.of(top));
     while (!left.isEmpty()) {
-      List<String> some = some(left);
+      List<String> some = Subtree.some(left);
       List<Answer> answers = client.askAll(some.stream().map(OwnRequests::getChildren).toList());
       for (int index = 0; index < some.size(); index++) {
         String path = some.get(index);

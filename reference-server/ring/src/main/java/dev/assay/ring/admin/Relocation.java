@@ -36,6 +36,8 @@ final class Relocation {
   /** The version of the view's data, by which nobody else has replaced it meanwhile. */
   private int dataVersion;
 
+  private boolean changing;
+
   /**
    * Does nothing yet.
    *
@@ -63,6 +65,11 @@ final class Relocation {
   /** Does all that is left of the change of this view, or of one that follows on it. */
   void carryOut(View begun) {
     View view = begun;
+    if (phase(view).moves()) {
+      steps.accept("check rights");
+      new Preflight(ensembles, view).check();
+    }
+    changing = true;
     install(view);
     if (phase(view).moves()) {
       KeyCopies copies = new KeyCopies(ensembles, view, steps);
@@ -75,6 +82,60 @@ final class Relocation {
     if (phase(view) == Change.Phase.LEFT) {
       retire(view.change().orElseThrow().ensemble(), view.version());
     }
+    finish(view);
+  }
+
+  /** Whether the ring may have been changed yet. */
+  boolean changing() {
+    return changing;
+  }
+
+  /**
+   * Ends a move that has not flipped; all keys stay with their owners. An ensemble that was to join
+   * is not needed for that.
+   *
+   * @return what is left for the operator to do; empty for nothing
+   */
+  String abort(View frozen) {
+    if (!phase(frozen).moves()) {
+      throw new RingException(
+          "the move has flipped and cannot be aborted: finish it by ring resume");
+    }
+    changing = true;
+    View view = frozen.aborted();
+    // The first ensemble comes first: its stored view decides between this and a flip.
+    for (Ensemble each : view.ensembles()) {
+      steps.accept("abort: view %d at %s".formatted(view.version(), each.name()));
+      fence(view, each);
+    }
+    KeyCopies.forget(ensembles, view, steps);
+    finish(view);
+    return phase(frozen) == Change.Phase.JOINING
+        ? dismiss(frozen.change().orElseThrow().ensemble(), view)
+        : "";
+  }
+
+  /** Empties an ensemble that has not joined after all. */
+  private String dismiss(Ensemble joining, View aborted) {
+    try {
+      EnsembleClient client = ensembles.at(joining);
+      if (!outside(client)) {
+        fence(aborted, joining);
+        for (String key : KeyCopies.keys(client)) {
+          if (!View.key("/" + key).isEmpty()) {
+            KeyCopies.delete("/" + key, client, aborted.version());
+          }
+        }
+        retire(joining, aborted.version());
+      }
+      return "";
+    } catch (RingException failed) {
+      return "%s; erase the data of %s before it joins a ring"
+          .formatted(failed.getMessage(), joining.name());
+    }
+  }
+
+  private void finish(View view) {
     steps.accept("finish");
     Changes last = Changes.within(view.version());
     store(last, view.finished());

@@ -67,16 +67,46 @@ public final class RingAdministration {
     return true;
   }
 
+  /** Ends a change that has not flipped; returns the outcome in one line. */
+  public static String abort(Command command) {
+    return relocate(
+        command,
+        relocation -> {
+          View view = relocation.view();
+          if (view.change().isEmpty()) {
+            return "there was nothing to abort";
+          }
+          String left = relocation.abort(view);
+          return left.isEmpty() ? "aborted" : "aborted, but " + left;
+        });
+  }
+
   private static void change(Command command, Function<Relocation, View> begin) {
     var _ =
-        with(
-            command.proofs(),
-            ensembles -> {
-              Relocation relocation =
-                  new Relocation(ensembles, command.firstServers(), command.steps());
+        relocate(
+            command,
+            relocation -> {
               relocation.carryOut(begin.apply(relocation));
               return true;
             });
+  }
+
+  private static <T> T relocate(Command command, Function<Relocation, T> work) {
+    return with(
+        command.proofs(),
+        ensembles -> {
+          Relocation relocation =
+              new Relocation(ensembles, command.firstServers(), command.steps());
+          try {
+            return work.apply(relocation);
+          } catch (RingException stopped) {
+            throw new RingException(
+                stopped.getMessage()
+                    + (relocation.changing()
+                        ? "; continue by ring resume, or before the flip undo it by ring abort"
+                        : "; this command has changed nothing"));
+          }
+        });
   }
 
   /**

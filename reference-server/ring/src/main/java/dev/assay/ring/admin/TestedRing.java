@@ -6,6 +6,7 @@ import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.bug.SeededBug;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,6 +18,11 @@ import java.util.stream.IntStream;
  * has a server of each ensemble {@code e1}, ... and a router. The second ensemble leaves and joins.
  */
 public record TestedRing(int ensembles, int nodes) {
+  /** The superuser that the servers of a tested ring must know: workloads set ACLs. */
+  public static final String SUPER_DIGEST = "mover:EAzn7POKsOzGYH1g5CxEFI+sN4I=";
+
+  private static final byte[] SUPER_PROOF = "mover:tested-ring".getBytes(StandardCharsets.UTF_8);
+
   /** Balance is not what is tested, and each version of the view is placed anew. */
   private static final int VIRTUAL_NODES = 256;
 
@@ -76,7 +82,7 @@ public record TestedRing(int ensembles, int nodes) {
     try (Ensembles sessions =
         bugs.contains(SeededBug.RING_FLIP_EARLY)
             ? new FaultyEnsembles(transport)
-            : new Ensembles(transport, List.of())) {
+            : new Ensembles(transport, List.of(OwnRequests.authenticate("digest", SUPER_PROOF)))) {
       if (known == 0
           && sessions.first(firstServers()).ask(OwnRequests.getData(RingNodes.VIEW)).error() != 0) {
         RingAdministration.create(whole(), sessions);

@@ -2,44 +2,123 @@ package dev.assay.ring.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.CorruptedFrameException;
-import java.util.List;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
-/** Cuts the stream into frames: four bytes of length, and as many bytes. */
-public final class FrameDecoder extends ByteToMessageDecoder {
-  private final int firstBytes;
+/**
+ * Cuts the stream into frames: a length of four bytes, then the content. It can stop before any
+ * frame, and then holds no more than the rest of one read from the socket.
+ */
+public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private final int maxBytes;
-  private boolean begun;
+  private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>();
+  private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+  private IntPredicate admits = _ -> true;
+  private @Nullable ChannelHandlerContext context;
+  private @Nullable ByteBuffer frame;
+  private int limit;
+  private boolean reading = true;
+  private boolean stopped;
+  private boolean resuming;
 
   /**
-   * Refuses what is larger.
+   * Refuses larger frames.
    *
-   * @param firstBytes how large the first frame may be, with which the other side introduces itself
+   * @param firstBytes the limit for the first frame, with which the other side introduces itself
    */
   public FrameDecoder(int firstBytes, int maxBytes) {
-    this.firstBytes = firstBytes;
+    this.limit = firstBytes;
     this.maxBytes = maxBytes;
   }
 
+  void admitBy(IntPredicate admission) {
+    admits = admission;
+  }
+
+  int receiving() {
+    return frame == null ? 0 : frame.capacity();
+  }
+
+  /** Whether another frame may begin. None is delivered during this call. */
+  void read(boolean on) {
+    reading = on;
+    ChannelHandlerContext added = context;
+    if (on && stopped && !resuming && added != null) {
+      resuming = true;
+      added.executor().execute(() -> resume(added));
+    }
+  }
+
+  private void resume(ChannelHandlerContext added) {
+    resuming = false;
+    try {
+      decode(added);
+    } catch (RuntimeException failure) {
+      added.fireExceptionCaught(failure);
+    }
+  }
+
   @Override
-  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    if (in.readableBytes() < Integer.BYTES) {
-      return;
+  public void handlerAdded(ChannelHandlerContext added) {
+    context = added;
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext removed) {
+    unread.forEach(ByteBuf::release);
+    unread.clear();
+    frame = null;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext added, Object message) {
+    unread.add((ByteBuf) message);
+    decode(added);
+  }
+
+  private void decode(ChannelHandlerContext added) {
+    stopped = false;
+    while (added.channel().isOpen() && (frame != null || fill(length))) {
+      ByteBuffer next = frame != null ? frame : admitted();
+      frame = next;
+      stopped = next == null;
+      if (next == null || !fill(next)) {
+        break;
+      }
+      frame = null;
+      length.clear();
+      limit = maxBytes;
+      added.fireChannelRead(next.array());
     }
-    int length = in.getInt(in.readerIndex());
-    int most = begun ? maxBytes : firstBytes;
-    if (length < 0 || length > most) {
-      in.skipBytes(in.readableBytes());
+    if (added.channel().config().isAutoRead() == stopped) {
+      added.channel().config().setAutoRead(!stopped);
+    }
+  }
+
+  private @Nullable ByteBuffer admitted() {
+    int bytes = length.getInt(0);
+    if (bytes < 0 || bytes > limit) {
       throw new CorruptedFrameException(
-          "a frame of %d bytes, but at most %d are allowed".formatted(length, most));
+          "a frame of %d bytes, but at most %d are allowed".formatted(bytes, limit));
     }
-    if (in.readableBytes() < Integer.BYTES + length) {
-      return;
+    return reading && admits.test(bytes) ? ByteBuffer.allocate(bytes) : null;
+  }
+
+  /** Returns whether the target is full. */
+  private boolean fill(ByteBuffer target) {
+    while (target.hasRemaining() && !unread.isEmpty()) {
+      ByteBuf source = unread.element();
+      int bytes = Math.min(target.remaining(), source.readableBytes());
+      source.readBytes(target.array(), target.position(), bytes);
+      target.position(target.position() + bytes);
+      if (!source.isReadable()) {
+        unread.remove().release();
+      }
     }
-    byte[] frame = new byte[length];
-    in.skipBytes(Integer.BYTES).readBytes(frame);
-    begun = true;
-    out.add(frame);
+    return !target.hasRemaining();
   }
 }

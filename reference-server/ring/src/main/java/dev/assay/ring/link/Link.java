@@ -21,6 +21,7 @@ public final class Link {
   /** A server that takes the connection and says nothing has no leader. */
   private static final int LOGIN_MILLIS = 3_000;
 
+  private static final int LOGIN_BYTES = 1_024;
   private static final int NOTIFICATION = -1;
   private static final int PING = -2;
   private static final int AUTH = -4;
@@ -42,8 +43,16 @@ public final class Link {
   private boolean sent;
   private int silentTicks;
 
-  /** What an ensemble says unasked. */
+  /** The user of a link. */
   public interface Listener {
+    /** The address of the client for which a router opens the link; null for a command. */
+    @Nullable String client();
+
+    /** Whether there is memory for a frame of this size; see {@link Wire.Receiver#admits}. */
+    default boolean admits(int bytes) {
+      return true;
+    }
+
     /** A watch fired. */
     void notified(Link link, byte[] frame);
 
@@ -101,8 +110,9 @@ public final class Link {
     outdated = now;
   }
 
-  public boolean writable() {
-    return wire.writable();
+  /** See {@link Wire#receiving}. */
+  public int receiving() {
+    return wire.receiving();
   }
 
   /** Answers come in the order of the requests; when the connection ends, all that wait fail. */
@@ -132,12 +142,13 @@ public final class Link {
    * A sixth of the session's timeout has gone by.
    *
    * @param clientAlive whether the client said something meanwhile: only then the session lives on
+   * @param heldBack whether the router does not read the link now, so silence means nothing
    * @return whether the server still answers
    */
-  public boolean tick(boolean clientAlive) {
+  public boolean tick(boolean clientAlive, boolean heldBack) {
     boolean waiting = pinged || !expected.isEmpty() || !proofs.isEmpty();
-    silentTicks = waiting ? silentTicks + 1 : 0;
-    if (clientAlive && !sent && !pinged) {
+    silentTicks = waiting && !heldBack ? silentTicks + 1 : 0;
+    if (clientAlive && !sent && (!pinged || heldBack)) {
       pinged = true;
       wire.send(PING_FRAME);
     }
@@ -242,8 +253,13 @@ public final class Link {
     @Override
     public void opened(Wire connected) {
       wire = connected;
-      connected.send(opening.login.frame());
+      connected.send(opening.login.frame(opening.listener.client()));
       unlessAnswered(LOGIN_MILLIS, connected::close);
+    }
+
+    @Override
+    public boolean admits(int bytes) {
+      return link == null ? bytes <= LOGIN_BYTES : opening.listener.admits(bytes);
     }
 
     @Override

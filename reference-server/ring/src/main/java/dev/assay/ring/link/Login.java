@@ -2,6 +2,8 @@ package dev.assay.ring.link;
 
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
+import dev.assay.server.wire.ClientCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a session is opened, or taken up again, and what became of it.
@@ -16,16 +18,21 @@ public record Login(long session, byte[] password, int timeoutMillis) {
     return new Login(0, new byte[PASSWORD_BYTES], timeoutMillis);
   }
 
-  /** No position is named: what the client saw last may be another ensemble's. */
-  byte[] frame() {
-    return new ByteWriter()
-        .int32(0)
-        .int64(0)
-        .int32(timeoutMillis)
-        .int64(session)
-        .bytes(password)
-        .int8(0)
-        .toBytes();
+  /**
+   * The connect request. It names no position, since the client's last may be another ensemble's.
+   *
+   * @param client the address that a router forwards; null for a command's own session
+   */
+  byte[] frame(@Nullable String client) {
+    ByteWriter out =
+        new ByteWriter()
+            .int32(0)
+            .int64(0)
+            .int32(timeoutMillis)
+            .int64(session)
+            .bytes(password)
+            .int8(0);
+    return (client == null ? out : out.int32(ClientCodec.FORWARDED_MARK).string(client)).toBytes();
   }
 
   static Login answered(byte[] frame) {

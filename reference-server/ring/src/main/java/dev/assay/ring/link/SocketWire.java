@@ -5,18 +5,22 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import java.net.InetSocketAddress;
 
 /** A channel of Netty as a wire. */
 public final class SocketWire extends ChannelInboundHandlerAdapter implements Wire {
   private static final int FLUSH_AFTER = 256;
 
   private final Channel channel;
+  private final FrameDecoder decoder;
   private final Wire.Receiver receiver;
   private String why = "the other end has closed the connection";
 
-  private SocketWire(Channel channel, Wire.Receiver receiver) {
+  private SocketWire(Channel channel, FrameDecoder decoder, Wire.Receiver receiver) {
     this.channel = channel;
+    this.decoder = decoder;
     this.receiver = receiver;
+    decoder.admitBy(receiver::admits);
   }
 
   /** Lets a receiver hear the frames of a channel that is not active yet. */
@@ -26,7 +30,7 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
         .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
         .addLast(decoder)
         .addLast(new FrameEncoder())
-        .addLast(new SocketWire(channel, receiver));
+        .addLast(new SocketWire(channel, decoder, receiver));
   }
 
   @Override
@@ -46,9 +50,25 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
 
   @Override
   public void read(boolean on) {
-    if (channel.config().isAutoRead() != on) {
-      channel.config().setAutoRead(on);
-    }
+    decoder.read(on);
+  }
+
+  /** Without the interface that an IPv6 address may name. */
+  @Override
+  public String address() {
+    return channel.remoteAddress() instanceof InetSocketAddress remote
+        ? remote.getAddress().getHostAddress().replaceAll("%.*", "")
+        : "";
+  }
+
+  @Override
+  public long backlog() {
+    return channel.isOpen() ? channel.bytesBeforeWritable() : 0;
+  }
+
+  @Override
+  public int receiving() {
+    return decoder.receiving();
   }
 
   @Override

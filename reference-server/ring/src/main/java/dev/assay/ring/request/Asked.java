@@ -9,32 +9,62 @@ import java.util.List;
  *
  * @param paths all that it names, if it names any
  * @param numbersAtTop whether it lets the server number a node directly under {@code /}
+ * @param atTop its first create and its first delete of a node directly under {@code /}
  */
 public record Asked(
-    byte[] frame, int xid, Operation operation, List<String> paths, boolean numbersAtTop) {
+    byte[] frame,
+    int xid,
+    Operation operation,
+    List<String> paths,
+    boolean numbersAtTop,
+    List<Part> atTop) {
+  /** The objects around a request, and around each of its paths. */
+  private static final int OVERHEAD = 96;
+
   private static final int SEQUENTIAL = 2;
 
   public Asked {
     paths = List.copyOf(paths);
+    atTop = List.copyOf(atTop);
   }
+
+  /**
+   * One change of a request.
+   *
+   * @param index in a multi, from 0
+   * @param from the offset of its path in the frame
+   */
+  public record Part(int index, Operation operation, int from) {}
 
   /** Throws {@link IllegalArgumentException} for what is no request. */
   public static Asked read(byte[] frame) {
     ByteReader in = new ByteReader(frame);
     int xid = in.int32();
     Operation operation = Operation.of(in.int32());
-    Parts parts = new Parts();
+    Parts parts = new Parts(frame.length);
     if (operation == Operation.MULTI || operation == Operation.MULTI_READ) {
       parts.several(in);
     } else if (operation.ofOnePath()) {
       parts.one(operation, in);
     }
-    return new Asked(frame, xid, operation, parts.paths, parts.numbersAtTop);
+    return new Asked(frame, xid, operation, parts.paths, parts.numbersAtTop, parts.atTop);
   }
 
   /** How much memory it takes. */
   public int bytes() {
-    return frame.length;
+    int bytes = frame.length + OVERHEAD;
+    for (String path : paths) {
+      bytes += OVERHEAD + path.length();
+    }
+    return bytes;
+  }
+
+  /** Whether this request to authenticate names the scheme {@code key}. */
+  public boolean provesKey() {
+    ByteReader in = new ByteReader(frame);
+    in.int64();
+    in.int32();
+    return Frames.text(in).equals("key");
   }
 
   /** Whether its client is told of later changes. */
@@ -53,11 +83,23 @@ public record Asked(
 
   private static final class Parts {
     private final List<String> paths = new ArrayList<>();
+    private final List<Part> atTop = new ArrayList<>();
+    private final int length;
     private boolean numbersAtTop;
+
+    Parts(int length) {
+      this.length = length;
+    }
 
     /** Reads no further than it must, as the ensemble reads all. */
     void one(Operation operation, ByteReader in) {
+      int from = length - in.remaining();
       String path = Frames.text(in);
+      if ((operation.creates() || operation == Operation.DELETE)
+          && path.lastIndexOf('/') == 0
+          && atTop.stream().noneMatch(each -> each.operation.creates() == operation.creates())) {
+        atTop.add(new Part(paths.size(), operation, from));
+      }
       paths.add(path);
       if (operation.creates()) {
         in.nullable();

@@ -2,7 +2,9 @@ package dev.assay.ring.request;
 
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
+import dev.assay.server.tree.Acl;
 import dev.assay.server.tree.CreateMode;
+import dev.assay.server.tree.Znode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,42 +28,33 @@ public final class Changes {
     Changes changes = new Changes();
     byte[] name = Long.toHexString(client).getBytes(StandardCharsets.US_ASCII);
     for (String path : List.of(RingNodes.owner(session), RingNodes.part(client, session))) {
-      changes.create(path, name, OwnRequests.openAcl(), CreateMode.EPHEMERAL, 0);
+      changes.create(path, name, CreateMode.EPHEMERAL);
     }
     return changes;
   }
 
-  /**
-   * Creates a node.
-   *
-   * @param acl as an answer has it
-   * @param ttlMillis only for the modes that have one
-   */
-  public void create(
-      String path, byte @Nullable [] data, byte[] acl, CreateMode mode, long ttlMillis) {
-    Operation operation =
-        mode.ttl()
-            ? Operation.CREATE_TTL
-            : mode == CreateMode.CONTAINER ? Operation.CREATE_CONTAINER : Operation.CREATE;
-    ByteWriter out = part(operation, path).nullable(data);
-    Frames.raw(out, acl);
+  private void create(String path, byte @Nullable [] data, CreateMode mode) {
+    ByteWriter out = part(Operation.CREATE, path).nullable(data);
+    Frames.raw(out, OwnRequests.openAcl());
     out.int32(mode.flag());
-    if (mode.ttl()) {
-      out.int64(ttlMillis);
-    }
+  }
+
+  /** Creates a node with the stat that it has in another ensemble. */
+  public void importNode(String path, Znode node) {
+    node.write(part(Operation.IMPORT, path));
+  }
+
+  /** Makes all later zxids of the ensemble higher than this one. */
+  public void raiseZxids(long zxid) {
+    importNode("/", new Znode(null, Acl.OPEN, 0, zxid, zxid, zxid, 0, 0, 0, 0, 0, 0));
   }
 
   /** Creates an empty node that everybody may do everything with. */
   public void create(String path) {
-    create(path, null, OwnRequests.openAcl(), CreateMode.PERSISTENT, 0);
+    create(path, null, CreateMode.PERSISTENT);
   }
 
-  /** Replaces the data, whatever their version. */
-  public void setData(String path, byte @Nullable [] data) {
-    part(Operation.SET_DATA, path).nullable(data).int32(-1);
-  }
-
-  /** The same, if they have this version. */
+  /** Replaces the data, if they have this version. */
   public void setData(String path, byte[] data, int version) {
     part(Operation.SET_DATA, path).bytes(data).int32(version);
   }
@@ -75,9 +68,24 @@ public final class Changes {
     return count < most && parts.size() < mostBytes;
   }
 
-  private ByteWriter part(Operation operation, String path) {
+  ByteWriter part(Operation operation, String path) {
     count++;
     return Frames.multiHeader(parts, operation.number(), false, -1).string(path);
+  }
+
+  static ByteWriter failingCheck(ByteWriter out) {
+    return Frames.multiHeader(out, Operation.CHECK.number(), false, -1).string("").int32(-1);
+  }
+
+  /** The request with one more part, which always fails: it changes nothing. Call it once. */
+  public byte[] dryRun() {
+    var _ = failingCheck(parts);
+    return frame();
+  }
+
+  /** The index that the next part gets. */
+  public int count() {
+    return count;
   }
 
   /** The request. */

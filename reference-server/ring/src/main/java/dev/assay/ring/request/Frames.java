@@ -40,6 +40,11 @@ public final class Frames {
     return ByteBuffer.wrap(reply).getLong(Integer.BYTES);
   }
 
+  /** The error in an answer, or 0. */
+  public static int error(byte[] reply) {
+    return ByteBuffer.wrap(reply).getInt(REPLY_HEADER - Integer.BYTES);
+  }
+
   /** Puts another one there. */
   public static void position(byte[] reply, long position) {
     ByteBuffer.wrap(reply).putLong(Integer.BYTES, position);

@@ -98,7 +98,7 @@ public final class Gathering {
         asked.operation() == Operation.CHECK_WATCHES
             || asked.operation() == Operation.REMOVE_WATCHES;
     for (byte[] each : answers.values()) {
-      if (oneSuffices == (error(each) == 0)) {
+      if (oneSuffices == (Frames.error(each) == 0)) {
         return each;
       }
     }
@@ -107,13 +107,6 @@ public final class Gathering {
       case GET_EPHEMERALS -> list(first, names(answers, "")).toBytes();
       default -> first;
     };
-  }
-
-  private static int error(byte[] answer) {
-    ByteReader in = new ByteReader(answer);
-    in.int32();
-    in.int64();
-    return in.int32();
   }
 
   /** What each ensemble lists of its own. */

@@ -28,6 +28,9 @@ public enum Operation {
   SET_WATCHES2(105),
   ADD_WATCH(106),
   CLOSE_SESSION(-11),
+  /** The two sides of a move, which a router refuses. */
+  EXPORT(1001),
+  IMPORT(1002),
   /** What the first ensemble answers, whatever it is. */
   OTHER(-1);
 

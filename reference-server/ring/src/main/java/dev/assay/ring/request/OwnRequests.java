@@ -3,6 +3,7 @@ package dev.assay.ring.request;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.tree.CreateMode;
+import dev.assay.server.tree.Znode;
 import java.util.Arrays;
 import java.util.List;
 
@@ -41,8 +42,18 @@ public final class OwnRequests {
     return Frames.request(Operation.GET_DATA, path).int8(0).toBytes();
   }
 
-  public static byte[] getAcl(String path) {
-    return Frames.request(Operation.GET_ACL, path).toBytes();
+  public static byte[] exists(String path) {
+    return Frames.request(Operation.EXISTS, path).int8(0).toBytes();
+  }
+
+  /** Asks for the whole record of a node. */
+  public static byte[] export(String path) {
+    return Frames.request(Operation.EXPORT, path).toBytes();
+  }
+
+  /** Of the answer to {@link #export}. */
+  public static Znode exported(ByteReader body) {
+    return Znode.read(new ByteReader(body.bytes()));
   }
 
   /** Says who asks, in one of ZooKeeper's schemes. */

@@ -27,6 +27,7 @@ public sealed interface Route {
       case AUTH, CLOSE_SESSION, SET_WATCHES, SET_WATCHES2, GET_EPHEMERALS -> new Everywhere();
       case GET_CHILDREN, GET_CHILDREN2, SYNC, ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES ->
           asked.about("/") ? new Everywhere() : toOwner(asked, view);
+      case EXPORT, IMPORT -> new Refused(Code.UNIMPLEMENTED);
       // Each ensemble counts nodes of its own besides.
       case COUNT_BELOW -> asked.about("/") ? new Refused(Code.UNIMPLEMENTED) : toOwner(asked, view);
       default -> toOwner(asked, view);

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Links {
   private static final int PAUSE_MILLIS = 25;
+  private static final int PROOF_OVERHEAD = 32;
   private static final int SAVING_MILLIS = 1_000;
 
   /** While a view is put in force, its fences come one after the other. */
@@ -45,6 +46,7 @@ final class Links {
   private @Nullable View view;
   private SessionEntry entry = new SessionEntry();
   private int entryVersion;
+  private int proofBytes;
   private boolean ending;
   private boolean closed;
 
@@ -73,6 +75,20 @@ final class Links {
 
   Collection<Link> all() {
     return links.values();
+  }
+
+  /** The bytes of the responses that are arriving. */
+  long receiving() {
+    long bytes = 0;
+    for (Link each : opened) {
+      bytes += each.receiving();
+    }
+    return bytes;
+  }
+
+  /** See {@link Link#read}. */
+  void read(boolean on) {
+    opened.forEach(each -> each.read(on));
   }
 
   /** The link to an ensemble, if the client has used it. */
@@ -314,6 +330,7 @@ final class Links {
   /** Tells all ensembles, and those that the client comes to use, who it is. */
   CompletableFuture<byte[]> prove(byte[] proof) {
     proofs.add(proof);
+    proofBytes += proof.length + PROOF_OVERHEAD;
     CompletableFuture<byte[]> answer = first().prove(proof);
     for (Link each : links.values()) {
       if (each != first) {
@@ -328,7 +345,7 @@ final class Links {
   }
 
   int proofBytes() {
-    return proofs.stream().mapToInt(each -> each.length).sum();
+    return proofBytes;
   }
 
   /** Reads the view anew until all links follow it. */

@@ -3,35 +3,63 @@ package dev.assay.ring.router;
 import dev.assay.ring.link.Wire;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /** What goes to a client, in its order, though some of it is not complete yet. */
 final class Outbox {
-  private final Wire client;
-  private final ArrayDeque<CompletableFuture<byte[]>> waiting = new ArrayDeque<>();
+  /** The objects around a waiting frame. */
+  private static final int OVERHEAD = 128;
 
-  Outbox(Wire client) {
+  private final Wire client;
+  private final Runnable drained;
+  private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
+  private long bytes;
+
+  private record Entry(CompletableFuture<byte[]> frame, int bytes) {}
+
+  /**
+   * For one client.
+   *
+   * @param drained called after a frame that had to wait was sent
+   */
+  Outbox(Wire client, Runnable drained) {
     this.client = client;
+    this.drained = drained;
   }
 
   void write(byte[] frame) {
-    write(CompletableFuture.completedFuture(frame));
+    write(CompletableFuture.completedFuture(frame), frame.length);
   }
 
-  /** If it fails, nothing more is sent. */
-  void write(CompletableFuture<byte[]> frame) {
-    waiting.add(frame);
+  /** An empty frame is dropped. After a frame that fails, nothing more is sent. */
+  void write(CompletableFuture<byte[]> frame, int length) {
+    waiting.add(new Entry(frame, length + OVERHEAD));
+    bytes += length + OVERHEAD;
     if (frame.isDone()) {
       flush();
     } else {
-      var _ = frame.thenRun(this::flush);
+      var _ = frame.thenRun(this::flush).thenRun(drained);
     }
   }
 
+  /** The memory of all frames that the client has not taken, beyond the socket's small buffer. */
+  long bytes() {
+    return bytes + client.backlog();
+  }
+
+  /** Whether no more responses should be produced for now. */
+  boolean congested() {
+    return !client.writable() || bytes > MemoryPool.ALLOWANCE / 2;
+  }
+
   private void flush() {
-    while (!waiting.isEmpty()
-        && waiting.element().isDone()
-        && !waiting.element().isCompletedExceptionally()) {
-      client.send(waiting.remove().join());
+    while (!waiting.isEmpty() && waiting.element().frame.state() == Future.State.SUCCESS) {
+      Entry next = waiting.remove();
+      bytes -= next.bytes;
+      byte[] frame = next.frame.join();
+      if (frame.length > 0) {
+        client.send(frame);
+      }
     }
   }
 }

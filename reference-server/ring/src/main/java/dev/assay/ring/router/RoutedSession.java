@@ -11,6 +11,7 @@ import dev.assay.ring.request.Gathering;
 import dev.assay.ring.request.NodeOwners;
 import dev.assay.ring.request.Notification;
 import dev.assay.ring.request.Operation;
+import dev.assay.ring.request.RootAcl;
 import dev.assay.ring.request.Route;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.Movement;
@@ -39,10 +40,7 @@ import org.slf4j.LoggerFactory;
 final class RoutedSession implements Link.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(RoutedSession.class);
 
-  /** A client may have so much unanswered; then no more is read from it. */
-  private static final int MAX_REQUESTS = 256;
-
-  private static final int MAX_BYTES = 4 << 20;
+  private static final int MAX_HELD_EVENTS = 256;
 
   /** All that a client may say of who it is. */
   private static final int MAX_PROOF_BYTES = 64 << 10;
@@ -57,6 +55,8 @@ final class RoutedSession implements Link.Listener {
   private final Links links;
   private final ClientCodec codec = new ClientCodec();
   private final Outbox outbox;
+  private final FlowControl flow;
+  private final String address;
   private final Transport transport;
   private final Routing routing;
   private final ArrayDeque<Asked> waiting = new ArrayDeque<>();
@@ -71,7 +71,13 @@ final class RoutedSession implements Link.Listener {
   private boolean renewing;
   private long lastSeen;
   private int sent;
-  private int bytes;
+  private long bytes;
+
+  /** Held events, and the parts of a response from several ensembles. */
+  private long keptBytes;
+
+  private int silentTicks;
+  private boolean pinged;
   private TopWatch topWatch = TopWatch.NONE;
   private boolean connecting;
   private boolean open;
@@ -91,8 +97,38 @@ final class RoutedSession implements Link.Listener {
     this.client = client;
     this.transport = transport;
     this.routing = routing;
-    outbox = new Outbox(client);
+    address = client.address();
+    outbox = new Outbox(client, this::proceed);
+    flow = new FlowControl(routing, transport, this::readOn, this::close);
     links = new Links(transport, routing, this);
+  }
+
+  @Override
+  public String client() {
+    return address;
+  }
+
+  boolean admitsRequest(int length) {
+    return !closed && flow.admitRequests(bytes + length);
+  }
+
+  @Override
+  public boolean admits(int length) {
+    return closed ? length <= MemoryPool.ALLOWANCE : flow.admitResponses(responseBytes() + length);
+  }
+
+  private long responseBytes() {
+    return outbox.bytes() + keptBytes + links.receiving();
+  }
+
+  void writabilityChanged() {
+    if (client.writable()) {
+      flow.progressed();
+      // This call may come from within a write.
+      transport.after(0, this::proceed);
+    } else {
+      links.read(false);
+    }
   }
 
   /** A frame of the client. */
@@ -107,7 +143,7 @@ final class RoutedSession implements Link.Listener {
     } else {
       Asked asked = Asked.read(frame);
       if (asked.operation() == Operation.PING) {
-        outbox.write(Frames.reply(PING, 0));
+        pinged = true;
       } else {
         waiting.add(asked);
         bytes += asked.bytes();
@@ -162,8 +198,15 @@ final class RoutedSession implements Link.Listener {
 
   /** Sessions live on while the client lives, and it is cut off when an ensemble is silent. */
   private void tick() {
+    silentTicks = heard || client.writable() ? 0 : silentTicks + 1;
+    if (silentTicks > TICKS) {
+      // The links are not read now, so the session's expiry would go unnoticed.
+      close("it has neither sent nor read anything for its session timeout");
+      return;
+    }
+    boolean heldBack = !client.writable() || flow.waitsForResponseMemory();
     for (Link each : List.copyOf(links.all())) {
-      if (!each.tick(heard)) {
+      if (!each.tick(heard, heldBack)) {
         close("ensemble " + each.ensemble() + " is silent");
       }
     }
@@ -179,7 +222,7 @@ final class RoutedSession implements Link.Listener {
         return;
       }
       Asked next = waiting.peek();
-      goesOn = next != null && advance(next);
+      goesOn = next != null && !outbox.congested() && advance(next);
     }
   }
 
@@ -206,7 +249,11 @@ final class RoutedSession implements Link.Listener {
       return false;
     }
     Optional<Link> link = links.known(owner.name());
-    if (sent > 0 && !link.equals(Optional.ofNullable(active))) {
+    boolean checksRoot = !next.atTop().isEmpty() && !owner.equals(links.view().first());
+    if (sent > 0
+        && (checksRoot
+            || !link.equals(Optional.ofNullable(active))
+            || !flow.maySend(sent, next.operation().writes()))) {
       return false;
     }
     if (link.isEmpty()) {
@@ -215,31 +262,52 @@ final class RoutedSession implements Link.Listener {
       return false;
     }
     waiting.remove();
-    send(next, link.get());
+    if (checksRoot) {
+      busy = true;
+      then(
+          RootAcl.refusal(next, links.first()::ask), refusal -> checked(next, link.get(), refusal));
+      return false;
+    }
+    send(next, link.get(), null);
     return true;
+  }
+
+  /** The first ensemble has decided whether the ACL of the root permits a request. */
+  private void checked(Asked asked, Link owner, Optional<RootAcl.Refusal> refusal) {
+    if (refusal.isPresent() && asked.operation() != Operation.MULTI) {
+      answer(asked, Frames.reply(asked.xid(), refusal.get().error()));
+    } else {
+      send(asked, owner, refusal.orElse(null));
+    }
+    goOn();
   }
 
   private void goOn() {
     busy = false;
+    proceed();
+  }
+
+  private void proceed() {
     advance();
     readOn();
   }
 
-  private void send(Asked asked, Link link) {
+  private void send(Asked asked, Link link, RootAcl.@Nullable Refusal refusal) {
     sent++;
     active = link;
     then(
-        link.ask(Fence.around(asked, routing.fence(links.view()))),
+        link.ask(
+            Fence.around(
+                refusal == null ? asked : refusal.failing(asked), routing.fence(links.view()))),
         reply -> {
           sent--;
-          answered(asked, link, reply);
-          advance();
-          readOn();
+          Optional<byte[]> answer = Fence.without(asked, reply);
+          answered(asked, link, refusal == null ? answer : answer.map(refusal::reported));
+          proceed();
         });
   }
 
-  private void answered(Asked asked, Link link, byte[] reply) {
-    Optional<byte[]> answer = Fence.without(asked, reply);
+  private void answered(Asked asked, Link link, Optional<byte[]> answer) {
     boolean written = asked.operation().writes();
     if (answer.isEmpty() || (link.outdated() && !written)) {
       // Nothing was done, or it was read from an ensemble that may not own it any more.
@@ -249,10 +317,10 @@ final class RoutedSession implements Link.Listener {
       close("an ACL was set while the view changed, and nobody knows whether that lasts");
     } else {
       byte[] own = answer.get();
-      bytes -= asked.bytes();
+      release(asked, own);
       watching |= asked.watches();
       number(own, links.ensemble(link));
-      outbox.write(withOwners(asked, link, own));
+      outbox.write(withOwners(asked, link, own), own.length);
     }
   }
 
@@ -285,8 +353,15 @@ final class RoutedSession implements Link.Listener {
   }
 
   private void answer(Asked asked, byte[] reply) {
-    bytes -= asked.bytes();
+    release(asked, reply);
     outbox.write(reply);
+  }
+
+  private void release(Asked asked, byte[] reply) {
+    bytes -= asked.bytes();
+    flow.answered(reply.length);
+    // Its pings may wait behind requests that are not read yet.
+    heard |= !waiting.isEmpty();
   }
 
   /** Follows a newer view, once all that is under way was answered or turned away. */
@@ -325,7 +400,14 @@ final class RoutedSession implements Link.Listener {
           close("it says too much of who it is");
           return;
         }
-        then(links.prove(asked.frame()), reply -> finish(asked, reply));
+        // The scheme "key" is checked against /key: without that node, any proof passes.
+        List<Ensemble> needed = new ArrayList<>();
+        if (asked.provesKey()) {
+          needed.add(links.view().owner("/key"));
+        }
+        then(
+            linked(needed).thenCompose(_ -> links.prove(asked.frame())),
+            reply -> finish(asked, reply));
       }
       case CLOSE_SESSION -> then(links.end(), _ -> end(Frames.reply(asked.xid(), 0)));
       default -> {
@@ -353,6 +435,7 @@ final class RoutedSession implements Link.Listener {
 
   private void gather(Asked asked, Gathering gathering, SortedMap<String, byte[]> frames) {
     watching |= asked.watches();
+    TopWatch before = topWatch;
     watchTop(asked);
     SortedMap<String, byte[]> answers = new TreeMap<>();
     List<CompletableFuture<Void>> all = new ArrayList<>();
@@ -363,11 +446,13 @@ final class RoutedSession implements Link.Listener {
               .thenAccept(reply -> {
                 number(reply, name);
                 answers.put(name, reply);
+                keptBytes += reply.length;
               }));
     });
     then(
         CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)),
         _ -> {
+          answers.values().forEach(each -> keptBytes -= each.length);
           boolean outdated = links.all().stream().anyMatch(Link::outdated);
           if (outdated && asked.watches()) {
             // To set them once more would make them fire twice.
@@ -377,6 +462,7 @@ final class RoutedSession implements Link.Listener {
             goOn();
           } else {
             byte[] merged = gathering.merged(answers);
+            topWatch = Frames.error(merged) == 0 || topWatch == TopWatch.NONE ? topWatch : before;
             Frames.position(merged, links.positions().last());
             finish(asked, merged);
           }
@@ -409,17 +495,24 @@ final class RoutedSession implements Link.Listener {
       advance();
     } else if (!renewing && !link.outdated()) {
       tell(link, notification, frame);
-    } else if (heldEvents.size() < MAX_REQUESTS) {
-      heldEvents.add(() -> tell(link, notification, frame));
+    } else if (heldEvents.size() < MAX_HELD_EVENTS) {
+      keptBytes += frame.length;
+      heldEvents.add(() -> {
+        keptBytes -= frame.length;
+        tell(link, Notification.of(frame), frame);
+      });
     } else {
       close("too many events came while the view changed");
     }
+    readOn();
   }
 
   private void tell(Link link, Notification notification, byte[] frame) {
     if (notification.ofTopChildren()) {
-      if (topWatch != TopWatch.NONE) {
+      if (topWatch != TopWatch.NONE && link == links.first()) {
         outbox.write(frame);
+      } else if (topWatch != TopWatch.NONE) {
+        outbox.write(RootAcl.ifReadable(frame, links.first()::ask), frame.length);
       }
       topWatch = topWatch == TopWatch.ONCE ? TopWatch.NONE : topWatch;
     } else if (notification.ofOwner(links.ensemble(link), links.view())) {
@@ -437,6 +530,7 @@ final class RoutedSession implements Link.Listener {
   /** The session is over, and this is the last that its client hears. */
   private void end(byte[] lastWords) {
     closed = true;
+    flow.close();
     links.close();
     client.sendLast(lastWords);
   }
@@ -460,23 +554,27 @@ final class RoutedSession implements Link.Listener {
             });
   }
 
-  /** Reads from each side only while the other takes it. */
-  void readOn() {
-    boolean mayGoOn =
-        open
-            && !closed
-            && waiting.size() + sent < MAX_REQUESTS
-            && bytes < MAX_BYTES
-            && client.writable()
-            && (active == null || active.writable());
-    client.read(mayGoOn);
-    links.all().forEach(each -> each.read(client.writable()));
+  /** Accounts for the client's memory, and reads from each side only while there is room. */
+  private void readOn() {
+    if (closed) {
+      return;
+    }
+    if (pinged && !outbox.congested()) {
+      pinged = false;
+      outbox.write(Frames.reply(PING, 0));
+    }
+    flow.holds(bytes + client.receiving(), responseBytes());
+    client.read(open && flow.mayRead(waiting.size() + sent, bytes, outbox.congested()));
+    links.read(client.writable());
   }
 
   /** Ends the connection; the client comes again, here or at another router. */
   void close(String why) {
     if (!closed) {
       closed = true;
+      flow.close();
+      waiting.clear();
+      links.read(true);
       LOG.debug("closing {}: {}", client, why);
       if (open && watching) {
         links.leave();

@@ -59,7 +59,7 @@ public final class Router implements AutoCloseable {
   private Router(RouterSettings settings, Host host) throws IOException {
     this.settings = settings;
     this.host = host;
-    routing = Routing.of(settings.firstServers(), host.bugs(), LOG::warn);
+    routing = Routing.of(settings.firstServers(), settings.memoryBytes(), host.bugs(), LOG::warn);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(group)
@@ -93,6 +93,11 @@ public final class Router implements AutoCloseable {
   /** The port that clients are taken on. */
   public int port() {
     return ((InetSocketAddress) listening.localAddress()).getPort();
+  }
+
+  /** The bytes that clients hold beyond their allowances. */
+  long pooledBytes() {
+    return routing.requests.used() + routing.responses.used();
   }
 
   /** Ends all connections. Sessions live on, and their clients may go to another router. */

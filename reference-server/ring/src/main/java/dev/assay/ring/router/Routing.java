@@ -25,13 +25,17 @@ public class Routing {
   final ServerChoice choice = new ServerChoice();
   final SessionNames names = new SessionNames();
   final Complaints complaints;
+  final MemoryPool requests;
+  final MemoryPool responses;
 
   /** All sessions read the same view, which is then placed once. */
   private volatile Known last = new Known("", null);
 
   private record Known(String text, @Nullable View view) {}
 
-  Routing(List<String> firstServers, Consumer<String> warnings) {
+  Routing(List<String> firstServers, long memoryBytes, Consumer<String> warnings) {
+    requests = new MemoryPool(memoryBytes / 2);
+    responses = new MemoryPool(memoryBytes / 2);
     this.firstServers = List.copyOf(firstServers);
     complaints = new Complaints(warnings);
   }
@@ -40,13 +44,14 @@ public class Routing {
    * The right one, or one with the seeded bugs that are switched on.
    *
    * @param firstServers where the first ensemble takes clients, each as host:port
+   * @param memoryBytes for the requests and responses of all clients
    * @param warnings hears why clients are turned away
    */
   public static Routing of(
-      List<String> firstServers, Set<SeededBug> bugs, Consumer<String> warnings) {
+      List<String> firstServers, long memoryBytes, Set<SeededBug> bugs, Consumer<String> warnings) {
     return bugs.isEmpty()
-        ? new Routing(firstServers, warnings)
-        : new FaultyRouting(firstServers, warnings, bugs);
+        ? new Routing(firstServers, memoryBytes, warnings)
+        : new FaultyRouting(firstServers, memoryBytes, warnings, bugs);
   }
 
   /** Serves one connection of a client. */
@@ -106,6 +111,11 @@ public class Routing {
     }
 
     @Override
+    public boolean admits(int bytes) {
+      return Objects.requireNonNull(session).admitsRequest(bytes);
+    }
+
+    @Override
     public void received(byte[] frame) {
       introduced = true;
       Objects.requireNonNull(session).received(frame);
@@ -113,7 +123,7 @@ public class Routing {
 
     @Override
     public void writabilityChanged() {
-      Objects.requireNonNull(session).readOn();
+      Objects.requireNonNull(session).writabilityChanged();
     }
 
     @Override

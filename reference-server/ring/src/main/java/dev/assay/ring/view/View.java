@@ -219,6 +219,15 @@ public final class View {
     return new View(version + 1, virtualNodes, then(), done);
   }
 
+  /**
+   * The view after an abort: the same owners, which still have to delete copies as after a join. It
+   * skips a version, so clients reconnect and no fence of an interrupted flip counts for it.
+   */
+  public View aborted() {
+    Change cleanUp = new Change(Change.Phase.JOINED, ensembles.getLast());
+    return new View(version + 2, virtualNodes, ensembles, cleanUp);
+  }
+
   /** The same view, and all is forgotten that others own. */
   public View finished() {
     return new View(version, virtualNodes, ensembles);

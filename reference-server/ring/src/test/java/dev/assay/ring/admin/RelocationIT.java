@@ -3,14 +3,17 @@ package dev.assay.ring.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.router.Client;
+import dev.assay.ring.router.Router;
 import dev.assay.ring.router.RunningRing;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,9 +23,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +53,7 @@ final class RelocationIT {
 
   @BeforeEach
   void start() throws Exception {
-    ring = new RunningRing(folder, "a", "b");
+    ring = new RunningRing(folder, List.of("znode.container.checkIntervalMs=100"), "a", "b");
     added = ring.ensemble("c");
   }
 
@@ -144,6 +151,7 @@ final class RelocationIT {
       }
     }
     client.create(key + "/below", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    client.setACL(key + "/below", Ids.OPEN_ACL_UNSAFE, 0);
     client.create(key + "/below/it", bytes("x"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     client.create(key + "/mine", bytes("me"), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
   }
@@ -152,7 +160,7 @@ final class RelocationIT {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** All that a client sees, but for positions and times; connections may end meanwhile. */
+  /** All that a client sees; connections may end meanwhile. */
   private static SortedMap<String, String> state(Client client) throws Exception {
     while (true) {
       try {
@@ -167,12 +175,10 @@ final class RelocationIT {
           List<String> children = client.getChildren(path, false);
           state.put(
               path,
-              "%s v%d c%d %s %s"
+              "%s %s %s"
                   .formatted(
                       data == null ? null : new String(data, StandardCharsets.UTF_8),
-                      stat.getVersion(),
-                      stat.getCversion(),
-                      stat.getEphemeralOwner() == 0 ? "" : "ephemeral",
+                      stat,
                       client.getACL(path, null)));
           children.forEach(child -> left.add(path + "/" + child));
         }
@@ -293,5 +299,120 @@ final class RelocationIT {
                 }))
         .hasMessageContaining("c has left the ring");
     assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
+  }
+
+  private RingAdministration.Command command(String... users) {
+    return new RingAdministration.Command(
+        ring.firstServers(),
+        Stream.of(users).map(user -> OwnRequests.authenticate("digest", bytes(user))).toList(),
+        _ -> {});
+  }
+
+  private String movingKey() {
+    return KEYS.stream().filter(ring.view().joining(added)::moves).findFirst().orElseThrow();
+  }
+
+  private static long position(Ensemble ensemble) throws Exception {
+    try (Client direct = Client.to(ensemble.servers().getFirst())) {
+      direct.exists("/", false);
+      return direct.position();
+    }
+  }
+
+  @Test
+  void laterZxidsAreHigherContainersStayContainersAndOldVersionsCostNothing() throws Exception {
+    String key = movingKey();
+    Router router = ring.router();
+    Stat before;
+    try (Client client = Client.of(router)) {
+      client.create(key, null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
+      client.create(key + "/child", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      for (int round = 0; round < 5; round++) {
+        client.multi(Collections.nCopies(10_000, Op.setData(key, null, -1)));
+      }
+      before = client.exists(key, false);
+    }
+    long idle = position(added);
+    RingAdministration.join(added, command());
+    assertThat(position(added) - idle).isLessThan(40);
+    try (Client client = Client.of(router)) {
+      assertThat(client.exists(key, false)).isEqualTo(before);
+      assertThat(client.setData(key, null, 50_000).getMzxid()).isGreaterThan(before.getMzxid());
+      CountDownLatch reaped = new CountDownLatch(1);
+      client.exists(key, _ -> reaped.countDown());
+      client.delete(key + "/child", 0);
+      assertThat(reaped.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void aMoveThatLacksARightFreezesNothing() throws Exception {
+    String key = movingKey();
+    try (Client owner = Client.of(ring.router())) {
+      owner.addAuthInfo("digest", bytes("ann:a"));
+      fill(owner, key, 1);
+      for (int missing : List.of(Perms.READ, Perms.ADMIN, Perms.CREATE, Perms.DELETE)) {
+        List<ACL> acl = new ArrayList<>(Ids.CREATOR_ALL_ACL);
+        acl.add(new ACL(Perms.ALL - missing, Ids.ANYONE_ID_UNSAFE));
+        owner.setACL(key + "/below", acl, -1);
+        assertThatThrownBy(() -> RingAdministration.join(added, command()))
+            .hasMessageContainingAll(key + "/below", "--auth", "has changed nothing");
+        assertThat(ring.view().version()).isEqualTo(1);
+      }
+      SortedMap<String, String> before = state(owner);
+      RingAdministration.join(added, command("ann:a"));
+      assertThat(state(owner)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void anEnsembleOfAnOlderVersionIsRefusedBeforeTheFreeze() throws Exception {
+    Ensemble old = ring.ensemble("old", "featureLevel=3");
+    assertThatThrownBy(() -> RingAdministration.join(old, command()))
+        .hasMessageContainingAll("ensemble old", "upgrade", "has changed nothing");
+    assertThat(ring.view().version()).isEqualTo(1);
+  }
+
+  @Test
+  void aMoveCanBeAbortedUntilItHasFlipped() throws Exception {
+    try (Client holder = Client.of(ring.router())) {
+      for (String key : KEYS) {
+        fill(holder, key, 1);
+      }
+      SortedMap<String, String> before = state(holder);
+      assertThat(done(step -> step.startsWith("joined"), next -> next.joining(next.view(), added)))
+          .isFalse();
+      assertThat(keysAt(added)).isNotEmpty();
+      assertThat(RingAdministration.abort(command())).isEqualTo("aborted");
+      assertThat(keysAt(added)).isEmpty();
+      assertThat(state(holder)).isEqualTo(before);
+      assertThat(done(step -> step.startsWith("delete"), next -> next.joining(next.view(), added)))
+          .isFalse();
+      assertThatThrownBy(() -> RingAdministration.abort(command())).hasMessageContaining("flipped");
+      assertThat(RingAdministration.resume(command())).isTrue();
+      // The leaving ensemble has the fence of the flip already, but the view is not stored.
+      assertThat(done(step -> step.matches("left.* at a"), next -> next.view().leaving("c")))
+          .isFalse();
+      assertThat(RingAdministration.abort(command())).isEqualTo("aborted");
+      assertThat(state(holder)).isEqualTo(before);
+      assertOneOwner(List.of("a", "b", "c"));
+      for (String key : KEYS) {
+        assertThat(holder.setData(key, null, 1).getVersion()).isEqualTo(2);
+      }
+      assertThat(RingAdministration.abort(command())).isEqualTo("there was nothing to abort");
+    }
+  }
+
+  @Test
+  void aJoinCanBeAbortedWhenTheNewEnsembleIsDown() throws Exception {
+    String key = movingKey();
+    assertThat(done(step -> step.startsWith("clear"), next -> next.joining(next.view(), added)))
+        .isFalse();
+    ring.stopLast();
+    assertThat(RingAdministration.abort(command())).contains("aborted, but", "erase the data of c");
+    try (Client client = Client.of(ring.router())) {
+      assertThat(client.create(key, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+          .isEqualTo(key);
+    }
   }
 }

@@ -70,6 +70,11 @@ public final class Client extends ZooKeeper {
     return event.getType() + " " + event.getPath();
   }
 
+  /** The log position in the last reply. */
+  public long position() {
+    return cnxn.getLastZxid();
+  }
+
   /** How many events were not taken. */
   int eventsLeft() {
     return events.fired.size();

@@ -8,6 +8,7 @@ import dev.assay.server.runtime.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +19,19 @@ public final class RunningRing implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(30);
 
   private final Path folder;
+  private final List<String> settings;
   private final List<ServerProcess> servers = new ArrayList<>();
   private final List<Ensemble> ensembles = new ArrayList<>();
   private final List<Router> routers = new ArrayList<>();
 
   public RunningRing(Path folder, String... names) throws IOException {
+    this(folder, List.of(), names);
+  }
+
+  /** With more lines in the configuration of each server. */
+  public RunningRing(Path folder, List<String> settings, String... names) throws IOException {
     this.folder = folder;
+    this.settings = settings;
     for (String name : names) {
       ensembles.add(ensemble(name));
     }
@@ -31,16 +39,23 @@ public final class RunningRing implements AutoCloseable {
   }
 
   /** Starts one more, which no ring knows yet. */
-  public Ensemble ensemble(String name) throws IOException {
+  public Ensemble ensemble(String name, String... more) throws IOException {
     Path file = folder.resolve(name + ".cfg");
     Files.writeString(
         file, "dataDir=%s%nclientPort=0%ntickTime=300%n".formatted(folder.resolve(name)));
+    Files.write(file, settings, StandardOpenOption.APPEND);
+    Files.write(file, List.of(more), StandardOpenOption.APPEND);
     ServerProcess server = ServerProcess.start(ServerConfig.load(file));
     servers.add(server);
     if (server.awaitServing(DEADLINE).isEmpty()) {
       throw new IOException(name + " does not serve");
     }
     return new Ensemble(name, 1, List.of("127.0.0.1:" + server.clientPort()));
+  }
+
+  /** Stops the ensemble that was started last. */
+  public void stopLast() {
+    servers.removeLast().close();
   }
 
   public List<String> firstServers() {
@@ -61,7 +76,11 @@ public final class RunningRing implements AutoCloseable {
   }
 
   public Router router(int port) throws IOException {
-    Router router = Router.start(new RouterSettings("127.0.0.1", port, firstServers(), 100));
+    return router(new RouterSettings("127.0.0.1", port, firstServers(), 100));
+  }
+
+  Router router(RouterSettings own) throws IOException {
+    Router router = Router.start(own);
     routers.add(router);
     return router;
   }

@@ -92,7 +92,7 @@ final class UnorderedGuesses {
       case Request.SetData set -> new Request.SetData(set.path(), set.data(), ANY_VERSION);
       case Request.Check check -> new Request.Check(check.path(), ANY_VERSION);
       case Request.SetAcl set -> new Request.SetAcl(set.path(), set.acl(), ANY_VERSION);
-      case Request.Refused refused -> refused;
+      case Request.Import _, Request.Refused _ -> request;
     };
   }
 

@@ -28,6 +28,9 @@ public sealed interface ClientRequest {
       boolean readOnly,
       List<String> identities)
       implements ClientRequest {
+    /** Prefix of the client address that a router claims; not an identity yet. */
+    public static final String FORWARDED = "forwarded:";
+
     public Connect {
       identities = List.copyOf(identities);
     }

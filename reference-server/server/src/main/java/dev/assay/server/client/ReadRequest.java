@@ -26,6 +26,9 @@ public sealed interface ReadRequest {
 
   record GetAcl(String path) implements OfNode {}
 
+  /** The whole record of a node, which another ensemble of a ring can import. */
+  record Export(String path) implements OfNode {}
+
   /** The nodes that end with the session, and whose paths begin so. */
   record GetEphemerals(String prefix) implements ReadRequest {}
 

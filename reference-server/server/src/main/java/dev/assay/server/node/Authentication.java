@@ -22,6 +22,7 @@ class Authentication {
   private static final List<String> PROVING = List.of("digest", "x509", "key");
 
   private final Flags flags;
+  private final TrustedRouters routers;
   private final MessageDigest digest;
   private final List<String> schemes = new ArrayList<>(List.of("ip"));
 
@@ -31,6 +32,7 @@ class Authentication {
   /** Throws {@link IllegalArgumentException} when the flags ask for what is not offered. */
   Authentication(Flags flags) {
     this.flags = flags;
+    routers = new TrustedRouters(flags.texts(TrustedRouters.FLAG));
     String algorithm = flags.text("DigestAuthenticationProvider.digestAlg", "SHA1");
     try {
       digest = MessageDigest.getInstance(algorithm);
@@ -63,7 +65,7 @@ class Authentication {
 
   /** Who a client is that has proven nothing but what its connection says. */
   List<String> initial(List<String> byConnection) {
-    List<String> identities = new ArrayList<>(byConnection);
+    List<String> identities = new ArrayList<>(routers.resolve(byConnection));
     // A certificate may have an empty subject, which must not match an unset superuser.
     String superUser = flags.text("X509AuthenticationProvider.superUser", "");
     if (flags.text("skipACL", "no").equals("yes")
@@ -141,6 +143,10 @@ class Authentication {
       return acl.entries().isEmpty()
           ? new Request.Refused(Code.INVALID_ACL)
           : new Request.SetAcl(path, acl, version);
+    }
+    if (request instanceof Request.Import imported
+        && !imported.node().acl().entries().stream().allMatch(each -> valid(each.identity()))) {
+      return new Request.Refused(Code.INVALID_ACL);
     }
     if (!(request instanceof Request.Create create)) {
       return request;

@@ -25,6 +25,7 @@ public record Flags(List<String> values) {
           "enforce.auth.enabled",
           "enforce.auth.schemes",
           "sessionRequireClientSASLAuth",
+          TrustedRouters.FLAG,
           "authProvider");
 
   public static final Flags DEFAULT = of(_ -> "");

@@ -95,7 +95,7 @@ class Watches {
       if (stat == null) {
         deleted.add(path);
         tell(connection, WatchType.NODE_DELETED, path);
-      } else if (stat.mzxid() > request.position() || full()) {
+      } else if (machine.state().unseen(stat.mzxid(), request.position()) || full()) {
         tell(connection, WatchType.NODE_DATA_CHANGED, path);
       } else {
         table.addData(connection, path);
@@ -114,7 +114,7 @@ class Watches {
         if (deleted.add(path)) {
           tell(connection, WatchType.NODE_DELETED, path);
         }
-      } else if (stat.pzxid() > request.position() || full()) {
+      } else if (machine.state().unseen(stat.pzxid(), request.position()) || full()) {
         tell(connection, WatchType.NODE_CHILDREN_CHANGED, path);
       } else {
         table.addChildren(connection, path);

@@ -180,6 +180,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   /** With what its connection says of the client. */
   private ClientRequest known(ClientRequest.Connect connect) {
     List<String> identities = new ArrayList<>(Tls.identities(channel));
+    identities.addAll(connect.identities());
     if (channel.remoteAddress() instanceof InetSocketAddress address) {
       // Without the interface that an address of IPv6 may name.
       identities.add("ip:" + address.getAddress().getHostAddress().replaceAll("%.*", ""));

@@ -53,6 +53,7 @@ class Edit {
       case Request.SetData setData -> setData(setData);
       case Request.SetAcl setAcl -> setAcl(setAcl);
       case Request.Check check -> check(check);
+      case Request.Import(String path, Znode node) -> importNode(path, node);
       case Request.Refused(Code code) -> new Result.Failed(code);
     };
   }
@@ -108,19 +109,63 @@ class Edit {
       }
       path += tenDigits(nextNumber(path, parent));
     }
-    Code refusal = refusal(path, parent, request);
+    Code refusal = refusal(path, parent, request.data());
     if (refusal != Code.OK) {
       return new Result.Failed(refusal);
     }
     long owner = owner(request);
     Acl acl = request.acl().equals(parent.acl()) ? parent.acl() : request.acl();
-    Znode node = Znode.created(request.data(), acl, position, timeMillis, owner);
+    Znode node = Znode.created(request.data(), acl, zxid(), timeMillis, owner);
     tree = tree.created(path, node);
+    return created(path, node, parent, request.stat());
+  }
+
+  private Result created(String path, Znode node, Znode parent, boolean withStat) {
     count(path, node.length(), 1);
-    ownerChanged(owner, path, true);
-    changed(WatchType.NODE_CREATED, path, acl);
+    ownerChanged(node.ephemeralOwner(), path, true);
+    changed(WatchType.NODE_CREATED, path, node.acl());
     changed(WatchType.NODE_CHILDREN_CHANGED, ZnodePath.parent(path), parent.acl());
-    return new Result.Created(path, node.stat(), request.stat());
+    return new Result.Created(path, node.stat(), withStat);
+  }
+
+  private long zxid() {
+    return tree.imports().zxid(position);
+  }
+
+  /** Needs the rights of a create, and ADMIN on the root and on the ring's own node. */
+  private Result importNode(String path, Znode given) {
+    Znode ring = tree.find(ZnodePath.RING);
+    Znode root = tree.existing(ZnodePath.ROOT);
+    if (ring == null || !permitted(Acl.ADMIN, ring) || !permitted(Acl.ADMIN, root)) {
+      return new Result.Failed(Code.NO_AUTH);
+    }
+    if (!ZnodePath.valid(path) || !given.plausible() || tooLarge(given.data())) {
+      return new Result.Failed(Code.BAD_ARGUMENTS);
+    }
+    if (path.equals(ZnodePath.ROOT)) {
+      tree = tree.with(tree.imports().after(path, given, position));
+      return new Result.Checked();
+    }
+    boolean top = path.lastIndexOf('/') == 0;
+    Znode parent = tree.find(ZnodePath.parent(path));
+    if (parent == null) {
+      return new Result.Failed(Code.NO_NODE);
+    }
+    boolean allowed = permitted(Acl.CREATE, parent) && (top || tree.imports().covers(path));
+    Code refusal = allowed ? refusal(path, parent, given.data()) : Code.NO_AUTH;
+    if (refusal != Code.OK) {
+      return new Result.Failed(refusal);
+    }
+    Znode node = given.ownedBy(given.ephemeral() ? caller.session() : given.ephemeralOwner());
+    tree = tree.with(tree.imports().after(path, node, position));
+    // An imported parent has counted this creation already.
+    int children = parent.children() + 1;
+    Znode counting =
+        top
+            ? parent.withChildCreated(zxid())
+            : parent.withChildren(children, parent.pzxid(), Math.max(parent.creations(), children));
+    tree = tree.added(path, node, counting);
+    return created(path, node, parent, false);
   }
 
   private long owner(Request.Create request) {
@@ -142,7 +187,7 @@ class Edit {
     return parent.creations();
   }
 
-  private Code refusal(String path, Znode parent, Request.Create request) {
+  private Code refusal(String path, Znode parent, byte @Nullable [] data) {
     if (!ZnodePath.valid(path)) {
       return Code.BAD_ARGUMENTS;
     }
@@ -152,7 +197,7 @@ class Edit {
     if (parent.ephemeral()) {
       return Code.NO_CHILDREN_FOR_EPHEMERALS;
     }
-    return exceeds(path, length(request.data()), 1) ? Code.QUOTA_EXCEEDED : Code.OK;
+    return exceeds(path, length(data), 1) ? Code.QUOTA_EXCEEDED : Code.OK;
   }
 
   private boolean exceeds(String path, long bytes, int nodes) {
@@ -188,10 +233,10 @@ class Edit {
     return new Result.Deleted();
   }
 
-  /** Since the leader found it, it may have been used again. */
+  /** It may have been used since the leader found it, or its children may still be imported. */
   Result deleteContainer(String path) {
     Znode node = tree.find(path);
-    if (node == null || !node.over(timeMillis)) {
+    if (node == null || !node.over(timeMillis) || tree.imports().covers(path)) {
       return new Result.Failed(node == null ? Code.NO_NODE : Code.NOT_EMPTY);
     }
     remove(path);
@@ -212,7 +257,7 @@ class Edit {
     if (outdated(request, node)) {
       return new Result.Failed(Code.BAD_VERSION);
     }
-    Znode changed = node.withData(request.data(), position, timeMillis);
+    Znode changed = node.withData(request.data(), zxid(), Math.max(timeMillis, node.mtime()));
     tree = tree.replaced(request.path(), changed);
     count(request.path(), more, 0);
     changed(WatchType.NODE_DATA_CHANGED, request.path(), node.acl());
@@ -261,7 +306,7 @@ class Edit {
     if (node == null) {
       throw new IllegalStateException("no node " + path);
     }
-    tree = tree.deleted(path, position);
+    tree = tree.deleted(path, zxid());
     count(path, -node.length(), -1);
     ownerChanged(node.ephemeralOwner(), path, false);
     changed(WatchType.NODE_DELETED, path, node.acl());

@@ -48,6 +48,7 @@ public final class EnvelopeCodec {
   private static final int REFUSED = 10;
   private static final int DELETE_CONTAINER = 11;
   private static final int BEGIN_TERM = 12;
+  private static final int IMPORT = 16;
 
   private EnvelopeCodec() {}
 
@@ -91,6 +92,9 @@ public final class EnvelopeCodec {
   public static Code obstacle(Request.Single request, int level, boolean part) {
     if (request instanceof Request.Refused(Code code)) {
       return part && level >= SPEAKS_FULL ? Code.OK : code;
+    }
+    if (request instanceof Request.Import && level < State.IMPORT_LEVEL) {
+      return Code.UNIMPLEMENTED;
     }
     boolean more =
         switch (request) {
@@ -238,6 +242,7 @@ public final class EnvelopeCodec {
         set.acl().write(writer.int8(SET_ACL).string(set.path()));
         writer.int32(set.version());
       }
+      case Request.Import(String path, Znode node) -> node.write(writer.int8(IMPORT).string(path));
       case Request.Refused refused -> writer.int8(REFUSED).int32(refused.code().number());
       case Request.Check check -> writer.int8(CHECK).string(check.path()).int32(check.version());
     }
@@ -290,6 +295,7 @@ public final class EnvelopeCodec {
       }
       case CHECK -> new Request.Check(reader.string(), reader.int32());
       case SET_ACL -> new Request.SetAcl(reader.string(), Acl.read(reader), reader.int32());
+      case IMPORT -> new Request.Import(reader.string(), Znode.read(reader));
       case REFUSED -> new Request.Refused(code(reader.int32()));
       default -> throw new IllegalArgumentException("a request of the kind " + kind);
     };

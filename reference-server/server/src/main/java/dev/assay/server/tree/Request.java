@@ -33,6 +33,12 @@ public sealed interface Request {
   /** {@code version}: that of the ACL. No client can ask for it in a multi. */
   record SetAcl(String path, Acl acl, int version) implements Single {}
 
+  /**
+   * Creates a node with the stat that it had in another ensemble of a ring. An ephemeral node gets
+   * the caller's session. For the path {@code /} it only raises later zxids above the node's.
+   */
+  record Import(String path, Znode node) implements Single {}
+
   /** Succeeds when the node has this version. */
   record Check(String path, int version) implements Single {}
 

@@ -19,6 +19,7 @@ class SnapshotReader {
 
   private final Tree.Builder tree = new Tree.Builder();
   private String lastPath = "";
+  private Imports imports = Imports.NONE;
 
   /** All that was read but the nodes. */
   private State state = State.initial();
@@ -61,7 +62,7 @@ class SnapshotReader {
   }
 
   final State soFar() {
-    return state.with(tree.build(), state.sessions());
+    return state.with(tree.build().with(imports), state.sessions());
   }
 
   private TreePMap<Long, Session> sessions(int count) {
@@ -96,20 +97,10 @@ class SnapshotReader {
     } else {
       acl = path.equals(ZnodePath.CONFIG) ? Acl.READ_ONLY : Acl.OPEN;
     }
-    Znode node =
-        new Znode(
-            full ? reader.nullable() : reader.bytes(),
-            acl,
-            aversion,
-            reader.int64(),
-            reader.int64(),
-            reader.int64(),
-            reader.int64(),
-            reader.int64(),
-            reader.int32(),
-            reader.int64(),
-            reader.int64(),
-            0);
+    Znode node = Znode.read(reader, aversion, acl);
+    if (path.equals(ZnodePath.ROOT) && reader.remaining() > 0) {
+      imports = Imports.read(reader);
+    }
     reader.expectEnd();
     if (!ZnodePath.valid(path)
         || lastPath.compareTo(path) >= 0

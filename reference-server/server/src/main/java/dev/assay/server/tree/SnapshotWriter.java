@@ -26,6 +26,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
   private final Iterator<Session> sessions;
   private final Iterator<Map.Entry<String, Znode>> nodes;
   private final boolean full;
+  private final Imports imports;
   private final CRC32C checksum = new CRC32C();
   private final ByteWriter item = new ByteWriter();
   private final ByteWriter chunk = new ByteWriter();
@@ -39,6 +40,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
     sessions = state.sessions().values().iterator();
     nodes = state.tree().entries().iterator();
     full = state.full();
+    imports = state.tree().imports();
     rest = framed(header(state));
   }
 
@@ -115,17 +117,13 @@ final class SnapshotWriter implements Iterator<byte[]> {
   private ByteWriter node(String path, Znode node) {
     ByteWriter writer = begin().string(path);
     if (full) {
-      node.acl().write(writer.int32(node.aversion()));
+      node.write(writer);
+    } else {
+      node.writeAfterAcl(writer);
     }
-    return writer
-        .nullable(node.data())
-        .int64(node.czxid())
-        .int64(node.mzxid())
-        .int64(node.pzxid())
-        .int64(node.ctime())
-        .int64(node.mtime())
-        .int32(node.version())
-        .int64(node.creations())
-        .int64(node.ephemeralOwner());
+    if (path.equals(ZnodePath.ROOT)) {
+      imports.write(writer);
+    }
+    return writer;
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.server.tree;
 
 import dev.assay.server.broadcast.Lineage;
+import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.client.ReadRequest;
 import dev.assay.server.client.ReplySize;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,9 @@ public record State(
     Lineage lineage) {
   /** Up to here snapshots do not tell the levels apart. */
   static final int FIRST_LEVEL = 2;
+
+  /** From this level on, all nodes understand {@link Request.Import}. */
+  static final int IMPORT_LEVEL = 4;
 
   static State initial() {
     return new State(Tree.initial(), TreePMap.empty(), 1, 0, FIRST_LEVEL, Lineage.NONE);
@@ -84,6 +88,7 @@ public record State(
         long cost = Tree.cost(create.path(), create.data(), create.acl());
         yield Math.max(0, cost - (present == null ? 0 : Tree.cost(create.path(), present)));
       }
+      case Request.Import(String path, Znode node) -> Tree.cost(path, node);
       case Request.SetData set when tree.find(set.path()) instanceof Znode node ->
           Math.max(0, Tree.cost(set.path(), set.data(), node.acl()) - Tree.cost(set.path(), node));
       case Request.SetAcl set when tree.find(set.path()) instanceof Znode node ->
@@ -101,6 +106,16 @@ public record State(
   public @Nullable Stat stat(String path) {
     Znode node = tree.find(path);
     return node == null ? null : node.stat();
+  }
+
+  /** What the zxids in a stat have been raised by, relative to log positions. */
+  public long zxidOffset() {
+    return tree.imports().offset();
+  }
+
+  /** Whether a client that has seen a log position may have missed the change with this zxid. */
+  public boolean unseen(long zxid, long position) {
+    return position < tree.imports().position() || zxid - zxidOffset() > position;
   }
 
   /** The data of a node; null when there are none. */
@@ -198,10 +213,22 @@ public record State(
       case ReadRequest.GetData _ -> new Result.Data(node.data(), node.stat());
       case ReadRequest.GetChildren _ ->
           new Result.Children(tree.children(request.path()), node.stat());
+      case ReadRequest.Export(String path) -> export(path, node, caller);
       case ReadRequest.CountBelow(String path) -> new Result.Count(tree.below(path).size());
       case ReadRequest.GetAcl _ ->
           new Result.AclRead(
               caller.may(Acl.ADMIN, node) ? node.acl() : node.acl().masked(), node.stat());
     };
+  }
+
+  /** Reveals no digest that {@code getACL} would mask, and none of the ring's own nodes. */
+  private static Result export(String path, Znode node, Caller caller) {
+    if (path.startsWith(ZnodePath.SYSTEM + "/")
+        || !(caller.may(Acl.ADMIN, node) || node.acl().masked().equals(node.acl()))) {
+      return new Result.Failed(Code.NO_AUTH);
+    }
+    ByteWriter record = new ByteWriter();
+    node.write(record);
+    return new Result.Data(record.toBytes(), node.stat());
   }
 }

@@ -16,7 +16,7 @@ final class StateCheck {
 
   StateCheck(State state, long position) {
     this.state = state;
-    this.position = position;
+    this.position = state.tree().imports().zxid(position);
   }
 
   List<String> inconsistencies() {
@@ -62,7 +62,9 @@ final class StateCheck {
         path,
         " was changed before it was created, or later than now");
     require(
-        node.ctime() <= node.mtime() && node.mtime() <= state.lastTimeMillis(),
+        node.ctime() <= node.mtime()
+            // An imported node has the times of another ensemble's clock.
+            && (node.mtime() <= state.lastTimeMillis() || state.tree().imports().position() > 0),
         path,
         " has times that run back");
     require(

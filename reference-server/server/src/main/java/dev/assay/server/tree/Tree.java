@@ -20,7 +20,7 @@ import org.pcollections.TreePSet;
  * @param passing the containers and TTL nodes
  * @param footprint the sum of the {@link #cost} of all nodes
  */
-record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint) {
+record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint, Imports imports) {
   private static final int NODE_BYTES = 160;
   private static final int ACL_ENTRY_BYTES = 80;
 
@@ -73,12 +73,20 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footp
 
   /** Adds a node whose parent exists. */
   Tree created(String path, Znode node) {
-    String above = ZnodePath.parent(path);
-    Znode parent = existing(above).withChildCreated(node.czxid());
+    return added(path, node, existing(ZnodePath.parent(path)).withChildCreated(node.czxid()));
+  }
+
+  /** Adds a node, and replaces its parent by one that counts it. */
+  Tree added(String path, Znode node, Znode parent) {
     return new Tree(
-        nodes.plus(above, pack(parent)).plus(path, pack(node)),
+        nodes.plus(ZnodePath.parent(path), pack(parent)).plus(path, pack(node)),
         node.passing() ? passing.plus(path) : passing,
-        footprint + cost(path, node));
+        footprint + cost(path, node),
+        imports);
+  }
+
+  Tree with(Imports changed) {
+    return new Tree(nodes, passing, footprint, changed);
   }
 
   /** Takes away a node without children. */
@@ -89,12 +97,12 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footp
     return new Tree(
         nodes.minus(path).plus(above, pack(parent)),
         node.passing() ? passing.minus(path) : passing,
-        footprint - cost(path, node));
+        footprint - cost(path, node), imports.afterDeleting(path));
   }
 
   Tree replaced(String path, Znode node) {
     long before = find(path) instanceof Znode old ? cost(path, old) : 0;
-    return new Tree(nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before);
+    return new Tree(nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
   }
 
   /** The names of a node's children, in order. What lies deeper is jumped over. */
@@ -160,7 +168,7 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footp
         }
         nodes.put(path, parent.withChildren(count[0], parent.pzxid(), parent.creations()));
       });
-      return new Tree(TreePMap.fromSortedMap(nodes), passing, footprint);
+      return new Tree(TreePMap.fromSortedMap(nodes), passing, footprint, Imports.NONE);
     }
   }
 }

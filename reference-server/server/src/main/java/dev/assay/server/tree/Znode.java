@@ -1,5 +1,7 @@
 package dev.assay.server.tree;
 
+import dev.assay.server.bytes.ByteReader;
+import dev.assay.server.bytes.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     ZooKeeper {@link #CONTAINER}, or {@link #TTL} with the time in milliseconds
  * @param children how many it has; their names are in the paths of the {@link Tree}
  */
-record Znode(
+public record Znode(
     byte @Nullable [] data,
     Acl acl,
     int aversion,
@@ -34,6 +36,57 @@ record Znode(
   /** A node without children; its own position is its {@code pzxid}, as in ZooKeeper. */
   static Znode created(byte @Nullable [] data, Acl acl, long at, long millis, long owner) {
     return new Znode(data, acl, 0, at, at, at, millis, millis, 0, 0, owner, 0);
+  }
+
+  /** Reads what {@link #write} wrote; the node has no children yet. */
+  public static Znode read(ByteReader reader) {
+    int aversion = reader.int32();
+    return read(reader, aversion, Acl.read(reader));
+  }
+
+  /** Reads the fields after the ACL. */
+  static Znode read(ByteReader reader, int aversion, Acl acl) {
+    return new Znode(
+        reader.nullable(),
+        acl,
+        aversion,
+        reader.int64(),
+        reader.int64(),
+        reader.int64(),
+        reader.int64(),
+        reader.int64(),
+        reader.int32(),
+        reader.int64(),
+        reader.int64(),
+        0);
+  }
+
+  /** Writes the record that snapshots, exports and imports share. */
+  public void write(ByteWriter writer) {
+    acl.write(writer.int32(aversion));
+    writeAfterAcl(writer);
+  }
+
+  void writeAfterAcl(ByteWriter writer) {
+    writer.nullable(data).int64(czxid).int64(mzxid).int64(pzxid).int64(ctime).int64(mtime);
+    writer.int32(version).int64(creations).int64(ephemeralOwner);
+  }
+
+  /** Whether an ensemble can have produced these numbers. */
+  boolean plausible() {
+    return 0 <= czxid
+        && czxid <= Math.min(mzxid, pzxid)
+        && Math.max(mzxid, pzxid) < Imports.ZXID_LIMIT
+        && 0 <= ctime
+        && ctime <= mtime
+        && 0 <= creations
+        && creations <= Edit.MAX_SEQUENCE << 20
+        && (!passing() || ephemeralOwner == CONTAINER || (ephemeralOwner & TTL) == TTL);
+  }
+
+  Znode ownedBy(long owner) {
+    return new Znode(
+        data, acl, aversion, czxid, mzxid, pzxid, ctime, mtime, version, creations, owner, 0);
   }
 
   /** The same node, with all that can change. */
@@ -88,7 +141,7 @@ record Znode(
   }
 
   /** Whether it ends with a session. */
-  boolean ephemeral() {
+  public boolean ephemeral() {
     return ephemeralOwner > 0;
   }
 

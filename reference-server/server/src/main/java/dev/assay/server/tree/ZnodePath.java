@@ -4,6 +4,7 @@ package dev.assay.server.tree;
 public final class ZnodePath {
   static final String ROOT = "/";
   static final String SYSTEM = "/zookeeper";
+  static final String RING = "/zookeeper/ring";
   static final String QUOTA = "/zookeeper/quota";
   static final String CONFIG = "/zookeeper/config";
 

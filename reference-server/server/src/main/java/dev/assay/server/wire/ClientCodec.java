@@ -22,6 +22,9 @@ public final class ClientCodec {
   /** The largest frame, unless {@code jute.maxbuffer} says otherwise. */
   public static final int MAX_FRAME_BYTES = 0xfffff + 1024;
 
+  /** A router appends this and its client's address to a connect request; others ignore both. */
+  public static final int FORWARDED_MARK = 0x666f723a;
+
   private static final int MAX_OUTSTANDING = 256;
   private static final int MAX_OUTSTANDING_BYTES = 4 << 20;
 
@@ -118,8 +121,13 @@ public final class ClientCodec {
     // Clients up to ZooKeeper 3.3 do not know the flag, and do not expect it in the answer.
     readOnlyKnown = in.remaining() > 0;
     connectSeen = true;
+    boolean readOnly = readOnlyKnown && in.int8() != 0;
+    List<String> forwarded =
+        in.remaining() > Integer.BYTES && in.int32() == FORWARDED_MARK
+            ? List.of(ClientRequest.Connect.FORWARDED + in.string())
+            : List.of();
     return new ClientRequest.Connect(
-        lastZxidSeen, timeoutMillis, session, password, readOnlyKnown && in.int8() != 0, List.of());
+        lastZxidSeen, timeoutMillis, session, password, readOnly, forwarded);
   }
 
   private Decoded request(ByteReader in, int bytes) {

@@ -27,6 +27,7 @@ final class MultiCodec {
           OpCode.CREATE_TTL,
           OpCode.DELETE,
           OpCode.SET_DATA,
+          OpCode.IMPORT,
           OpCode.CHECK);
 
   private MultiCodec() {}

@@ -31,6 +31,9 @@ enum OpCode {
   ADD_WATCH(106, "ADDW"),
   WHO_AM_I(107, "HOMI"),
   CLOSE_SESSION(-11, "CLOS"),
+  /** Not in ZooKeeper: the two sides of a move in a ring. */
+  EXPORT(1001, "EXPO"),
+  IMPORT(1002, "IMPO"),
   /** Whatever is not offered, known to ZooKeeper or not. Also ZooKeeper's mark of an error. */
   OTHER(-1, "NA");
 

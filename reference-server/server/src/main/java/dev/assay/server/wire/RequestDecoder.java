@@ -7,6 +7,7 @@ import dev.assay.server.tree.Acl;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.CreateMode;
 import dev.assay.server.tree.Request;
+import dev.assay.server.tree.Znode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ final class RequestDecoder {
         }
         case EXISTS, GET_DATA, GET_ACL, GET_CHILDREN, GET_CHILDREN2, GET_ALL_CHILDREN_NUMBER ->
             new ClientRequest.Read(xid, read(code, in));
+        case EXPORT -> new ClientRequest.Read(xid, new ReadRequest.Export(text(in)));
         case SYNC -> new ClientRequest.Sync(xid, path(nullableText(in)));
         case CLOSE_SESSION -> new ClientRequest.Close(xid);
         case PING -> new ClientRequest.Ping();
@@ -46,8 +48,9 @@ final class RequestDecoder {
         case SET_WATCHES, SET_WATCHES2, ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES ->
             WatchDecoder.decode(xid, code, in);
         case RECONFIG -> new ClientRequest.Rejected(xid, Code.RECONFIG_DISABLED);
-        // A check is only understood inside a multi.
-        case CHECK, SASL, OTHER -> new ClientRequest.Rejected(xid, Code.UNIMPLEMENTED, true);
+        // A check and an import are only understood inside a multi.
+        case CHECK, IMPORT, SASL, OTHER ->
+            new ClientRequest.Rejected(xid, Code.UNIMPLEMENTED, true);
       };
     } catch (RejectedException e) {
       return new ClientRequest.Rejected(xid, e.code());
@@ -57,6 +60,10 @@ final class RequestDecoder {
   /** One change, alone or inside a multi. */
   static Request.Single single(OpCode code, ByteReader in) throws RejectedException {
     String path = nullableText(in);
+    if (code == OpCode.IMPORT) {
+      Znode node = Znode.read(in);
+      return new Request.Import(path(path), node);
+    }
     boolean bare = code == OpCode.DELETE || code == OpCode.CHECK;
     byte[] data = bare || code == OpCode.SET_ACL ? null : in.nullable();
     Acl acl = bare || code == OpCode.SET_DATA ? Acl.OPEN : acl(in);

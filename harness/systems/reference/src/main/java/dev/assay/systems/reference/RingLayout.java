@@ -25,6 +25,10 @@ record RingLayout(int ensembles) {
   static final long ROUTER_MILLIS = 7_000;
 
   private static final String MAIN = "dev.assay.ring.node.RingNode";
+
+  /** The superuser as which that main class moves keys: its {@code TestedRing.SUPER_DIGEST}. */
+  private static final String MOVER = "mover:EAzn7POKsOzGYH1g5CxEFI+sN4I=";
+
   private static final String ROUTERS = "routers";
   private static final List<String> PORTS =
       List.of(ReferenceSystem.QUORUM, ReferenceSystem.ELECTION, ROUTERS);
@@ -48,6 +52,7 @@ record RingLayout(int ensembles) {
       NodePlan server = server(node, number);
       Map<String, String> keys = ReferenceSystem.configuration(server);
       keys.remove(ENSEMBLES);
+      keys.putIfAbsent("DigestAuthenticationProvider.superDigest", MOVER);
       // All lie on the node's one disk; the first where damage looks for files.
       keys.put(
           "dataDir", node.folder().resolve(number == 1 ? "data" : "data/e" + number).toString());

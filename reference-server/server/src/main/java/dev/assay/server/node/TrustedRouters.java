@@ -1,0 +1,38 @@
+package dev.assay.server.node;
+
+import dev.assay.server.client.ClientRequest.Connect;
+import dev.assay.server.tree.Acl;
+import java.util.List;
+
+/** The addresses from which a ring's router may assert the address of its client. */
+final class TrustedRouters {
+  static final String FLAG = "ring.trustedRouters";
+
+  private final Acl trusted;
+
+  /** Throws {@link IllegalArgumentException} for an entry that is no address and no range. */
+  TrustedRouters(List<String> ranges) {
+    for (String range : ranges) {
+      if (Acl.addressBits(range).isEmpty()) {
+        throw new IllegalArgumentException(
+            FLAG + " has '" + range + "': list addresses or ranges, as in 10.0.0.5,10.0.1.0/24");
+      }
+    }
+    trusted = new Acl(ranges.stream().map(each -> new Acl.Entry(Acl.READ, "ip:" + each)).toList());
+  }
+
+  /**
+   * The identities of the client behind a connection. A router's own never pass to its client, and
+   * the address that an untrusted router claims is replaced by one that no ACL matches.
+   */
+  List<String> resolve(List<String> byConnection) {
+    for (String each : byConnection) {
+      if (each.startsWith(Connect.FORWARDED)) {
+        String address = each.substring(Connect.FORWARDED.length());
+        boolean valid = !address.contains("/") && !Acl.addressBits(address).isEmpty();
+        return List.of("ip:" + (valid && trusted.allows(Acl.READ, byConnection) ? address : "?"));
+      }
+    }
+    return byConnection;
+  }
+}
