@@ -89,8 +89,8 @@ final class EnsembleClient {
   RingException failed(String what, int error) {
     String hint =
         error == Code.NO_AUTH.number()
-            ? ": an ACL forbids it, so say --auth with a super user"
-            : "";
+            ? ": an ACL forbids it, so pass --auth with a superuser"
+            : error == Code.BAD_ARGUMENTS.number() ? ": its tree may be full" : "";
     return new RingException(
         "ensemble %s cannot %s: error %d%s".formatted(ensemble, what, error, hint));
   }

@@ -80,7 +80,10 @@ public final class RootAcl {
   private static byte[] dryRun(byte[] frame, Asked.Part part) {
     ByteReader in = new ByteReader(Arrays.copyOfRange(frame, part.from(), frame.length));
     Changes changes = new Changes();
-    ByteWriter out = changes.part(part.operation(), Frames.text(in));
+    String path = Frames.text(in);
+    // A node that always exists, so that a full ensemble does not refuse the dry run.
+    ByteWriter out =
+        changes.part(part.operation(), part.operation().creates() ? "/zookeeper" : path);
     if (part.operation().creates()) {
       in.nullable();
       int entries = Frames.count(in);

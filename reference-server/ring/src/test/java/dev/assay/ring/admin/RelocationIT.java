@@ -11,6 +11,7 @@ import dev.assay.ring.router.RunningRing;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -413,6 +414,36 @@ final class RelocationIT {
     try (Client client = Client.of(ring.router())) {
       assertThat(client.create(key, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
           .isEqualTo(key);
+    }
+  }
+
+  @Test
+  void aFullEnsembleAdmitsSessionsAndGivesKeysAway() throws Exception {
+    Path own = Files.createDirectory(folder.resolve("full"));
+    try (RunningRing full = new RunningRing(own, List.of("treeSizeLimitInKb=1024"), "a")) {
+      Router router = full.router();
+      try (Client client = Client.of(router)) {
+        int[] count = {0};
+        for (int size : List.of(50_000, 2_000, 0)) {
+          assertThatThrownBy(
+                  () -> {
+                    while (count[0] < 1_000) {
+                      client.create(
+                          "/k" + count[0]++,
+                          new byte[size],
+                          Ids.OPEN_ACL_UNSAFE,
+                          CreateMode.PERSISTENT);
+                    }
+                  })
+              .isInstanceOf(KeeperException.BadArgumentsException.class);
+        }
+        try (Client late = Client.of(router)) {
+          assertThat(late.exists("/k0", false)).isNotNull();
+          RingAdministration.join(
+              added, new RingAdministration.Command(full.firstServers(), List.of(), _ -> {}));
+        }
+      }
+      assertThat(keysAt(added)).isNotEmpty();
     }
   }
 }

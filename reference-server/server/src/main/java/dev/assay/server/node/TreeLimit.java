@@ -18,6 +18,8 @@ final class TreeLimit {
   /** A request adds at most so many times its own size: the smallest node costs that much. */
   private static final int MOST_GROWTH = 8;
 
+  private static final String RING = "/zookeeper/ring/";
+
   private final Env env;
   private final long most;
 
@@ -42,7 +44,8 @@ final class TreeLimit {
       Envelope envelope = EnvelopeCodec.decode(draft);
       List<Request.Single> parts = parts(envelope.request());
       growth = Math.max(0, parts.stream().mapToLong(state::growth).sum());
-      if (growth > 0 && growth > room) {
+      if (growth > 0
+          && growth > room + (parts.stream().allMatch(TreeLimit::ofRing) ? most / 16 : 0)) {
         result = refusal(envelope, parts, state);
         growth = 0;
         if (!full) {
@@ -55,6 +58,17 @@ final class TreeLimit {
     ordered.add(growth);
     orderedBytes += growth;
     return result;
+  }
+
+  /** A ring's own nodes have a reserve: a full ensemble must admit sessions and give keys away. */
+  private static boolean ofRing(Request.Single part) {
+    return switch (part) {
+      case Request.Create create ->
+          create.path().startsWith(RING) || create.path().equals("/zookeeper");
+      case Request.SetData set -> set.path().startsWith(RING);
+      case Request.Import _, Request.SetAcl _ -> false;
+      default -> true;
+    };
   }
 
   private static List<Request.Single> parts(Request request) {

@@ -20,7 +20,8 @@ import org.pcollections.TreePSet;
  * @param passing the containers and TTL nodes
  * @param footprint the sum of the {@link #cost} of all nodes
  */
-record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint, Imports imports) {
+record Tree(
+    TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint, Imports imports) {
   private static final int NODE_BYTES = 160;
   private static final int ACL_ENTRY_BYTES = 80;
 
@@ -97,12 +98,14 @@ record Tree(TreePMap<String, Object> nodes, TreePSet<String> passing, long footp
     return new Tree(
         nodes.minus(path).plus(above, pack(parent)),
         node.passing() ? passing.minus(path) : passing,
-        footprint - cost(path, node), imports.afterDeleting(path));
+        footprint - cost(path, node),
+        imports.afterDeleting(path));
   }
 
   Tree replaced(String path, Znode node) {
     long before = find(path) instanceof Znode old ? cost(path, old) : 0;
-    return new Tree(nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
+    return new Tree(
+        nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
   }
 
   /** The names of a node's children, in order. What lies deeper is jumped over. */

@@ -141,7 +141,8 @@ final class SnapshotTest {
         .withMessageContaining("no parent");
     State bare =
         new State(
-            new Tree(TreePMap.<String, Object>singleton("/", plain), TreePSet.empty(), 0),
+            new Tree(
+                TreePMap.<String, Object>singleton("/", plain), TreePSet.empty(), 0, Imports.NONE),
             state.sessions(),
             state.nextSession(),
             0,

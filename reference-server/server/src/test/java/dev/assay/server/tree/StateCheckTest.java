@@ -49,7 +49,8 @@ final class StateCheckTest {
         new Tree(
             state.tree().nodes().minus(path),
             state.tree().passing(),
-            state.tree().footprint() - Tree.cost(path, state.tree().existing(path))),
+            state.tree().footprint() - Tree.cost(path, state.tree().existing(path)),
+            Imports.NONE),
         state.sessions());
   }
 
