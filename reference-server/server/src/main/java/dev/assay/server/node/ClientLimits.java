@@ -18,6 +18,11 @@ public record ClientLimits(
     this(connections, pendingPerConnection, watchBytes, 64 << 20, Long.MAX_VALUE);
   }
 
+  /** Sessions outlive their connections, so they need a bound of their own. */
+  long sessions() {
+    return Math.max(10_000, treeBytes / 2_048);
+  }
+
   public ClientLimits {
     if (connections < 1 || pendingPerConnection < 1 || watchBytes < 1) {
       throw new IllegalArgumentException(

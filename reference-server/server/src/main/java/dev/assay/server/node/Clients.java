@@ -198,7 +198,9 @@ class Clients {
   private void connect(long id, ClientRequest request) {
     if (!active
         || !(request instanceof ClientRequest.Connect connect)
-        || table.size() >= settings.limits().connections()) {
+        || table.size() >= settings.limits().connections()
+        || (connect.session() == 0
+            && machine.state().sessions().size() >= settings.limits().sessions())) {
       env.closeClient(id);
     } else if (hasSeenMore(connect)) {
       env.trace("refused-behind", connect.lastPositionSeen());

@@ -4,6 +4,9 @@ import static dev.assay.server.node.NodeFixture.words;
 import static dev.assay.server.node.NodeFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.server.client.ClientReply;
+import dev.assay.server.client.ClientRequest;
+import dev.assay.server.env.Event;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.CreateMode;
 import dev.assay.server.tree.Envelope;
@@ -53,6 +56,20 @@ class TreeLimitTest {
     assertThat(answer(set("/a", 10_000))).isEqualTo("OK");
     assertThat(answer(new Request.Delete("/a", -1))).isEqualTo("OK");
     assertThat(answer(create("/d"))).isEqualTo("OK");
+  }
+
+  @Test
+  void sessionsWithoutAConnectionAreBoundedAndCanStillBeResumed() {
+    ClientReply.Connected early = fixture.open(2);
+    for (long id = 3; id <= 10_000; id++) {
+      var _ = fixture.open(id);
+      fixture.node.on(new Event.ClientGone(id));
+    }
+    fixture.send(10_001, new ClientRequest.Connect(0, 4000, 0, new byte[16]));
+    assertThat(fixture.env.closed).containsExactly(10_001L);
+    fixture.attach(10_002, early);
+    fixture.broadcast.deliverAll();
+    assertThat(words(fixture.take(10_002))).containsExactly("connected");
   }
 
   @Test
