@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 class ReplyMemory {
   /** What the objects around a response take. */
-  private static final int OVERHEAD = 256;
+  private static final long OVERHEAD = 256;
 
   private final Env env;
   private final long budget;
@@ -176,6 +176,7 @@ class ReplyMemory {
     return accounts.computeIfAbsent(connection.id, _ -> new Account(connection));
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only the very same array takes no more memory.
   private @Nullable Shared find(ReplySize size) {
     for (Shared each : shared.getOrDefault(size.position(), List.of())) {
       if (each.data == size.data()) {
