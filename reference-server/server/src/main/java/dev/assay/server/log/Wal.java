@@ -122,22 +122,19 @@ class Wal {
   }
 
   void append(LogRecord record) {
-    append(new Appended(record, null));
+    appendWithNext(record);
+    write();
   }
 
   void append(LogEntry entry, KeptEntry kept) {
     behind += kept.size();
-    append(new Appended(new LogRecord.Entry(entry.zxid(), entry.payload()), kept));
+    buffer(new Appended(new LogRecord.Entry(entry.zxid(), entry.payload()), kept));
+    write();
   }
 
   /** Appends a record that shares the write of the next one, which must follow at once. */
   void appendWithNext(LogRecord record) {
     buffer(new Appended(record, null));
-  }
-
-  private void append(Appended next) {
-    buffer(next);
-    write();
   }
 
   private void buffer(Appended next) {
