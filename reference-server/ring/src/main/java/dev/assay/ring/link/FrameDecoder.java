@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private final int maxBytes;
   private final ArrayDeque<ByteBuf> unread = new ArrayDeque<>();
-  private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+  private final byte[] length = new byte[Integer.BYTES];
   private IntPredicate admits = _ -> true;
   private @Nullable ChannelHandlerContext context;
-  private @Nullable ByteBuffer frame;
+  private byte @Nullable [] frame;
+
+  /** How much has arrived of the frame, or else of its length. */
+  private int filled;
+
   private int limit;
   private boolean reading = true;
   private boolean stopped;
@@ -40,7 +44,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   }
 
   int receiving() {
-    return frame == null ? 0 : frame.capacity();
+    return frame == null ? 0 : frame.length;
   }
 
   /** Whether another frame may begin. None is delivered during this call. */
@@ -83,42 +87,45 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private void decode(ChannelHandlerContext added) {
     stopped = false;
     while (added.channel().isOpen() && (frame != null || fill(length))) {
-      ByteBuffer next = frame != null ? frame : admitted();
-      frame = next;
-      stopped = next == null;
+      if (frame == null) {
+        frame = admitted();
+        stopped = frame == null;
+        filled = stopped ? filled : 0;
+      }
+      byte[] next = frame;
       if (next == null || !fill(next)) {
         break;
       }
       frame = null;
-      length.clear();
+      filled = 0;
       limit = maxBytes;
-      added.fireChannelRead(next.array());
+      added.fireChannelRead(next);
     }
     if (added.channel().config().isAutoRead() == stopped) {
       added.channel().config().setAutoRead(!stopped);
     }
   }
 
-  private @Nullable ByteBuffer admitted() {
-    int bytes = length.getInt(0);
+  private byte @Nullable [] admitted() {
+    int bytes = ByteBuffer.wrap(length).getInt();
     if (bytes < 0 || bytes > limit) {
       throw new CorruptedFrameException(
           "a frame of %d bytes, but at most %d are allowed".formatted(bytes, limit));
     }
-    return reading && admits.test(bytes) ? ByteBuffer.allocate(bytes) : null;
+    return reading && admits.test(bytes) ? new byte[bytes] : null;
   }
 
   /** Returns whether the target is full. */
-  private boolean fill(ByteBuffer target) {
-    while (target.hasRemaining() && !unread.isEmpty()) {
+  private boolean fill(byte[] target) {
+    while (filled < target.length && !unread.isEmpty()) {
       ByteBuf source = unread.element();
-      int bytes = Math.min(target.remaining(), source.readableBytes());
-      source.readBytes(target.array(), target.position(), bytes);
-      target.position(target.position() + bytes);
+      int bytes = Math.min(target.length - filled, source.readableBytes());
+      source.readBytes(target, filled, bytes);
+      filled += bytes;
       if (!source.isReadable()) {
         unread.remove().release();
       }
     }
-    return !target.hasRemaining();
+    return filled == target.length;
   }
 }

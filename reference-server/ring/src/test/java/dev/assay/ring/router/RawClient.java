@@ -42,11 +42,15 @@ final class RawClient implements AutoCloseable {
     for (Record each : records) {
       each.serialize(BinaryOutputArchive.getArchive(bytes), "");
     }
-    write(ByteBuffer.allocate(4 + bytes.size()).putInt(bytes.size()).put(bytes.toByteArray()));
+    write(
+        ByteBuffer.allocate(4 + bytes.size())
+            .putInt(bytes.size())
+            .put(bytes.toByteArray())
+            .array());
   }
 
-  void write(ByteBuffer bytes) throws IOException {
-    socket.getOutputStream().write(bytes.array());
+  void write(byte[] bytes) throws IOException {
+    socket.getOutputStream().write(bytes);
   }
 
   private BinaryInputArchive frame() throws IOException {

@@ -136,7 +136,8 @@ final class RightsIT {
             new Id("ip", "127.0.0.2/31"));
     List<ACL> acl = new ArrayList<>();
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
-      acl.add(new ACL(random.nextInt(32) | random.nextInt(32), any(ids)));
+      int permissions = random.nextInt(32);
+      acl.add(new ACL(permissions | random.nextInt(32), any(ids)));
     }
     return acl;
   }
@@ -196,27 +197,25 @@ final class RightsIT {
   }
 
   private static Object body(Step step, RawClient.Reply reply) throws IOException {
-    switch (step.operation) {
+    return switch (step.operation) {
       case OpCode.getChildren -> {
         GetChildrenResponse children = new GetChildrenResponse();
         children.deserialize(reply.body(), "");
-        return children.getChildren();
+        yield children.getChildren();
       }
       case OpCode.getACL -> {
         GetACLResponse acl = new GetACLResponse();
         acl.deserialize(reply.body(), "");
-        return acl.getAcl();
+        yield acl.getAcl();
       }
       case OpCode.multi -> {
         MultiResponse results = new MultiResponse();
         results.deserialize(reply.body(), "");
-        return results.getResultList().stream()
+        yield results.getResultList().stream()
             .map(each -> each instanceof OpResult.ErrorResult error ? error.getErr() : 1)
             .toList();
       }
-      default -> {
-        return "";
-      }
-    }
+      default -> "";
+    };
   }
 }

@@ -65,7 +65,7 @@ final class RouterMemoryIT {
       for (int read = 0; read < 40; read++) {
         reader.send(OpCode.getData, new GetDataRequest(key, false));
       }
-      client(router).write(ByteBuffer.allocate(8).putInt(LARGE.length));
+      client(router).write(ByteBuffer.allocate(8).putInt(LARGE.length).array());
     }
     RawClient healthy = opened.getFirst();
     long most = 0;
