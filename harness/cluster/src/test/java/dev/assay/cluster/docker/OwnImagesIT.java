@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
@@ -129,6 +131,24 @@ final class OwnImagesIT {
   private DockerCluster open(String older) throws IOException, InterruptedException {
     return DockerCluster.open(
         new Versioned(older), 1, folder.resolve("run"), Map.of(), Set.of(ActionKind.UPGRADE));
+  }
+
+  @Test
+  void aCutBetweenNodesThatNeverTalkIsNotProvenByTheProbesOfAnEarlierOne() throws Exception {
+    try (DockerCluster cluster =
+        DockerCluster.open(
+            new Versioned(OLDER), 2, folder.resolve("run"), Map.of(), Set.of(ActionKind.CUT))) {
+      assumeTrue(cluster.supportedActions().contains(ActionKind.CUT), "needs packet rules");
+      assertThat(OwnImagesIT.<String>await(cluster::start)).isEmpty();
+      List<Link> links = List.of(new Link("n1", "n2"), new Link("n2", "n1"));
+      for (int id = 0; id < 2; id++) {
+        FaultAction cut = new FaultAction(id, ActionKind.CUT, List.of("n1"), links, Map.of());
+        Evidence evidence = await(done -> cluster.inject(cut, done));
+        assertThat(evidence.proven()).as(evidence.proof()).isFalse();
+        assertThat(evidence.details()).containsEntry(Events.IDLE, Events.IDLE_ALL);
+        assertThat(OwnImagesIT.<Evidence>await(done -> cluster.heal(cut, done)).proven()).isTrue();
+      }
+    }
   }
 
   @Test
