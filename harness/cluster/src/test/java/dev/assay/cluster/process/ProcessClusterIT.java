@@ -244,7 +244,13 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void clientsAreCutOffAndComeBack() {
+  void clientsAreCutOffAndComeBack() throws IOException {
+    String[] address = cluster.address("n1").split(":", 2);
+    try (Socket client =
+        new Socket(InetAddress.ofLiteral(address[0]), Integer.parseInt(address[1]))) {
+      client.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+      assertThat(client.getInputStream().read()).isPositive();
+    }
     FaultAction cut =
         links(0, "cut", new Link(FaultAction.CLIENTS, "n1"), new Link("n1", FaultAction.CLIENTS));
     Evidence evidence = inject(cut);
