@@ -102,11 +102,12 @@ class RunningClustersIT {
 
   @Test
   @Tag("runs")
-  void whatIsStillBrokenIsListedAfterCtrlC() throws Exception {
+  void whatIsStillBrokenIsListedAfterAnInterruption() throws Exception {
+    // SIGTERM takes the same path as Ctrl-C, which a build in the background would ignore.
     need("etcd");
     String output =
         run(
-            130,
+            143,
             HOSTS
                 + """
                 touch refuse
@@ -114,7 +115,7 @@ class RunningClustersIT {
                 assay run "${cluster[@]}" --faults kill-leader --time-limit 60s &
                 set +m
                 timeout 100 sh -c 'while alive h0 && alive h1 && alive h2; do sleep 0.05; done'
-                kill -INT $!
+                kill -TERM $!
                 wait $! || { code=$?; list_down; exit $code; }
                 """);
     assertThat(folder.resolve("results/latest/still-broken.json"))
