@@ -32,7 +32,8 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
   public static ReplySize of(Result result) {
     return switch (result) {
       case Result.Data(byte[] data, Stat stat) when data != null ->
-          new ReplySize(HEADER_BYTES + data.length, shared(result), stat.mzxid());
+          new ReplySize(
+              HEADER_BYTES + data.length, data.length < SHARED_BYTES ? null : data, stat.mzxid());
       case Result.Children children -> texts(children.names());
       case Result.Ephemerals(List<String> paths) -> texts(paths);
       case Result.Identities(List<String> identities) -> texts(identities);
@@ -44,15 +45,6 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
       case Result.Synced synced -> copied(synced.path().length());
       default -> copied(0);
     };
-  }
-
-  /** The data of a result if it is large enough to be sent without a copy. */
-  public static byte @Nullable [] shared(Result result) {
-    return result instanceof Result.Data(byte[] data, Stat _)
-            && data != null
-            && data.length >= SHARED_BYTES
-        ? data
-        : null;
   }
 
   /** An estimate of what a read would return now, without executing it. */

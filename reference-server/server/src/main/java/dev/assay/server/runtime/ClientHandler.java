@@ -208,8 +208,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     view.answered(reply);
     if (reply instanceof ClientReply.Answer answer
         && answer.result() instanceof Result.Data found
-        && ReplySize.shared(found) instanceof byte[] data) {
-      out.add(codec.encodeInParts(answer, data, found.stat()));
+        && found.data() != null
+        && found.data().length >= ReplySize.SHARED_BYTES) {
+      out.add(codec.encodeInParts(answer, found.data(), found.stat()));
     } else {
       out.add(codec.encode(reply));
     }

@@ -26,6 +26,7 @@ final class Clients {
   private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
   private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final long CLOSE_MILLIS = 5_000;
+  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
   /** So many connections more than there may be are there for the commands for people. */
   private static final int SPARE = 16;
@@ -36,11 +37,12 @@ final class Clients {
   private final Consumer<Event> events;
   private final BiConsumer<ClientHandler.Asked, Consumer<String>> words;
   private final Map<Long, Connection> known = new HashMap<>();
-  private final RequestMemory requests = new RequestMemory(Runtime.getRuntime().maxMemory() / 16);
+  private final RequestMemory requests = new RequestMemory(MOST_BYTES);
   private final Map<Channel, ClientView> open = new LinkedHashMap<>();
   private final Map<String, Integer> hosts = new HashMap<>();
   private final ClientView.Traffic traffic = new ClientView.Traffic();
   private long lastId;
+  private long wordBytes;
 
   /**
    * Does nothing yet.
@@ -185,7 +187,17 @@ final class Clients {
     }
 
     void word(ClientHandler.Asked word) {
-      words.accept(word, answer -> closeAfter(channel, answer));
+      words.accept(word, text -> loop.post(() -> answer(text)));
+    }
+
+    /** A long answer, such as that of {@code dump}, is refused while others are not read. */
+    private void answer(String text) {
+      boolean refused = text.length() > ClientHandler.SMALL_BYTES && wordBytes > MOST_BYTES / 2;
+      String sent = refused ? "Too many long answers are being sent; try again.\n" : text;
+      int bytes = sent.length();
+      wordBytes += bytes;
+      var _ = channel.closeFuture().addListener(_ -> wordBytes -= bytes);
+      closeAfter(channel, sent);
     }
 
     void closed() {

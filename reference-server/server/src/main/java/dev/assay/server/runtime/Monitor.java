@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,10 +141,22 @@ record Monitor(
   /** Answers a command, sooner or later. */
   void answer(Asked asked, Consumer<String> answer) {
     if (config.words().contains(asked.word())) {
-      Thread.ofVirtual().start(() -> answer.accept(answer(asked)));
+      Thread.ofVirtual().start(() -> answer.accept(inTurn(asked)));
     } else {
       answer.accept(
           asked.word().letters() + " is not executed because it is not in the whitelist.\n");
+    }
+  }
+
+  /** Answers that grow with the state are built one at a time. */
+  private String inTurn(Asked asked) {
+    if (!EnumSet.of(
+            FourLetterWord.DUMP, FourLetterWord.WCHC, FourLetterWord.WCHP, FourLetterWord.WCHS)
+        .contains(asked.word())) {
+      return answer(asked);
+    }
+    synchronized (this) {
+      return answer(asked);
     }
   }
 

@@ -42,7 +42,8 @@ class SmallHeapIT {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> call = new ArrayList<>(List.of(java, "-Xmx96m", "-XX:TieredStopAtLevel=1"));
     call.addAll(List.of("-cp", System.getProperty("java.class.path", ""), Main.class.getName()));
-    call.addAll(List.of("--port", "0", "--data", data.toString()));
+    call.addAll(
+        List.of("--port", "0", "--data", data.toString(), "--set", "4lw.commands.whitelist=*"));
     server = new ProcessBuilder(call).redirectErrorStream(true).start();
     BufferedReader output = server.inputReader(StandardCharsets.UTF_8);
     String line =
@@ -69,11 +70,16 @@ class SmallHeapIT {
     client.create(path, LARGE, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
-  private Socket session() throws IOException {
+  private Socket connect() throws IOException {
     Socket socket = new Socket();
     sockets.add(socket);
     socket.setReceiveBufferSize(8 << 10);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    return socket;
+  }
+
+  private Socket session() throws IOException {
+    Socket socket = connect();
     send(socket, new ByteWriter().int32(0).int64(0).int32(40_000).int64(0).bytes(new byte[16]));
     var _ = receive(socket);
     return socket;
@@ -130,6 +136,22 @@ class SmallHeapIT {
       });
     }
     assertThat(client.setData("/large", new byte[10], -1).getVersion()).isOne();
+  }
+
+  @Test
+  void longAnswersToFourLetterWordsThatAreNotReadAreBounded() throws Exception {
+    for (int node = 0; node < 12; node++) {
+      String path = "/" + node + "n".repeat(500_000);
+      client.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+    }
+    List<Integer> firstLetters = new ArrayList<>();
+    for (int asker = 0; asker < 30; asker++) {
+      Socket socket = connect();
+      socket.getOutputStream().write("dump".getBytes(StandardCharsets.US_ASCII));
+      firstLetters.add(socket.getInputStream().read());
+    }
+    assertThat(firstLetters).doesNotContain(-1).contains((int) 'T').first().isNotEqualTo((int) 'T');
+    assertThat(client.getData("/large", false, null)).isEqualTo(LARGE);
   }
 
   @Test
