@@ -49,16 +49,16 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
 
   /** An estimate of what a read would return now, without executing it. */
   public static ReplySize expected(ReadRequest read, State state) {
-    return switch (read) {
-      case ReadRequest.GetData(String path, boolean _) when state.stat(path) instanceof Stat stat ->
-          of(new Result.Data(state.data(path), stat));
-      case ReadRequest.GetChildren(String path, boolean _)
-          when state.stat(path) instanceof Stat stat ->
-          copied((long) NAME_BYTES * stat.numChildren());
-      case ReadRequest.Several several ->
-          copied(several.reads().stream().mapToLong(each -> expected(each, state).bytes()).sum());
-      default -> copied(0);
-    };
+    if (read instanceof ReadRequest.Several several) {
+      return copied(
+          several.reads().stream().mapToLong(each -> expected(each, state).bytes()).sum());
+    }
+    Stat stat = read instanceof ReadRequest.OfNode node ? state.stat(node.path()) : null;
+    if (stat != null && read instanceof ReadRequest.GetData get) {
+      return of(new Result.Data(state.data(get.path()), stat));
+    }
+    boolean list = read instanceof ReadRequest.GetChildren;
+    return copied(list && stat != null ? (long) NAME_BYTES * stat.numChildren() : 0);
   }
 
   private static ReplySize texts(List<String> texts) {

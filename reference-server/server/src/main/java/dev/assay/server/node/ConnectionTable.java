@@ -79,8 +79,8 @@ final class ConnectionTable {
     if (!connection.ended()) {
       replies.send(connection, reply);
     }
-    while (replies.overflowing().orElse(null) instanceof Connection largest) {
-      endSlow(largest);
+    while (replies.overflowing().isPresent()) {
+      replies.overflowing().ifPresent(this::endSlow);
     }
   }
 

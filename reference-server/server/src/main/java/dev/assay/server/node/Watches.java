@@ -142,7 +142,8 @@ class Watches {
 
   private void tell(long connection, WatchType type, String path) {
     env.trace("watch-fired", connection);
-    if (connections.find(connection) instanceof Connection open) {
+    Connection open = connections.find(connection);
+    if (open != null) {
       connections.reply(open, new ClientReply.WatchFired(type, path, machine.position()));
     }
   }

@@ -89,16 +89,21 @@ public record State(
         yield Math.max(0, cost - (present == null ? 0 : Tree.cost(create.path(), present)));
       }
       case Request.Import(String path, Znode node) -> Tree.cost(path, node);
-      case Request.SetData set when tree.find(set.path()) instanceof Znode node ->
-          Math.max(0, Tree.cost(set.path(), set.data(), node.acl()) - Tree.cost(set.path(), node));
-      case Request.SetAcl set when tree.find(set.path()) instanceof Znode node ->
-          Math.max(0, Tree.cost(set.path(), node.data(), set.acl()) - Tree.cost(set.path(), node));
-      // The node may be created by a request that is ordered and not yet applied.
-      case Request.SetData set -> Tree.cost("", set.data(), Acl.OPEN);
-      case Request.SetAcl set -> Tree.cost("", null, set.acl());
-      case Request.Delete delete when tree.find(delete.path()) instanceof Znode node ->
-          -Tree.cost(delete.path(), node);
-      case Request.Delete _, Request.Check _, Request.Refused _ -> 0;
+      // An absent node may be created by a request that is ordered and not yet applied.
+      case Request.SetData set -> {
+        Znode node = tree.find(set.path());
+        yield node == null
+            ? Tree.cost("", set.data(), Acl.OPEN)
+            : Math.max(0, Tree.cost("", set.data(), node.acl()) - Tree.cost("", node));
+      }
+      case Request.SetAcl set -> {
+        Znode node = tree.find(set.path());
+        yield node == null
+            ? Tree.cost("", null, set.acl())
+            : Math.max(0, Tree.cost("", node.data(), set.acl()) - Tree.cost("", node));
+      }
+      case Request.Delete delete -> -tree.costOf(delete.path());
+      case Request.Check _, Request.Refused _ -> 0;
     };
   }
 

@@ -39,6 +39,12 @@ record Tree(
             : acl.bytes() + (long) ACL_ENTRY_BYTES * (acl.entries().size() + 1));
   }
 
+  /** The cost of the node at a path; 0 if there is none. */
+  long costOf(String path) {
+    Znode node = find(path);
+    return node == null ? 0 : cost(path, node);
+  }
+
   static long cost(String path, Znode node) {
     return cost(path, node.data(), node.acl());
   }
@@ -103,7 +109,7 @@ record Tree(
   }
 
   Tree replaced(String path, Znode node) {
-    long before = find(path) instanceof Znode old ? cost(path, old) : 0;
+    long before = costOf(path);
     return new Tree(
         nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
   }
