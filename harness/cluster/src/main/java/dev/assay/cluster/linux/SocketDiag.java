@@ -156,7 +156,7 @@ public final class SocketDiag {
       }
       try {
         MemorySegment buffer = arena.allocate(32 << 10, 8);
-        buffer.asByteBuffer().put(request.array());
+        buffer.asByteBuffer().put(request.duplicate());
         return (long) SEND.invokeExact(socket, buffer, (long) request.limit(), 0) > 0
             && read(socket, buffer, reader);
       } finally {

@@ -132,7 +132,7 @@ final class ServerConfigReader {
     long treeBytes =
         1024L
             * settings.number(
-                "treeSizeLimitInKb", (int) (heap * 2 / 5 >> 10), 1, Integer.MAX_VALUE);
+                "treeSizeLimitInKb", (int) (heap * 2 / 5 / 1024), 1, Integer.MAX_VALUE);
     try {
       return new ServerSettings(
           tick,
