@@ -140,13 +140,11 @@ class OtherServersIT {
     need("nats-server");
     assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
         .contains("Of 5 runs 5 valid");
-    // The replicas of NATS may diverge in a failover (docs/found.md), so durable may go either way.
     assertThat(
             typed(
                 0,
                 "assay run --system nats --workload set --faults partition-one --rate 200"
-                    + " --time-limit 5s --seed 1 || test $? = 1"))
-        .contains("survives     valid", "recovers     valid", "progress     valid")
+                    + " --time-limit 5s --seed 1"))
         .contains("faults of 1 kinds were proven");
   }
 
