@@ -62,6 +62,11 @@ class FailoverInARunTest {
     private long caughtUpNanos;
     private int faultsTooSoon;
     private String refusing = "";
+
+    /** How long the clients of n2 get no answer, after each heal. */
+    private long openingMillis;
+
+    private long healedNanos;
     private Map<String, Object> cutDetails = Map.of();
     private List<Link> idle = List.of();
 
@@ -101,6 +106,7 @@ class FailoverInARunTest {
           400,
           () -> {
             change(() -> faults.remove(action.id()));
+            healedNanos = driver.now();
             caughtUpNanos = driver.now() + catchUpMillis * MILLI;
             done.accept(new Evidence(true, "", Map.of()));
           });
@@ -131,13 +137,19 @@ class FailoverInARunTest {
           .anyMatch(f -> f.kind() == ActionKind.CUT && f.links().contains(new Link(from, to)));
     }
 
+    private boolean isOpening() {
+      return driver.now() < healedNanos + openingMillis * MILLI;
+    }
+
     private Client client(String node) {
       return new Client() {
         @Override
         public void invoke(Operation operation, Consumer<Outcome> completion) {
           Long alone = aloneSince.get(node);
           boolean refuses = node.equals(refusing) && caughtUpNanos > 0;
+          boolean opening = node.equals("n2") && healedNanos > 0 && isOpening();
           if (!refuses
+              && !opening
               && !down(node)
               && (alone == null || driver.now() - alone > failoverMillis * MILLI)) {
             after(1, () -> completion.accept(new Outcome.Ok(null, null)));
@@ -336,6 +348,24 @@ class FailoverInARunTest {
       assertThat(lines[at + 2] - lines[at + 1]).isGreaterThanOrEqualTo(3_000);
       assertThat(lines[at] - (at == 0 ? 0 : lines[at - 1])).isBetween(1_000L, 1_200L);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4000, 4000", "15000, 10000"})
+  void aPacedFaultWaitsAWhileForNodesWhoseClientsHadNoAnswer(long openingMillis, long gapMillis) {
+    Store store = new Store();
+    store.failoverMillis = 100;
+    store.openingMillis = openingMillis;
+    store.policy = new FaultPolicy(new TimeRange(3_000, 3_000), new TimeRange(1_000, 1_000), true);
+    List<String> kinds = List.of("pause");
+    RunSpec spec = new RunSpec("fake", "process", 3, "pings", kinds, 6, 0, 17_000, 1, "", Map.of());
+    List<PlannedFault> plan = FaultFitTest.plan(spec.withFaultPolicy(store.policy));
+    long[] lines =
+        run(store, kinds, plan, 17, MinorityFaults.NONE).history().stream()
+            .filter(line -> Events.fields(line).containsKey("fault"))
+            .mapToLong(line -> line.time() / MILLI)
+            .toArray();
+    assertThat(lines[4] - lines[3]).isBetween(gapMillis, gapMillis + 500);
   }
 
   @Test

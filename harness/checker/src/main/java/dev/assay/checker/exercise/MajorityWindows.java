@@ -45,6 +45,14 @@ final class MajorityWindows {
    */
   record Window(List<String> majority, Entry from, long untilNanos, List<RecordedFault> faults) {}
 
+  /**
+   * The windows of a history.
+   *
+   * @param unrecoveredNanos the longest time for which a majority was left alone but had no window,
+   *     because one of its nodes had not answered since an earlier fault
+   */
+  record Found(List<Window> windows, long unrecoveredNanos) {}
+
   /** What is different from some time on, as a line tells or told before. */
   private record Change(long nanos, Entry entry, Runnable task) {}
 
@@ -58,6 +66,9 @@ final class MajorityWindows {
 
     private @Nullable Window open;
 
+    /** Since when it is left alone, recovered or not; -1 if it is not. */
+    private long aloneNanos = -1;
+
     private Majority(List<String> nodes) {
       this.nodes = nodes;
     }
@@ -70,6 +81,7 @@ final class MajorityWindows {
   private final AnsweredOperations answers;
   private boolean working;
   private boolean late;
+  private long unrecoveredNanos;
 
   private MajorityWindows(List<String> nodes, AnsweredOperations answers) {
     this.nodes = nodes;
@@ -77,8 +89,7 @@ final class MajorityWindows {
   }
 
   /** All windows, in the order in which they end; of the voters that the run's event names. */
-  static List<Window> of(
-      List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
+  static Found of(List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
     List<String> nodes =
         Events.of(history, Events.RUN)
             .findFirst()
@@ -86,7 +97,7 @@ final class MajorityWindows {
             .map(run -> Events.texts(run, run.containsKey(Events.VOTERS) ? Events.VOTERS : "nodes"))
             .orElse(List.of());
     if (nodes.size() > MOST_NODES || faults.isEmpty()) {
-      return List.of();
+      return new Found(List.of(), 0);
     }
     MajorityWindows found = new MajorityWindows(nodes, answers);
     faults.stream().filter(fault -> !fault.isNothing()).forEach(found::add);
@@ -95,7 +106,7 @@ final class MajorityWindows {
         Comparator.comparingLong(Change::nanos)
             .thenComparingLong(change -> change.entry().index()));
     found.look(history.getLast());
-    return found.windows;
+    return new Found(found.windows, found.unrecoveredNanos);
   }
 
   /** All sets of as many nodes as the smallest majority has. */
@@ -170,7 +181,8 @@ final class MajorityWindows {
     majority.harmed = harmed;
     if (harmed || !working || late || !isLeftAlone(majority.nodes)) {
       close(majority, change.nanos());
-    } else if (majority.open == null) {
+    } else if (majority.aloneNanos < 0) {
+      majority.aloneNanos = change.nanos();
       well(majority, change.entry())
           .ifPresent(from ->
               majority.open =
@@ -181,6 +193,11 @@ final class MajorityWindows {
 
   private void close(Majority majority, long nanos) {
     Window open = majority.open;
+    if (majority.aloneNanos >= 0) {
+      long recovered = open == null ? nanos : Math.min(nanos, open.from().time());
+      unrecoveredNanos = Math.max(unrecoveredNanos, recovered - majority.aloneNanos);
+    }
+    majority.aloneNanos = -1;
     majority.open = null;
     if (open != null && open.from().time() < nanos) {
       windows.add(new Window(open.majority(), open.from(), nanos, open.faults()));

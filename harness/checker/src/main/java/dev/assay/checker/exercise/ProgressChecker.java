@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -283,8 +284,28 @@ public final class ProgressChecker implements Checker {
 
     static Guarantee judge(List<Entry> history, List<RecordedFault> faults, long failoverMillis) {
       AnsweredOperations answers = AnsweredOperations.of(history);
-      return new MajorityProgress(failoverMillis, answers)
-          .judge(MajorityWindows.of(history, faults, answers));
+      MajorityWindows.Found found = MajorityWindows.of(history, faults, answers);
+      Guarantee result = new MajorityProgress(failoverMillis, answers).judge(found.windows());
+      long unchecked = found.unrecoveredNanos() / NANOS_PER_MILLI;
+      return result.verdict() == Verdict.VALID && unchecked > failoverMillis
+          ? withUnchecked(result, unchecked)
+          : result;
+    }
+
+    /** An outage could hide in a period that is longer than the declared time, so it is named. */
+    private static Guarantee withUnchecked(Guarantee valid, long millis) {
+      Map<String, Object> details = new TreeMap<>(valid.details());
+      details.put("uncheckedMillis", millis);
+      String unchecked =
+          ("a minority was removed for %d ms while a node of the majority had not answered since"
+                  + " an earlier fault.")
+              .formatted(millis);
+      return Guarantee.valid(
+          NAME,
+          valid.reason().equals(NOTHING_TO_LOOK_AT)
+              ? "Not tested: " + unchecked
+              : valid.reason() + " Not checked: " + unchecked,
+          details);
     }
 
     private Guarantee judge(List<Window> windows) {
@@ -414,7 +435,7 @@ public final class ProgressChecker implements Checker {
       String majority = String.join(" and ", window.majority());
       String wrong =
           window.faults().stream()
-              .map(MajorityProgress::told)
+              .map(MajorityProgress::describe)
               .distinct()
               .collect(Collectors.joining(", "));
       List<Entry> evidence = new ArrayList<>(List.of(window.from()));
@@ -438,7 +459,7 @@ public final class ProgressChecker implements Checker {
                       window.from(), "%s must serve within %d ms".formatted(majority, millis))));
     }
 
-    private static String told(RecordedFault fault) {
+    private static String describe(RecordedFault fault) {
       return "%s of %s"
           .formatted(fault.kind, String.join(" and ", fault.nodes.stream().sorted().toList()));
     }

@@ -14,6 +14,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -369,7 +370,7 @@ final class Explainer<S, C> {
 
     private Shape overwritten(
         NamedOperation<C> last, S wanted, NamedOperation<C> newer, S seen, boolean changed) {
-      boolean lost = changed && !seenAfter(newer, seen);
+      boolean lost = changed && !seenAfter(newer, seen, last);
       String however =
           "However, %s, before %s began at %s, and nobody made the value %s again after that%s."
               .formatted(
@@ -406,13 +407,30 @@ final class Explainer<S, C> {
               !each.equals(change) && wanted.equals(produced(each.call())) && !each.before(change));
     }
 
-    private boolean seenAfter(NamedOperation<C> newer, S value) {
+    /**
+     * Whether the write's value was observed afterwards, or that of a later write which the stale
+     * operation missed too. The write was then overwritten or hidden, and need not be lost.
+     */
+    private boolean seenAfter(NamedOperation<C> newer, S value, NamedOperation<C> stale) {
+      Set<S> missed = new HashSet<>();
+      missed.add(value);
+      for (OperationRecord operation : all) {
+        C call = model.interpret(operation);
+        S written = call == null ? null : produced(call);
+        if (written != null
+            && operation.outcome() == EntryType.OK
+            && operation.invoke().index() > newer.operation().invoke().index()
+            && operation.returnIndex() < stale.operation().invoke().index()
+            && !written.equals(required(stale.call()))) {
+          missed.add(written);
+        }
+      }
       for (OperationRecord operation : all) {
         C call = model.interpret(operation);
         if (call != null
             && operation.outcome() == EntryType.OK
             && operation.returnIndex() > newer.operation().returnIndex()
-            && value.equals(required(call))) {
+            && missed.contains(required(call))) {
           return true;
         }
       }

@@ -168,6 +168,17 @@ class MajorityProgressTest {
   }
 
   @Test
+  void aLongPeriodThatCouldNotBeCheckedIsReported() {
+    String before = fault(2, "kill", "n2", 5_000, 5_100, 6_000, 7_000);
+    String late = asked("n2", 10_200, 16_000, "info") + asked("n2", 16_200, 17_900, "ok");
+    Guarantee guarantee = judge(5_000, before, KILLED, late, asked("n3", 8_000, 9_000, "ok"));
+    assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(guarantee.reason()).contains("Not checked: a minority was removed for 6599 ms");
+    assertThat(guarantee.details()).containsEntry("uncheckedMillis", 6_599L);
+    assertThat(judge(8_000, before, KILLED, late).reason()).doesNotContain("Not checked");
+  }
+
+  @Test
   void aNodeThatIsBackCountsWhenItHasServed() {
     String before = fault(2, "kill", "n2", 5_000, 5_100, 6_000, 7_000);
     String mute = asked("n2", 10_200, 17_900, "info");

@@ -67,6 +67,20 @@ class StoryTest {
   }
 
   @Test
+  void aReadThatAlsoMissesALaterWriteWhichOthersSeeIsStale() {
+    Guarantee guarantee =
+        judge(
+            new HistoryBuilder()
+                .did(1, "write", 1L)
+                .did(2, "write", 2L)
+                .did(2, "write", 3L)
+                .did(2, "write", 4L)
+                .did(3, "read", 1L)
+                .did(4, "read", 4L));
+    assertThat(guarantee.anomaly()).isEqualTo("stale-read");
+  }
+
+  @Test
   void anOlderValueAfterANewerOneWasReadIsStale() {
     Guarantee guarantee =
         judge(

@@ -17,10 +17,14 @@ final class FaultGate {
   /** A node may serve shortly before it has received all data. */
   private static final long SETTLE_NANOS = 2_000_000_000;
 
+  /** How long a paced fault waits for nodes whose clients have had no answer yet. */
+  private static final long MOST_CLIENT_WAIT_NANOS = 10_000_000_000L;
+
   private final RunnerTasks turns;
   private final FaultPolicy policy;
   private final LongPredicate healthySince;
   private final FailoverCoverage clients = new FailoverCoverage();
+  private long firstCallNanos = -1;
   private long lastEndNanos = -1;
   private long servingSinceNanos = -1;
 
@@ -39,7 +43,10 @@ final class FaultGate {
       lastEndNanos = turns.now();
       servingSinceNanos = -1;
     }
-    if (!policy.keepsData()) {
+    if (firstCallNanos < 0 && entry.actor() instanceof Actor.Client) {
+      firstCallNanos = turns.now();
+    }
+    if (policy.paced() || !policy.keepsData()) {
       clients.accept(entry);
       if (!clients.allServe() || !healthySince.test(lastEndNanos)) {
         servingSinceNanos = -1;
@@ -57,7 +64,16 @@ final class FaultGate {
   boolean isOpen(boolean idle) {
     long interval = policy.interval().leastMillis() * 1_000_000;
     boolean rested = idle && (lastEndNanos < 0 || turns.now() - lastEndNanos >= interval);
-    return isSafe(idle) && (rested || !policy.paced());
+    return isSafe(idle) && (!policy.paced() || (rested && clientsWork()));
+  }
+
+  /**
+   * A fault that begins while client programs are starting, or before a restarted node has answered
+   * one, tests little: {@code progress} cannot be checked during it.
+   */
+  private boolean clientsWork() {
+    long since = Math.max(firstCallNanos, lastEndNanos);
+    return clients.allServe() || turns.now() - since >= MOST_CLIENT_WAIT_NANOS;
   }
 
   /** Whether another fault stays within the guarantees of a system that keeps no data. */

@@ -90,7 +90,7 @@ public final class DescribedSystem implements SystemUnderTest {
       }
       Matcher number = VERSION.matcher(said.output());
       return number.find()
-          ? number.group()
+          ? number.group().replaceFirst("\\.jar$", "")
           : "%.60s".formatted(said.output().strip().lines().findFirst().orElse(""));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
