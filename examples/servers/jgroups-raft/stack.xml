@@ -1,6 +1,9 @@
 <!-- TCP only, without multicast. JGroups reads the variables from the node's environment. -->
 <config xmlns="urn:org:jgroups">
-  <TCP bind_addr="${ASSAY_HOST}" bind_port="7800" port_range="0" diag.enabled="false"/>
+  <!-- One thread sends to all members. By default it waits 2 s for each connection to a member
+       that is cut off, and the others miss their heartbeats meanwhile. -->
+  <TCP bind_addr="${ASSAY_HOST}" bind_port="7800" port_range="0" diag.enabled="false"
+       sock_conn_timeout="300"/>
   <TCPPING initial_hosts="${ASSAY_LIST_HOSTS}" port_range="0"/>
   <MERGE3 min_interval="1000" max_interval="3000"/>
   <FD_ALL3 interval="500" timeout="3000"/>

@@ -64,7 +64,7 @@ final class OwnCalls implements Client {
       outcome = new Outcome.Fail((surely.isRefusal() ? "" : Events.NOT_DONE) + surely.getMessage());
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       LOG.debug("{}", operation, e);
-      outcome = new Outcome.Info(BoundedCalls.words(e));
+      outcome = new Outcome.Info(error(e));
     }
     Outcome told = outcome;
     if (nothingCameOf(told)) {
@@ -73,6 +73,12 @@ final class OwnCalls implements Client {
     } else {
       completion.accept(told);
     }
+  }
+
+  /** The errors of a client program name no Java class. */
+  private synchronized String error(Throwable thrown) {
+    String words = BoundedCalls.words(thrown);
+    return client instanceof ProgramClient ? words.replaceFirst("^IOException: ", "") : words;
   }
 
   private static boolean nothingCameOf(Outcome outcome) {

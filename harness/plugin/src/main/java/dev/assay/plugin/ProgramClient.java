@@ -330,11 +330,13 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   /**
    * The program and what it has started. By its handle: the process itself would close its streams,
-   * and what it said last would be lost.
+   * and what it said last would be lost. A shell goes before its children, or it would report their
+   * end as an error.
    */
   private void kill() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    List<ProcessHandle> children = process.descendants().toList();
     process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import java.util.NavigableMap;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
@@ -60,7 +61,30 @@ public final class ExercisedChecker implements Checker {
             ? "Every kind of operation succeeded; no fault was asked for."
             : "Every kind of operation succeeded, and %d faults of %d kinds were proven."
                 .formatted(proven, faults.stream().filter(fault -> fault.proven() > 0).count());
+    reason += missedLeader(history) ? " No partition cut off the leader (partition-leader)." : "";
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
+  }
+
+  /** Most stale reads and lost writes need a leader that runs on while it is cut off. */
+  private static boolean missedLeader(List<Entry> history) {
+    NavigableMap<Long, String> leaders = new TreeMap<>();
+    Events.of(history, Events.LEADER).forEach(each -> leaders.put(each.time(), leader(each)));
+    List<RecordedFault> cuts =
+        RecordedFault.all(history).stream()
+            .filter(fault -> fault.proven != null && fault.kind.startsWith("partition"))
+            .toList();
+    return !cuts.isEmpty()
+        && cuts.stream()
+            .allMatch(cut -> {
+              Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
+              return leader != null
+                  && !cut.kind.endsWith("-leader")
+                  && !cut.nodes.contains(leader.getValue());
+            });
+  }
+
+  private static String leader(Entry event) {
+    return String.valueOf(Events.fields(event).get("node"));
   }
 
   /** A bypass spoils the whole run; idle links only if a kind of fault stayed unproven. */

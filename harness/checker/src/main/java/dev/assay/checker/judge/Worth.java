@@ -22,7 +22,7 @@ import java.util.Set;
  */
 public record Worth(long density, OptionalInt found, int bugs) {
   private static final String HOW = "each with the workload and faults that it needs";
-  private static final Set<String> MEASURED = Set.of("process", "docker");
+  private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
 
   /** How dense a run is. */
   public static long density(List<OperationTally> operations) {

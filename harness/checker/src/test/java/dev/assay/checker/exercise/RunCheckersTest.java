@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Actor;
@@ -39,6 +40,29 @@ class RunCheckersTest {
     Guarantee guarantee = judge(new ExercisedChecker(), goodRun().ending());
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.reason()).contains("2 faults of 2 kinds");
+  }
+
+  @Test
+  void aRunSaysIfItsPartitionsMissedTheLeader() {
+    String run =
+        """
+        @1 n1 - event leader - {'node':'n1'}
+        @2 1/n1 - invoke read x
+        @3 1/n1 - ok read x
+        @4 nemesis - invoke partition - {'fault':1,'phase':'begin'}
+        @5 nemesis - info partition - {'fault':1,'phase':'begin','proven':true,'nodes':['n2']}
+        @6 nemesis - invoke partition - {'fault':1,'phase':'end'}
+        @7 nemesis - info partition - {'fault':1,'phase':'end','proven':true}
+        """;
+    for (String cutOff : List.of("n1", "n2")) {
+      List<Entry> history =
+          HistoryTable.of(
+              "@0 nemesis - event run - {'faults':['partition']}\n" + run.replace("n2", cutOff));
+      Guarantee exercised = new ExercisedChecker().check(history, Limits.DEFAULT).getFirst();
+      assertThat(exercised.verdict()).isEqualTo(Verdict.VALID);
+      assertThat(exercised.reason().contains("No partition cut off the leader"))
+          .isEqualTo(cutOff.equals("n2"));
+    }
   }
 
   @Test

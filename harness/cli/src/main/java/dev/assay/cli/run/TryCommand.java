@@ -1,5 +1,6 @@
 package dev.assay.cli.run;
 
+import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
@@ -100,6 +101,8 @@ public final class TryCommand extends Subcommand {
 
   private void print(JudgedRun judged) throws IOException {
     printHooks(judged.files().folder());
+    List<String> leaders = judged.judgement().leaders().stream().map(LeaderSeen::node).toList();
+    print("leaders", leaders.isEmpty() ? List.of("none was seen") : leaders);
     printOperations(History.read(judged.files().history()).entries());
     VerdictText.print(judged, false);
   }

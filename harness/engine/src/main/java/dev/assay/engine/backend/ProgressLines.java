@@ -1,5 +1,10 @@
 package dev.assay.engine.backend;
 
+import java.util.Map;
+import java.util.HashMap;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.HistorySink;
 import dev.assay.engine.RunListener;
@@ -18,13 +23,28 @@ final class ProgressLines implements HistorySink {
   private final Stopwatch watch = new Stopwatch();
   private final RunProgress progress = new RunProgress();
 
+  /** The nodes of each fault that is in effect. */
+  private final Map<Object, List<String>> hit = new HashMap<>();
+
   @Override
   public synchronized void append(Entry entry) {
     progress.seen(entry);
+    Map<?, ?> fields = Events.fields(entry);
+    if (entry.actor() instanceof Actor.Nemesis
+        && entry.type() == EntryType.INFO
+        && fields.get("fault") instanceof Long fault) {
+      if ("begin".equals(fields.get("phase")) && Boolean.TRUE.equals(fields.get("applied"))) {
+        hit.put(fault, Events.texts(fields, "nodes"));
+      } else {
+        hit.remove(fault);
+      }
+    }
   }
 
-  private synchronized String line() {
-    return line(watch.millis() / 1000, progress.now());
+  synchronized String line() {
+    List<String> nodes = hit.values().stream().flatMap(List::stream).distinct().sorted().toList();
+    return line(watch.millis() / 1000, progress.now())
+        + (nodes.isEmpty() ? "" : " on " + String.join(", ", nodes));
   }
 
   /** Time, outcomes, rate, leader and faults on one line, and that nothing is served. */

@@ -2,6 +2,10 @@ package dev.assay.engine.backend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Entry;
 import dev.assay.engine.RunListener;
 import dev.assay.report.history.RunProgress;
 import java.time.Duration;
@@ -39,6 +43,21 @@ final class ProgressLinesTest {
                 + " faults: kill, delay, pause ends");
     assertThat(ProgressLines.line(0, start))
         .isEqualTo("   0 s start: 0 ok, 0 failed, 0 unknown; 0 ok/s; leader none; faults: none");
+  }
+
+  @Test
+  void aLineNamesTheNodesOfAFaultWhileItLasts() {
+    ProgressLines lines = new ProgressLines();
+    lines.append(pause("begin"));
+    assertThat(lines.line()).endsWith("faults: pause on n1, n3");
+    lines.append(pause("end"));
+    assertThat(lines.line()).endsWith("faults: none");
+  }
+
+  private static Entry pause(String phase) {
+    Map<String, Object> fields =
+        Map.of("fault", 1L, "phase", phase, "applied", true, "nodes", List.of("n3", "n1"));
+    return Entry.line(0, EntryType.INFO, new Actor.Nemesis(), "pause", fields);
   }
 
   @Test
