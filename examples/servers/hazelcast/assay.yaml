@@ -15,7 +15,7 @@ client:
   program: python3 client.py
 claims:
   keeps-data: false  # only the Enterprise edition persists the CP subsystem
-  failover: 25s  # the two survivors may split and merge again, which has taken 15 s
+  failover: 15s
   recovery: 90s
 defaults:
   workloads: [register]

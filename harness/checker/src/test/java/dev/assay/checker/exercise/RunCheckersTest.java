@@ -2,13 +2,13 @@ package dev.assay.checker.exercise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package dev.assay.engine.backend;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.history.Entry;
 import dev.assay.core.run.HistorySink;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.report.history.RunProgress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

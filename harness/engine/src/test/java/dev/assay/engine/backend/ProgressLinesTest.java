@@ -2,14 +2,14 @@ package dev.assay.engine.backend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import dev.assay.checker.history.Actor;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.engine.RunListener;
 import dev.assay.report.history.RunProgress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -152,7 +152,7 @@ public final class ShrinkRuns {
           "a heal failed, so no further run starts; see " + run.files().report());
     }
     List<String> found = violated(run.judgement()).map(RunFindings::classOf).sorted().toList();
-    boolean failed = found.contains(anomaly);
+    boolean failed = found.stream().anyMatch(each -> isSame(each, anomaly));
     String verdict = run.judgement().verdict().word() + (found.isEmpty() ? "" : " " + found);
     progress.accept(failed ? "it fails: " + anomaly : "it does not fail so, it is " + verdict);
     if (!failed && !found.isEmpty() && !others.containsKey(found)) {
@@ -164,11 +164,18 @@ public final class ShrinkRuns {
     return outcome(candidate, failed, run.judgement(), anomaly);
   }
 
+  /** A class such as {@code linearizable: non-linearizable} names no shape, so any will do. */
+  static boolean isSame(String found, String wanted) {
+    String guarantee = wanted.split(": ", 2)[0];
+    return found.equals(wanted)
+        || (wanted.equals(guarantee + ": non-" + guarantee) && found.startsWith(guarantee + ": "));
+  }
+
   /** Times of the history count from the start of the run, a little before the main phase. */
   private static Outcome outcome(
       ShrinkCandidate candidate, boolean failed, Judgement judgement, String anomaly) {
     Stream<Guarantee> same =
-        violated(judgement).filter(g -> RunFindings.classOf(g).equals(anomaly));
+        violated(judgement).filter(g -> isSame(RunFindings.classOf(g), anomaly));
     long shown = same.flatMap(g -> g.evidence().stream()).mapToLong(Entry::time).max().orElse(0);
     var all = judgement.operationsInAll();
     return new Outcome(candidate, failed, all.ok() + all.fail() + all.info(), shown / 1_000_000);

@@ -69,4 +69,12 @@ class ShrinkRunsTest {
         .isThrownBy(() -> shrink(run(1, "set", "")))
         .withMessageContaining("did not fail");
   }
+
+  @Test
+  void anUnnamedShapeMatchesAnyViolationOfItsGuarantee() {
+    String unnamed = "linearizable: non-linearizable";
+    assertThat(ShrinkRuns.isSame("linearizable: stale-read", unnamed)).isTrue();
+    assertThat(ShrinkRuns.isSame("progress: no-progress", unnamed)).isFalse();
+    assertThat(ShrinkRuns.isSame(unnamed, "linearizable: stale-read")).isFalse();
+  }
 }
