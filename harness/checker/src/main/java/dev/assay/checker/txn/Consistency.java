@@ -33,9 +33,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Consistency models of transactions, each with the anomalies that it rules out besides those of
- * the weaker models that it includes (Adya 1999; Cerone, Bernardi and Gotsman, CONCUR 2015; read
- * atomic as of Bailis et al., SIGMOD 2014). A model that is not here is not judged.
+ * Consistency models of transactions. Each prohibits its own anomalies and those of the weaker
+ * models that it includes (Adya 1999; Cerone, Bernardi and Gotsman, CONCUR 2015; read atomic as in
+ * Bailis et al., SIGMOD 2014). Some definitions prohibit more than Elle or this package detects;
+ * see {@link #checkedFor}.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists and sets are filled once and never changed.
 public enum Consistency {
@@ -44,14 +45,35 @@ public enum Consistency {
       "read-committed",
       List.of(READ_UNCOMMITTED),
       EnumSet.of(INCOMPATIBLE_ORDER, G1A, G1B, FUTURE_READ, G1C)),
-  READ_ATOMIC("read-atomic", List.of(READ_COMMITTED), EnumSet.of(INTERNAL, FRACTURED_READ)),
-  CONSISTENT_VIEW("consistent-view", List.of(READ_ATOMIC), EnumSet.of(LOST_UPDATE, G_SINGLE)),
-  SNAPSHOT_ISOLATION("snapshot-isolation", List.of(CONSISTENT_VIEW), EnumSet.of(G_NONADJACENT)),
+  CURSOR_STABILITY("cursor-stability", List.of(READ_COMMITTED), Set.of(LOST_UPDATE)),
+  MONOTONIC_VIEW("monotonic-view", List.of(READ_COMMITTED), Set.of()),
+  MONOTONIC_SNAPSHOT_READ("monotonic-snapshot-read", List.of(READ_COMMITTED), Set.of()),
+  MONOTONIC_ATOMIC_VIEW("monotonic-atomic-view", List.of(READ_COMMITTED), Set.of()),
+  READ_ATOMIC("read-atomic", List.of(MONOTONIC_ATOMIC_VIEW), EnumSet.of(INTERNAL, FRACTURED_READ)),
+  UPDATE_ATOMIC("update-atomic", List.of(READ_ATOMIC), Set.of(LOST_UPDATE)),
+  CAUSAL_CERONE("causal-cerone", List.of(READ_ATOMIC), Set.of()),
+  PREFIX("prefix", List.of(CAUSAL_CERONE), Set.of()),
+  PARALLEL_SNAPSHOT_ISOLATION(
+      "parallel-snapshot-isolation", List.of(CAUSAL_CERONE, UPDATE_ATOMIC), Set.of()),
+  CONSISTENT_VIEW(
+      "consistent-view",
+      List.of(READ_ATOMIC, CURSOR_STABILITY, MONOTONIC_VIEW),
+      EnumSet.of(G_SINGLE)),
+  FORWARD_CONSISTENT_VIEW("forward-consistent-view", List.of(CONSISTENT_VIEW), Set.of()),
+  UPDATE_SERIALIZABLE("update-serializable", List.of(FORWARD_CONSISTENT_VIEW), Set.of()),
+  SNAPSHOT_ISOLATION(
+      "snapshot-isolation",
+      List.of(
+          FORWARD_CONSISTENT_VIEW, MONOTONIC_SNAPSHOT_READ, PARALLEL_SNAPSHOT_ISOLATION, PREFIX),
+      EnumSet.of(G_NONADJACENT)),
   REPEATABLE_READ(
       "repeatable-read",
-      List.of(READ_COMMITTED),
-      EnumSet.of(FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM, LOST_UPDATE)),
-  SERIALIZABLE("serializable", List.of(SNAPSHOT_ISOLATION, REPEATABLE_READ), EnumSet.of(G2_ITEM)),
+      List.of(CURSOR_STABILITY, MONOTONIC_ATOMIC_VIEW),
+      EnumSet.of(FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM)),
+  SERIALIZABLE(
+      "serializable",
+      List.of(SNAPSHOT_ISOLATION, REPEATABLE_READ, UPDATE_SERIALIZABLE),
+      EnumSet.of(G2_ITEM)),
   STRONG_SESSION_READ_UNCOMMITTED(
       "strong-session-read-uncommitted", List.of(READ_UNCOMMITTED), EnumSet.of(G0_PROCESS)),
   STRONG_SESSION_READ_COMMITTED(
@@ -92,8 +114,11 @@ public enum Consistency {
   Consistency(String word, List<Consistency> weaker, Set<AnomalyKind> own) {
     this.word = word;
     this.weaker = weaker;
-    this.forbidden = EnumSet.copyOf(own);
-    weaker.forEach(each -> forbidden.addAll(each.forbidden));
+    this.forbidden = EnumSet.noneOf(AnomalyKind.class);
+    forbidden.addAll(own);
+    for (Consistency each : weaker) {
+      forbidden.addAll(each.forbidden);
+    }
   }
 
   /** The name used on the command line. */
@@ -101,16 +126,23 @@ public enum Consistency {
     return word;
   }
 
-  /** The model of this name; empty if there is none. Other names of the field are known too. */
+  /** The model with this name or alias; empty if there is none. */
   public static Optional<Consistency> of(String name) {
     String canonical =
         switch (name) {
           case "strong-serializable", "strict-1SR", "strong-1SR", "PL-SS" -> "strict-serializable";
           case "PL-1" -> "read-uncommitted";
           case "PL-2" -> "read-committed";
+          case "PL-CS" -> "cursor-stability";
+          case "PL-2L" -> "monotonic-view";
+          case "PL-MSR" -> "monotonic-snapshot-read";
+          case "PL-FCV" -> "forward-consistent-view";
+          case "PL-3U" -> "update-serializable";
+          case "causal" -> "causal-cerone";
+          case "session-serializable" -> "strong-session-serializable";
           case "PL-2+" -> "consistent-view";
           case "PL-2.99" -> "repeatable-read";
-          case "PL-3", "1SR", "conflict-serializable" -> "serializable";
+          case "PL-3", "1SR", "conflict-serializable", "view-serializable" -> "serializable";
           case "PL-SI" -> "snapshot-isolation";
           case "strong-session-PL-1" -> "strong-session-read-uncommitted";
           case "strong-session-PL-2" -> "strong-session-read-committed";
@@ -129,6 +161,24 @@ public enum Consistency {
   /** All names, for messages. */
   public static List<String> names() {
     return List.of(values()).stream().map(Consistency::word).toList();
+  }
+
+  /**
+   * What the check covers, if the model's definition prohibits anomalies that are not detected;
+   * otherwise empty.
+   */
+  Optional<String> checkedFor() {
+    return Optional.ofNullable(
+        switch (this) {
+          case MONOTONIC_VIEW, MONOTONIC_SNAPSHOT_READ, MONOTONIC_ATOMIC_VIEW ->
+              "the anomalies of read-committed";
+          case CURSOR_STABILITY -> "lost updates and the anomalies of read-committed";
+          case CAUSAL_CERONE, PREFIX -> "the anomalies of read-atomic";
+          case UPDATE_ATOMIC, PARALLEL_SNAPSHOT_ISOLATION ->
+              "lost updates and the anomalies of read-atomic";
+          case FORWARD_CONSISTENT_VIEW, UPDATE_SERIALIZABLE -> "the anomalies of consistent-view";
+          default -> null;
+        });
   }
 
   boolean forbids(AnomalyKind kind) {

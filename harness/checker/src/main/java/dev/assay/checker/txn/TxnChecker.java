@@ -142,9 +142,19 @@ public final class TxnChecker implements Checker {
         consistency.ordered()
             ? "One order explains all %d transactions that took effect."
                 .formatted(analysis.order().length)
-            : "Of the anomalies that %s rules out none is in the %d transactions."
-                .formatted(name, history.size()),
+            : noAnomaly(history.size()),
         details);
+  }
+
+  private String noAnomaly(int transactions) {
+    String name = consistency.word();
+    return consistency
+        .checkedFor()
+        .map(covered ->
+            "No anomaly was found in the %d transactions; %s is checked only for %s."
+                .formatted(transactions, name, covered))
+        .orElse(
+            "The %d transactions have no anomaly that %s prohibits.".formatted(transactions, name));
   }
 
   private static Map<String, Object> counts(TxnAnalysis analysis) {

@@ -195,6 +195,13 @@ final class AdyaGraph {
                 .anyMatch(value -> writer(step.key(), value) < 0));
   }
 
+  /** Whether two transactions read the same version of a key and then both wrote the key. */
+  boolean losesUpdate() {
+    List<AdyaTransaction.Step> replaced =
+        transactions.stream().flatMap(each -> each.readsBeforeWrites().stream()).toList();
+    return replaced.stream().distinct().count() < replaced.size();
+  }
+
   /** Whether a transaction read what it wrote later. */
   boolean foresees() {
     return transactions.stream().anyMatch(AdyaTransaction::foresees);

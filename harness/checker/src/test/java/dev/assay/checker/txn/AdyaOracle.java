@@ -159,7 +159,7 @@ final class AdyaOracle {
     }
   }
 
-  /** The definitions. */
+  /** The definitions, restricted to the anomalies that Elle detects. */
   private static boolean holds(Consistency model, AdyaGraph graph) {
     AdyaGraph.Order order =
         model.word().startsWith("strong-session")
@@ -171,9 +171,13 @@ final class AdyaOracle {
     boolean atomic = committed && !graph.disagrees() && !graph.fractured();
     return switch (model.word().replace("strong-session-", "").replace("strong-", "")) {
       case "read-uncommitted" -> uncommitted;
-      case "read-committed" -> committed;
-      case "read-atomic" -> atomic;
-      case "consistent-view" -> atomic && !graph.cycle(order, AdyaGraph.ONE_ANTI_DEPENDENCY);
+      case "read-committed", "monotonic-view", "monotonic-snapshot-read", "monotonic-atomic-view" ->
+          committed;
+      case "cursor-stability" -> committed && !graph.losesUpdate();
+      case "read-atomic", "causal-cerone", "prefix" -> atomic;
+      case "update-atomic", "parallel-snapshot-isolation" -> atomic && !graph.losesUpdate();
+      case "consistent-view", "forward-consistent-view", "update-serializable" ->
+          atomic && !graph.cycle(order, AdyaGraph.ONE_ANTI_DEPENDENCY);
       case "snapshot-isolation" -> atomic && !graph.cycle(order, AdyaGraph.NONE_ADJACENT);
       case "repeatable-read" -> committed && !graph.cycle(order, AdyaGraph.ALL);
       case "serializable", "strict-serializable" -> atomic && !graph.cycle(order, AdyaGraph.ALL);

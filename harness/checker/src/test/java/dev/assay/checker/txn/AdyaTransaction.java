@@ -61,6 +61,17 @@ record AdyaTransaction(
         .noneMatch(later -> later.write() && later.key().equals(write.key()));
   }
 
+  /** The reads with a known result that are its first step on a key that it writes later. */
+  List<Step> readsBeforeWrites() {
+    return steps.stream()
+        .filter(Step::write)
+        .map(Step::key)
+        .distinct()
+        .map(key -> steps.stream().filter(step -> step.key().equals(key)).findFirst().orElseThrow())
+        .filter(first -> first.shown() != null)
+        .toList();
+  }
+
   /** Whether it read what it wrote later. */
   boolean foresees() {
     for (int at = 0; at < steps.size(); at++) {

@@ -249,7 +249,7 @@ class TxnCheckerTest {
             .together(
                 0, List.of(List.of(read("x"), append("x", 1)), List.of(read("x"), append("x", 2))));
     Guarantee guarantee = lists(txns, Consistency.SNAPSHOT_ISOLATION);
-    breaks(guarantee, "lost-update", "consistent-view", "repeatable-read");
+    breaks(guarantee, "lost-update", "cursor-stability", "update-atomic");
   }
 
   @Test

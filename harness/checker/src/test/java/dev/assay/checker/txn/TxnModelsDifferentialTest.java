@@ -48,6 +48,9 @@ class TxnModelsDifferentialTest {
     }
     assertThat(kept.get(Consistency.STRICT_SERIALIZABLE)).isGreaterThan(HISTORIES / 50);
     assertThat(kept.get(Consistency.READ_COMMITTED)).isLessThan(HISTORIES * 49 / 50);
+    assertThat(kept.get(Consistency.CURSOR_STABILITY))
+        .isLessThan(kept.get(Consistency.READ_COMMITTED));
+    assertThat(kept.get(Consistency.UPDATE_ATOMIC)).isLessThan(kept.get(Consistency.READ_ATOMIC));
   }
 
   private static void judge(
