@@ -17,9 +17,9 @@ public record IgnoredResults(Checker checker, UnaryOperator<Entry> hide) impleme
   /** Wraps the checker of a model or workload of this name, if the settings require it. */
   public static Checker of(String name, ModelSettings settings, Checker checker) {
     return switch (name) {
-      case "set", "counter" ->
+      case "set", "set-full", "counter", "pn-counter" ->
           settings.nilIsEmpty() ? checker : new IgnoredResults(checker, SetModel::ignoringNil);
-      case "queue", "unordered-queue" ->
+      case "queue", "unordered-queue", "total-queue" ->
           settings.emptyPolls() ? checker : new IgnoredResults(checker, Dequeues::ignoringEmpty);
       default -> checker;
     };

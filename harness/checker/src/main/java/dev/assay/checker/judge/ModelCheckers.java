@@ -1,6 +1,10 @@
 package dev.assay.checker.judge;
 
 import dev.assay.checker.Checker;
+import dev.assay.checker.eventual.PnCounterChecker;
+import dev.assay.checker.eventual.SetFullChecker;
+import dev.assay.checker.eventual.TotalQueueChecker;
+import dev.assay.checker.eventual.UniqueIdsChecker;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.CounterModel;
@@ -50,6 +54,10 @@ public final class ModelCheckers {
     ALL.put(
         "counter",
         settings -> NonVacuous.needing("read", OrderChecker.linearizable(counter(settings))));
+    ALL.put("set-full", settings -> new SetFullChecker(false, settings.failOnStale()));
+    ALL.put("total-queue", _ -> new TotalQueueChecker(false));
+    ALL.put("pn-counter", _ -> new PnCounterChecker());
+    ALL.put("unique-ids", _ -> new UniqueIdsChecker());
     ALL.put("kv", _ -> NonVacuous.needing("get", OrderChecker.linearizable(new KeyValueModel())));
     linearizable("znodes", new ZnodeModel());
     ALL.put(

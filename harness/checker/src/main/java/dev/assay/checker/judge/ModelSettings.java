@@ -19,6 +19,7 @@ import java.util.Optional;
  *     ignored
  * @param emptyPolls whether a dequeue that failed as {@code empty} or {@code exhausted} found the
  *     queue empty; if not, it is ignored
+ * @param failOnStale whether a stale element violates {@code set-full}; if not, it is only counted
  */
 public record ModelSettings(
     FailedOps failedOps,
@@ -26,9 +27,21 @@ public record ModelSettings(
     Consistency consistency,
     Optional<Object> initial,
     boolean nilIsEmpty,
-    boolean emptyPolls) {
+    boolean emptyPolls,
+    boolean failOnStale) {
   public ModelSettings {
     initial = initial.map(PlainValue::of);
+  }
+
+  /** Settings in which stale elements are only counted. */
+  public ModelSettings(
+      FailedOps failedOps,
+      NilReads nilReads,
+      Consistency consistency,
+      Optional<Object> initial,
+      boolean nilIsEmpty,
+      boolean emptyPolls) {
+    this(failedOps, nilReads, consistency, initial, nilIsEmpty, emptyPolls, false);
   }
 
   /** Settings in which {@code failedOps} and {@code nilReads} apply to registers only. */
@@ -52,18 +65,30 @@ public record ModelSettings(
   /** A copy with this initial value, as {@code --initial} gives it. */
   public ModelSettings beginningWith(Object value) {
     return new ModelSettings(
-        failedOps, nilReads, consistency, Optional.of(value), nilIsEmpty, emptyPolls);
+        failedOps, nilReads, consistency, Optional.of(value), nilIsEmpty, emptyPolls, failOnStale);
   }
 
   /** A copy with an explicit {@code --failed-ops}, which applies to queues too. */
   public ModelSettings withFailedOps(FailedOps chosen) {
     return new ModelSettings(
-        chosen, nilReads, consistency, initial, nilIsEmpty, chosen != FailedOps.DROP);
+        chosen, nilReads, consistency, initial, nilIsEmpty, chosen != FailedOps.DROP, failOnStale);
   }
 
   /** A copy with an explicit {@code --nil}, which applies to sets and counters too. */
   public ModelSettings withNilReads(NilReads chosen) {
     return new ModelSettings(
-        failedOps, chosen, consistency, initial, chosen == NilReads.ABSENT, emptyPolls);
+        failedOps,
+        chosen,
+        consistency,
+        initial,
+        chosen == NilReads.ABSENT,
+        emptyPolls,
+        failOnStale);
+  }
+
+  /** A copy with {@code --fail-on-stale}. */
+  public ModelSettings failingOnStale() {
+    return new ModelSettings(
+        failedOps, nilReads, consistency, initial, nilIsEmpty, emptyPolls, true);
   }
 }

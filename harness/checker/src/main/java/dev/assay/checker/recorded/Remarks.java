@@ -29,7 +29,16 @@ public final class Remarks {
    * The models of which a value may be any one thing, so that a pair is probably something else.
    */
   private static final Set<String> PLAIN_VALUES =
-      Set.of("register", "cas-register", "set", "queue", "unordered-queue", "counter");
+      Set.of(
+          "register",
+          "cas-register",
+          "set",
+          "queue",
+          "unordered-queue",
+          "counter",
+          "set-full",
+          "total-queue",
+          "pn-counter");
 
   private static final Pattern NUMBER = Pattern.compile("\\s*[+-]?\\d{1,18}(\\.0+)?\\s*");
   private static final int MOST_VALUES = 100_000;
@@ -77,8 +86,8 @@ public final class Remarks {
                   + " (--failed-ops drop ignores it)"
               : "that a failed dequeue says nothing (--failed-ops)");
     }
-    boolean set = model.equals("set");
-    if ((set || model.equals("counter")) && history.stream().anyMatch(Remarks::isNilRead)) {
+    boolean set = model.startsWith("set");
+    if ((set || model.endsWith("counter")) && history.stream().anyMatch(Remarks::isNilRead)) {
       return Optional.of(
           settings.nilIsEmpty()
               ? "that a read of nil found %s (--nil unknown ignores it)"

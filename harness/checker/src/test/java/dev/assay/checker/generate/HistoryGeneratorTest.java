@@ -196,9 +196,13 @@ class HistoryGeneratorTest {
     assertCount(model, Operations.ofClients(history).size(), 100_000);
   }
 
-  /** That there are so many operations; workloads have a beginning and an end besides. */
+  /** That there are so many operations; workloads and some models add a beginning and an end. */
   private static void assertCount(Subject subject, int operations, int asked) {
-    int more = subject instanceof GeneratedWorkload ? 1_000 + asked / 10 : 0;
+    boolean framed =
+        subject instanceof GeneratedWorkload
+            || Set.of("set-full", "total-queue", "pn-counter", "unique-ids")
+                .contains(subject.word());
+    int more = framed ? 1_000 + asked / 10 : 0;
     assertThat(operations).isBetween(asked, asked + more);
   }
 

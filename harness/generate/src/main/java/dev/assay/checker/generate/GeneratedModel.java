@@ -19,6 +19,10 @@ public enum GeneratedModel implements Subject {
   QUEUE("queue"),
   UNORDERED_QUEUE("unordered-queue"),
   COUNTER("counter"),
+  SET_FULL("set-full"),
+  TOTAL_QUEUE("total-queue"),
+  PN_COUNTER("pn-counter"),
+  UNIQUE_IDS("unique-ids"),
   KV("kv", 10, false),
   ZNODES("znodes", 10, true),
   LIST_APPEND("list-append", 10, true),
@@ -67,6 +71,10 @@ public enum GeneratedModel implements Subject {
       case QUEUE -> new QueueStore(how, random, true);
       case UNORDERED_QUEUE -> new QueueStore(how, random, false);
       case COUNTER -> new CounterStore(how, random);
+      case SET_FULL -> new SetFullService(random, false);
+      case TOTAL_QUEUE -> new TotalQueueService(random);
+      case PN_COUNTER -> new PnCounterService(random);
+      case UNIQUE_IDS -> new UniqueIdsService(random);
       case KV -> new KeyValueStore(random);
       case ZNODES -> new ZnodeStore(how, random);
       case LIST_APPEND -> new TxnStore(how, random, TxnStore.Kind.LISTS);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** Makes a history of a model, or of a workload. */
 public final class HistoryGenerator {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
-  private static final long DEADLINE_MILLIS = 20_000;
+  static final long DEADLINE_MILLIS = 20_000;
 
   private HistoryGenerator() {}
 
@@ -78,8 +78,12 @@ public final class HistoryGenerator {
     SplittableRandom random = new SplittableRandom(settings.seed());
     List<Place> places = model.places(settings, !plants.isEmpty(), random);
     Supplier<Place> any = () -> places.get(random.nextInt(places.size()));
-    return new Schedule(settings, random, places, new Lines(sink))
-        .run(plantings(model, settings, plants, random, any));
+    Lines lines = new Lines(sink);
+    Schedule schedule = new Schedule(settings, random, places, lines);
+    schedule.onServices(Service::begin);
+    Generated made = schedule.run(plantings(model, settings, plants, random, any));
+    schedule.onServices(Service::finish);
+    return new Generated(lines.count(), made.indeterminate(), made.planted());
   }
 
   private static List<Planting> plantings(
@@ -120,12 +124,12 @@ public final class HistoryGenerator {
     run.put("seed", settings.seed());
     lines.event(Events.RUN, run);
     lines.event(Events.PHASE, "main");
-    service.begin(schedule.script(place));
+    schedule.onServices(Service::begin);
     Generated made = schedule.run(plantings);
     lines.event(Events.HEALED, Map.of("deadlineMillis", DEADLINE_MILLIS));
     lines.event(Events.SERVING, Map.of("millis", 1L));
     lines.event(Events.PHASE, Events.FINAL);
-    service.finish(schedule.script(place));
+    schedule.onServices(Service::finish);
     lines.event(Events.END, Map.of("entries", lines.count()));
     return new Generated(lines.count(), made.indeterminate(), made.planted());
   }

@@ -4,6 +4,7 @@ import dev.assay.checker.history.Hint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,8 +210,17 @@ final class Schedule {
     ended++;
   }
 
+  /** Runs a script on each store that is a service. */
+  void onServices(BiConsumer<Service, Script> step) {
+    for (Place place : places) {
+      if (place.store instanceof Service service) {
+        step.accept(service, script(place));
+      }
+    }
+  }
+
   /** A script on an object, by processes that no other process uses. */
-  Script script(Place place) {
+  private Script script(Place place) {
     return new Script(place, lines, () -> nextProcess++);
   }
 

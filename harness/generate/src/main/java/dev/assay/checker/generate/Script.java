@@ -42,6 +42,12 @@ final class Script {
     return lines.sessions().nodes.stream().map(this::process).toList();
   }
 
+  /** Waits for the time to converge; then a process on each node, or one if there are no nodes. */
+  List<Integer> observersAfterConvergence() {
+    pass(HistoryGenerator.DEADLINE_MILLIS);
+    return lines.sessions().nodes.isEmpty() ? List.of(process()) : observers();
+  }
+
   /** Lets each of these processes ask for as many things, truly. */
   void ask(List<Integer> observers, int things, IntFunction<Request> request) {
     for (int observer : observers) {

@@ -154,6 +154,10 @@ record VerdictSection(PageModel picture) {
                 "append", "what was acknowledged is in the list, and all reads agree on order"),
             Map.entry("counter", "every increment counts once"),
             Map.entry("queue", "every element comes out once, in order, and none is lost"),
+            Map.entry("converges", "reads may lag, but every acknowledged change shows in the end"),
+            Map.entry(
+                "at-least-once", "every acknowledged element is delivered, perhaps repeatedly"),
+            Map.entry("unique-ids", "no id is generated twice"),
             Map.entry("one-leader", "at most one node leads at any time"),
             Map.entry("mutual-exclusion", "at most one client holds the lock at any time"),
             Map.entry(

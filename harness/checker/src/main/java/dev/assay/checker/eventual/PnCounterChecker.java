@@ -1,0 +1,146 @@
+package dev.assay.checker.eventual;
+
+import dev.assay.checker.Checker;
+import dev.assay.checker.Limits;
+import dev.assay.checker.Meter;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Story;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Guarantee {@code converges}, of counters with {@code add} (value: a delta of either sign) and
+ * {@code read}: each final read returns the sum of the acknowledged adds and any of those of
+ * unknown outcome. Other reads may return anything.
+ *
+ * <p>A read is final if it is the last operation of its process and began after every add had
+ * ended. If the history has times, it must also follow a pause of a second, as Maelstrom's final
+ * reads do: without one, the history may have been cut off, and a wrong value proves nothing.
+ */
+public final class PnCounterChecker implements Checker {
+  private static final long PAUSE_NANOS = 1_000_000_000;
+
+  @Override
+  public List<Guarantee> check(List<Entry> history, Limits limits) {
+    Tally tally = new Tally("converges", List.of("wrong-total"), "acknowledged finalReads");
+    Meter meter = Meter.start(limits, history.size(), "lines");
+    return tally.check(
+        history,
+        (of, operations) -> {
+          try {
+            checkCounter(of, operations, tally, meter);
+          } catch (ArithmeticException _) {
+            tally.doubtIf(true, "The sum of the adds%s does not fit 64 bits.".formatted(of));
+          }
+        },
+        () ->
+            String.format(
+                Locale.ROOT,
+                "All final reads (%,d) agree with the adds (%,d acknowledged).",
+                tally.count("finalReads"),
+                tally.count("acknowledged")));
+  }
+
+  private static void checkCounter(
+      String of, List<OperationRecord> operations, Tally tally, Meter meter) {
+    List<OperationRecord> adds = new ArrayList<>();
+    Map<Actor, OperationRecord> last = new LinkedHashMap<>();
+    for (OperationRecord operation : operations) {
+      meter.step();
+      Entry invoke = operation.invoke();
+      last.put(invoke.actor(), operation);
+      if (invoke.f().equals("add")) {
+        adds.add(operation);
+      } else if (!invoke.f().equals("read")) {
+        throw HistoryException.unknown(invoke, "pn-counter knows add and read");
+      }
+    }
+    long acknowledged = adds.stream().filter(add -> add.outcome() == EntryType.OK).count();
+    tally.add("acknowledged", acknowledged);
+    tally.doubtIf(acknowledged == 0, "No add%s was acknowledged.".formatted(of));
+    adds.stream()
+        .map(add -> Objects.requireNonNullElse(add.completion(), add.invoke()))
+        .max(Comparator.comparingLong(Entry::index))
+        .ifPresent(end -> checkReads(of, adds, end, last.values(), tally, sums(adds, meter)));
+  }
+
+  private static PossibleSums sums(List<OperationRecord> adds, Meter meter) {
+    long certain = 0;
+    Map<Long, Long> uncertain = new TreeMap<>();
+    for (OperationRecord add : adds) {
+      long delta = Values.number(add.invoke());
+      if (add.outcome() == EntryType.OK) {
+        certain = Math.addExact(certain, delta);
+      } else if (add.outcome() == EntryType.INFO) {
+        uncertain.merge(delta, 1L, Long::sum);
+      }
+    }
+    return new PossibleSums(certain, uncertain, meter);
+  }
+
+  /** Checks those last operations that are reads after {@code end}, the last line of any add. */
+  private static void checkReads(
+      String of,
+      List<OperationRecord> adds,
+      Entry end,
+      Collection<OperationRecord> last,
+      Tally tally,
+      PossibleSums sums) {
+    List<OperationRecord> late =
+        last.stream()
+            .filter(read -> read.outcome() == EntryType.OK && read.invoke().index() > end.index())
+            .toList();
+    List<OperationRecord> paused =
+        late.stream()
+            .filter(read -> end.time() < 0 || read.invoke().time() - end.time() >= PAUSE_NANOS)
+            .toList();
+    tally.doubtIf(late.isEmpty(), "No final read%s succeeded after the last add.".formatted(of));
+    for (OperationRecord read : paused.isEmpty() ? late : paused) {
+      tally.add("finalReads", 1);
+      Entry done = Values.completion(read);
+      long value = done.value() == Nil.NIL ? 0 : Values.number(done);
+      if (!sums.contains(value) && paused.isEmpty()) {
+        tally.doubtIf(
+            true,
+            "A last read%s returned %d instead of %s, but within a second of the last add."
+                .formatted(of, value, sums));
+      } else if (!sums.contains(value)) {
+        tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));
+      }
+    }
+  }
+
+  private static Story wrongTotal(
+      String of, OperationRecord read, long value, PossibleSums sums, List<OperationRecord> adds) {
+    Story story =
+        Story.of("a final read%s returned %d instead of %s", of, value, sums)
+            .then("The acknowledged adds, and any of unknown outcome, sum to %s.", sums)
+            .then("However, %s, began after all adds and returned %d.", read, value)
+            .broken(read, "the counter must be %s", sums);
+    for (OperationRecord add : adds.reversed()) {
+      long delta = Values.number(add.invoke());
+      boolean lost = add.outcome() == EntryType.OK && sums.contains(value + delta);
+      if (lost || (add.outcome() == EntryType.FAIL && sums.contains(value - delta))) {
+        String fate = lost ? "was lost" : "took effect although it failed";
+        return story
+            .then("One explanation is that %s, with the delta %d, %s.", add, delta, fate)
+            .showing(add);
+      }
+    }
+    return story;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.assay.checker.eventual;
+
+import dev.assay.checker.Checker;
+import dev.assay.checker.Limits;
+import dev.assay.checker.Meter;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Story;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** Guarantee {@code unique-ids}: no two successful {@code generate} operations return one value. */
+public final class UniqueIdsChecker implements Checker {
+  private static final long ID_BYTES = 64;
+
+  @Override
+  public List<Guarantee> check(List<Entry> history, Limits limits) {
+    Tally tally = new Tally("unique-ids", List.of("duplicated"), "attempted acknowledged");
+    Meter meter = Meter.start(limits, history.size(), "lines");
+    return tally.check(
+        history,
+        (of, operations) -> checkIds(of, operations, tally, meter),
+        () -> String.format(Locale.ROOT, "All %,d ids are unique.", tally.count("acknowledged")));
+  }
+
+  private static void checkIds(
+      String of, List<OperationRecord> operations, Tally tally, Meter meter) {
+    Map<Object, OperationRecord> first = new HashMap<>();
+    for (OperationRecord operation : operations) {
+      meter.step();
+      if (!operation.invoke().f().equals("generate")) {
+        throw HistoryException.unknown(operation.invoke(), "unique-ids knows generate");
+      }
+      if (operation.outcome() != EntryType.OK) {
+        continue;
+      }
+      tally.add("acknowledged", 1);
+      Object id = Objects.requireNonNullElse(Values.completion(operation).value(), Nil.NIL);
+      OperationRecord earlier = first.putIfAbsent(id, operation);
+      if (earlier == null) {
+        meter.hold(ID_BYTES);
+      } else {
+        tally.violation(
+            "duplicated", () -> twice(EntryJson.valueText(id) + of, earlier, operation));
+      }
+    }
+    tally.add("attempted", operations.size());
+    tally.doubtIf(
+        first.size() < 2,
+        "Fewer than two ids%s were generated, so no duplicate could be detected.".formatted(of));
+    meter.hold(-ID_BYTES * first.size());
+  }
+
+  private static Story twice(String id, OperationRecord first, OperationRecord second) {
+    return Story.of("the id %s was given twice", id)
+        .then("The id %s was returned by %s.", id, first)
+        .then("However, %s, returned it too.", second)
+        .known(first, "%s is in use", id)
+        .broken(second, "%s is not unique", id);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.assay.checker.generate;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** A counter with deltas of either sign, whose reads lag until the end. */
+final class PnCounterService extends Store.Randomized implements Service {
+  /** Too large for adds of unknown outcome to explain. */
+  private static final long PLANTED = 1L << 40;
+
+  private long sum;
+  private long visible;
+
+  PnCounterService(SplittableRandom random) {
+    super(random);
+  }
+
+  @Override
+  public Request draw(int process) {
+    return random.nextBoolean()
+        ? Request.read("read")
+        : Request.change("add", random.nextLong(-5, 6));
+  }
+
+  @Override
+  public Answer perform(int process, Request request) {
+    if (request.value() == null) {
+      return Answer.ok(visible);
+    }
+    visible = random.nextBoolean() ? sum : visible;
+    sum += request.number();
+    return request.ok();
+  }
+
+  @Override
+  public void begin(Script script) {
+    script.did("add", 1L);
+  }
+
+  @Override
+  public void finish(Script script) {
+    visible = sum;
+    script.ask(script.observersAfterConvergence(), 1, _ -> Request.read("read"));
+  }
+
+  @Override
+  public List<Plant> plants() {
+    return List.of(
+        new Plant(
+            "lost-add",
+            "wrong-total",
+            "an add was acknowledged and never counts",
+            script -> script.says("add", PLANTED, Answer.ok(PLANTED))),
+        new Plant(
+            "failed-add",
+            "wrong-total",
+            "an add failed and counts",
+            script -> {
+              script.says("add", -PLANTED, Answer.fail(-PLANTED, "refused"));
+              sum -= PLANTED;
+            }));
+  }
+}

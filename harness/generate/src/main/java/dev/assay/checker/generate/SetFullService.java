@@ -1,0 +1,35 @@
+package dev.assay.checker.generate;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** A set that is read on every node once it had time to converge. */
+final class SetFullService extends SetStore implements Service {
+  private final boolean ofRun;
+
+  SetFullService(SplittableRandom random, boolean ofRun) {
+    super(random);
+    this.ofRun = ofRun;
+  }
+
+  @Override
+  public void begin(Script script) {
+    script.did("add", fresh());
+  }
+
+  @Override
+  public void finish(Script script) {
+    script.ask(script.observersAfterConvergence(), 1, _ -> Request.read("read"));
+  }
+
+  @Override
+  public List<Plant> plants() {
+    Plant lost = Plant.of("lost", "an element was acknowledged and is never read", this::lost);
+    return ofRun
+        ? List.of(
+            lost,
+            Plant.of("unexpected", "a read returns an element that was not added", this::phantom),
+            Plant.of("duplicated", "a read returns an element twice", this::twice))
+        : List.of(lost);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.assay.checker.generate;
+
+import dev.assay.checker.history.Nil;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * A queue that delivers in any order, sometimes twice, and is drained at the end. Dequeues are
+ * never of unknown outcome, since one could account for a lost element.
+ */
+final class TotalQueueService extends Store.Randomized implements Service {
+  private static final int ONE_REDELIVERY_IN = 10;
+
+  private final List<Long> queue = new ArrayList<>();
+  private long last;
+
+  TotalQueueService(SplittableRandom random) {
+    super(random);
+  }
+
+  @Override
+  public Request draw(int process) {
+    return random.nextInt(8) >= queue.size()
+        ? Request.change("enqueue", ++last)
+        : Request.read("dequeue");
+  }
+
+  @Override
+  public Answer perform(int process, Request request) {
+    if (request.value() instanceof Long element) {
+      queue.add(element);
+      return request.ok();
+    }
+    if (queue.isEmpty()) {
+      return Answer.ok(Nil.NIL);
+    }
+    int at = random.nextInt(queue.size());
+    return Answer.ok(random.nextInt(ONE_REDELIVERY_IN) == 0 ? queue.get(at) : queue.remove(at));
+  }
+
+  @Override
+  public void begin(Script script) {
+    script.did("enqueue", ++last);
+  }
+
+  @Override
+  public void finish(Script script) {
+    List<Integer> observers = script.observersAfterConvergence();
+    while (!queue.isEmpty()) {
+      script.did(observers.getFirst(), "dequeue", null);
+    }
+    script.ask(observers, 1, _ -> Request.read("dequeue"));
+  }
+
+  @Override
+  public List<Plant> plants() {
+    return List.of(
+        Plant.of(
+            "lost",
+            "an element was acknowledged and never comes out",
+            script -> script.says("enqueue", ++last, Answer.ok(last))),
+        Plant.of(
+            "unexpected",
+            "an element comes out that was not enqueued",
+            script -> script.says("dequeue", null, Answer.ok(++last))));
+  }
+}

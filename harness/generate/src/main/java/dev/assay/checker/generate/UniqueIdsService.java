@@ -1,0 +1,43 @@
+package dev.assay.checker.generate;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Generates the ids 1, 2, 3, and so on. */
+final class UniqueIdsService extends Store.Randomized implements Service {
+  private long last;
+
+  UniqueIdsService(SplittableRandom random) {
+    super(random);
+  }
+
+  @Override
+  public Request draw(int process) {
+    return Request.change("generate", null);
+  }
+
+  @Override
+  public Answer perform(int process, Request request) {
+    return Answer.ok(++last);
+  }
+
+  @Override
+  public double losableShare() {
+    return 1;
+  }
+
+  @Override
+  public void begin(Script script) {
+    script.did("generate", null);
+    script.did("generate", null);
+  }
+
+  @Override
+  public List<Plant> plants() {
+    return List.of(
+        Plant.of(
+            "duplicated",
+            "an id is given twice",
+            script -> script.says("generate", null, Answer.ok(1L))));
+  }
+}
