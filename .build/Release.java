@@ -44,6 +44,7 @@ final class Release {
           "--strip-java-debug-attributes");
       run(home.resolve("runtime", "bin", "java"), "-Xshare:dump", "-Xlog:disable");
       linkServer(home, stage);
+      linkCheck(home, stage);
       String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
       pack(stage, name, out.resolve(name + "-linux-" + machine + ".tar.gz"));
     } finally {
@@ -53,16 +54,39 @@ final class Release {
 
   /** As the launcher does in a checkout: servers then start in half the time. */
   private static void linkServer(Path home, Path stage) throws IOException, InterruptedException {
-    try (Stream<Path> jars = Files.list(home.resolve("server"))) {
-      run(
-          home.resolve("runtime", "bin", "java"),
-          "-XX:AOTCacheOutput=" + home.resolve("server.aot"),
-          flags("portable", "training", "collector", "unsafe"),
-          "-Xlog:disable",
-          "-cp",
-          String.join(":", jars.sorted().map(Path::toString).toList()),
-          "dev.assay.server.runtime.ImageTraining",
-          stage.resolve("rehearsal"));
+    run(
+        home.resolve("runtime", "bin", "java"),
+        "-XX:AOTCacheOutput=" + home.resolve("server.aot"),
+        flags("portable", "training", "collector", "unsafe"),
+        "-Xlog:disable",
+        "-cp",
+        classPath(home.resolve("server")),
+        "dev.assay.server.runtime.ImageTraining",
+        stage.resolve("rehearsal"));
+  }
+
+  private static void linkCheck(Path home, Path stage) throws IOException, InterruptedException {
+    Path java = home.resolve("runtime", "bin", "java");
+    String jars = classPath(home.resolve("lib"));
+    String training = "dev.assay.cli.CheckTraining";
+    run(java, "-cp", jars, training, "write", stage.resolve("checks"));
+    run(
+        java,
+        "-XX:AOTCacheOutput=" + home.resolve("check.aot"),
+        flags("portable", "collector"),
+        "-Xmx256m",
+        "-Xlog:disable",
+        "-cp",
+        jars,
+        training,
+        "check",
+        stage.resolve("checks"));
+  }
+
+  /** In the launcher's order, which a cache depends on. */
+  private static String classPath(Path folder) throws IOException {
+    try (Stream<Path> jars = Files.list(folder)) {
+      return String.join(":", jars.sorted().map(Path::toString).toList());
     }
   }
 

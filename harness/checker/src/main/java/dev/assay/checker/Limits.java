@@ -5,9 +5,10 @@ package dev.assay.checker;
  *
  * @param timeoutMillis wall clock time, in milliseconds
  * @param memoryBytes about how much memory the search may hold
+ * @param allKeys whether the other keys are checked too once one has a violation
  */
-public record Limits(long timeoutMillis, long memoryBytes) {
-  /** 60 s and 2 GiB, the defaults of the command line. */
+public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys) {
+  /** 60 s and 2 GiB, for all keys. */
   public static final Limits DEFAULT = new Limits(60_000, 2L << 30);
 
   public Limits {
@@ -15,5 +16,10 @@ public record Limits(long timeoutMillis, long memoryBytes) {
       throw new IllegalArgumentException(
           "limits must be positive: " + timeoutMillis + " ms, " + memoryBytes + " bytes");
     }
+  }
+
+  /** Limits under which all keys are checked. */
+  public Limits(long timeoutMillis, long memoryBytes) {
+    this(timeoutMillis, memoryBytes, true);
   }
 }

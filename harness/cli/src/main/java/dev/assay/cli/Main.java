@@ -104,6 +104,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  /** The same with one command: setting up the others takes longer than most checks. */
+  @Command(
+      name = "assay",
+      modelTransformer = ValueLabels.class,
+      versionProvider = Version.class,
+      subcommands = CheckCommand.class)
+  private static final class CheckOnly {}
+
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -154,9 +162,23 @@ public final class Main implements Runnable {
 
   /** Runs a command line and returns its exit code. */
   public static int execute(String... arguments) {
-    return WrongUsage.withConverters(new CommandLine(new Main()))
+    boolean check = arguments.length > 0 && arguments[0].equals("check");
+    CheckCommand plain = check ? CheckCommand.ofPlain(arguments) : null;
+    if (plain == null) {
+      return parseAndExecute(check, arguments);
+    }
+    try {
+      return plain.call();
+    } catch (RuntimeException failure) {
+      return failed(failure, "assay check");
+    }
+  }
+
+  private static int parseAndExecute(boolean check, String... arguments) {
+    return WrongUsage.withConverters(new CommandLine(check ? new CheckOnly() : new Main()))
         .setParameterExceptionHandler(Main::wrongUsage)
-        .setExecutionExceptionHandler((failure, command, _) -> failed(failure, command))
+        .setExecutionExceptionHandler(
+            (failure, command, _) -> failed(failure, command.getCommandSpec().qualifiedName()))
         .setExitCodeExceptionMapper(_ -> ExitCode.INTERNAL)
         .execute(arguments);
   }
@@ -167,11 +189,10 @@ public final class Main implements Runnable {
     return ExitCode.USAGE;
   }
 
-  private static int failed(Exception failure, CommandLine command) {
+  private static int failed(Exception failure, String name) {
     if (failure instanceof InterruptedRunException) {
       return ExitCode.INTERRUPTED;
     }
-    String name = command.getCommandSpec().qualifiedName();
     Exception explained = explained(failure);
     int code = code(explained);
     String why = Objects.requireNonNullElse(explained.getMessage(), explained.toString());

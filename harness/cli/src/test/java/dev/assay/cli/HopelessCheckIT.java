@@ -3,6 +3,7 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.output.ExitCode;
+import dev.assay.core.run.JvmFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +33,8 @@ class HopelessCheckIT {
   private static final String PEAK = "VmHWM:";
 
   /** How the launcher starts a check. */
-  private static final List<String> HEAP = List.of("-Xmx2g", "-Xmn128m");
+  private static final List<String> HEAP =
+      Stream.concat(Stream.of("-Xmx2g"), JvmFlags.of("check", "thrifty").stream()).toList();
 
   private static final String[] HISTORY = {
     "generate",
@@ -81,9 +84,24 @@ class HopelessCheckIT {
   }
 
   @Test
-  void theLauncherGivesACheckThatMuch() throws IOException {
-    assertThat(Files.readString(SourceTree.ofProject().root().resolve("assay")))
-        .contains("check) harness \"$(allowed \"$@\")\" 128m ;;", "before=\"\" heap=2");
+  void aHistoryThatDoesNotFitEndsInOneLineThatNamesTheOption(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    String[] generate = {"generate", "list-append", "h.edn", "--operations", "150000", "--seed=1"};
+    assertThat(AssayProcess.run(folder, generate).exitCode()).isZero();
+    // The smaller heap is full while the file is read, and the larger one while it is checked.
+    for (String heap : List.of("-Xmx16m", "-Xmx56m")) {
+      Process process =
+          AssayProcess.begin(folder, List.of(heap), "check", "--model", "list-append", "h.edn");
+      try {
+        assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      } finally {
+        process.destroyForcibly();
+      }
+      String said =
+          Files.readString(folder.resolve("stdout")) + Files.readString(folder.resolve("stderr"));
+      assertThat(process.exitValue()).as(said).isEqualTo(ExitCode.UNKNOWN);
+      assertThat(said).hasLineCount(1).contains("does not fit", "--memory 2g");
+    }
   }
 
   /** The most memory that was resident at a time; 0 if the process is gone. */

@@ -131,16 +131,30 @@ class LauncherTest {
     assertThat(exit(launch("check", "--memory=3g", "h.jsonl"))).isZero();
     assertThat(exit(launch("check", "--memory", "512m", "h.jsonl"))).isZero();
     assertThat(Files.readAllLines(folder.resolve("java")))
-        .filteredOn(line -> line.contains("check"))
-        .map(line -> line.substring(line.indexOf("-Xmx"), line.indexOf(" -Xmn")))
-        .containsExactly("-Xmx8g", "-Xmx3g", "-Xmx2g");
+        .filteredOn(line -> line.contains("Main check"))
+        .map(line -> line.substring(line.indexOf("-Xmx"), line.indexOf(" -XX:+UseSerialGC")))
+        .containsExactly("-Xmx8192m", "-Xmx3072m", "-Xmx2048m");
+  }
+
+  @Test
+  void onlyAShortCheckGoesWithoutTheOptimisingCompiler() throws IOException, InterruptedException {
+    String small = Files.write(folder.resolve("small"), new byte[2_500_000]).toString();
+    assertThat(exit(launch("check", small))).isZero();
+    assertThat(exit(launch("check", small, small))).isZero();
+    assertThat(exit(launch("check", "--timeout", "5m", small))).isZero();
+    assertThat(exit(launch("check", folder.toString()))).isZero();
+    assertThat(Files.readAllLines(folder.resolve("java")))
+        .filteredOn(line -> line.contains("Main check"))
+        .allMatch(line -> line.contains("check.aot") && line.contains("MaxRAMPercentage=50"))
+        .map(line -> line.contains("TieredStopAtLevel"))
+        .containsExactly(true, false, false, false);
   }
 
   @Test
   void whereJavaDoesNotStartTheReasonIsToldAndItIsNoViolation()
       throws IOException, InterruptedException {
     assertThat(exit(launch("check", "violated"))).isEqualTo(1);
-    Files.writeString(folder.resolve("refuses"), "-Xmx9g");
+    Files.writeString(folder.resolve("refuses"), "-Xmx9216m");
     assertThat(exit(launch("check", "--memory", "9g", "violated"))).isEqualTo(75);
     assertThat(messages()).contains("assay: Java does not start: It is too late.\n");
     assertThat(exit(launch("check", "violated"))).isEqualTo(1);

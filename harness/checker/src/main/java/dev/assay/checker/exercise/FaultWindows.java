@@ -39,7 +39,7 @@ public final class FaultWindows {
     RecordedFault.all(history).stream()
         .filter(fault -> fault.ended != null && fault.proven == null)
         .forEach(fault -> windows.unproven.add(fault.id()));
-    for (Entry entry : history) {
+    for (Entry entry : Events.besideOperations(history).toList()) {
       if (entry.actor() instanceof Actor.Nemesis && entry.type() != EntryType.EVENT) {
         Map<?, ?> fields = Events.fields(entry);
         Object fault = fields.get("fault");

@@ -50,7 +50,7 @@ final class RecordedFault {
   /** All faults, in the order in which they were begun. */
   static List<RecordedFault> all(List<Entry> history) {
     Map<Object, RecordedFault> faults = new LinkedHashMap<>();
-    for (Entry entry : history) {
+    for (Entry entry : Events.besideOperations(history).toList()) {
       if (!(entry.actor() instanceof Actor.Nemesis) || entry.type() == EntryType.EVENT) {
         continue;
       }

@@ -3,6 +3,7 @@ package dev.assay.checker.judge;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Guarantee;
@@ -32,6 +33,6 @@ public record IgnoredResults(Checker checker, UnaryOperator<Entry> hide) impleme
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return checker.check(history.stream().map(hide).toList(), limits);
+    return checker.check(ReadHistory.packed(history.stream().map(hide)), limits);
   }
 }

@@ -32,7 +32,7 @@ public final class Judge {
           .forEach(each -> guarantees.add(Circumstance.addedTo(each, history)));
     }
     Verdict verdict = Verdict.merge(guarantees.stream().map(Guarantee::verdict).toList());
-    List<OperationTally> operations = OperationTally.of(history, history.ofClients());
+    List<OperationTally> operations = OperationTally.of(history);
     return new Judgement(
         verdict,
         reason(verdict, guarantees),
@@ -49,13 +49,24 @@ public final class Judge {
   private static List<Guarantee> ask(Checker checker, List<Entry> history, Limits limits) {
     try {
       return checker.check(history, limits);
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError | AssertionError e) {
-      String name = checker.getClass().getSimpleName();
+    } catch (OutOfMemoryError full) {
+      return List.of(Guarantee.unknown(name(checker), outOfMemory()));
+    } catch (RuntimeException | StackOverflowError | AssertionError e) {
       return List.of(
-          Guarantee.unknown(
-              name.isEmpty() ? checker.getClass().getName() : name,
-              "The checker itself failed: %s.".formatted(e)));
+          Guarantee.unknown(name(checker), "The checker itself failed: %s.".formatted(e)));
     }
+  }
+
+  private static String name(Checker checker) {
+    String name = checker.getClass().getSimpleName();
+    return name.isEmpty() ? checker.getClass().getName() : name;
+  }
+
+  /** What to tell a user whose history does not fit into the heap. */
+  public static String outOfMemory() {
+    long megabytes = Runtime.getRuntime().maxMemory() >> 20;
+    return "The history does not fit into %d MB: give assay check more, as in --memory %dg."
+        .formatted(megabytes, Math.max(2, Math.ceilDiv(2 * megabytes, 1024)));
   }
 
   private static String reason(Verdict verdict, List<Guarantee> guarantees) {

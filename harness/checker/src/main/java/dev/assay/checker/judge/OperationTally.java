@@ -3,11 +3,14 @@ package dev.assay.checker.judge;
 import dev.assay.checker.exercise.FaultWindows;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.ReadHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * How the operations of one kind ended. Each counts once, by the most that it saw of faults between
@@ -77,6 +80,22 @@ public record OperationTally(
       case PROVEN ->
           new OperationTally(f, outsideFaults, duringAskedFaults, duringProvenFaults.plus(outcome));
     };
+  }
+
+  /** Counts the clients' operations. Without faults, the history has the numbers already. */
+  static List<OperationTally> of(ReadHistory history) {
+    if (Events.besideOperations(history)
+        .anyMatch(line -> Events.fields(line).containsKey("fault"))) {
+      return of(history, history.ofClients());
+    }
+    List<OperationTally> kinds = new ArrayList<>();
+    for (String f : new TreeSet<>(history.kinds())) {
+      long ok = history.count(f, EntryType.OK);
+      long fail = history.count(f, EntryType.FAIL);
+      Outcomes all = new Outcomes(ok, fail, history.count(f, EntryType.INVOKE) - ok - fail);
+      kinds.add(new OperationTally(f, all, Outcomes.NONE, Outcomes.NONE));
+    }
+    return kinds;
   }
 
   /**

@@ -43,6 +43,9 @@ interface Decider {
     /** The object consists of several ones, by their names, which may be judged alone. */
     record Parts(SequencedMap<String, List<OperationRecord>> operations) implements Decision {}
 
+    /** A search used up the configurations of its turn; a longer one may decide. */
+    record Paused() implements Decision {}
+
     /** The limits did not suffice. */
     record GaveUp(String why) implements Decision {}
   }

@@ -4,7 +4,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Prelude.ModelFromState;
-import dev.assay.checker.linear.Problem.ProblemBuilder.Sessions;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;

@@ -4,9 +4,10 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
+import dev.assay.checker.model.RegisterLike;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
@@ -14,27 +15,31 @@ import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges whether the operations on each key can be explained by one order that a model allows:
  * guarantee {@code linearizable} or {@code sequential}. A valid one has been replayed by an
- * independent verifier. Keys are judged one by one; those that are hard come last, so that they do
- * not hide a violation elsewhere.
+ * independent verifier. Keys take turns with growing budgets, so that a hard one does not delay a
+ * violation on another.
  */
 public final class OrderChecker<S, C> implements Checker {
   /** Why a history is unknown in which there is nothing to explain. */
   public static final String NOTHING_SAID =
       "No operation says anything: none is known to have taken effect or seen something.";
+
+  /** A detail of an invalid result: on how many keys a violation was found. */
+  public static final String KEYS_INVALID = "keysInvalid";
+
+  /** Another, present unless it is 0 and only one key is invalid: how many keys have no verdict. */
+  public static final String KEYS_UNCHECKED = "keysUnchecked";
 
   /** The ways to decide, the special and cheap ones first. */
   private static final List<Decider> DECIDERS =
@@ -48,7 +53,18 @@ public final class OrderChecker<S, C> implements Checker {
           UniqueWrites::decide,
           Search::decide);
 
-  private static final int FIRST_SLICE = 8;
+  /**
+   * A key's first search may take this many configurations, and as many again for each of 1,000
+   * operations.
+   */
+  private static final long FIRST_TURN = 4_000;
+
+  /** Each search starts anew, so large steps keep the work that is repeated small. */
+  private static final long GROWTH = 8;
+
+  /** More operations than this on one register are decoded when needed instead of held. */
+  private static final int MOST_HELD = 100_000;
+
   private static final long EXPLAIN_MILLIS = 10_000;
   private static final int LONGEST_WITNESS = 1_000_000;
 
@@ -91,7 +107,7 @@ public final class OrderChecker<S, C> implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(name, () -> judge(history, Budget.start(limits)));
+    return Judging.of(name, () -> judge(history, limits));
   }
 
   /**
@@ -100,47 +116,60 @@ public final class OrderChecker<S, C> implements Checker {
    * @throws dev.assay.checker.history.HistoryException if the history is not one of this kind
    */
   public Verdict decide(List<Entry> history, Limits limits) {
-    List<KeyHistory> keys = keys(history);
-    Tally tally = tally(keys, Budget.start(limits));
-    if (!tally.invalid.isEmpty()) {
+    Tally tally = tally(ReadHistory.of(history).byKey(), limits);
+    if (tally.first != null) {
       return Verdict.INVALID;
     }
     return tally.placed == 0 || !tally.gaveUp.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID;
   }
 
-  private Guarantee judge(List<Entry> history, Budget budget) {
-    List<KeyHistory> keys = keys(history);
+  private Guarantee judge(List<Entry> history, Limits limits) {
+    List<List<OperationRecord>> keys = ReadHistory.of(history).byKey();
     return keys.isEmpty()
         ? Guarantee.unknown(name, "The history holds no operation of a client.")
-        : conclude(tally(keys, budget), budget);
+        : conclude(tally(keys, limits), limits);
   }
 
-  private Tally tally(List<KeyHistory> keys, Budget budget) {
+  /** A key that waits for its turn; its operations are loaded only then. */
+  private record Turn(Supplier<KeyHistory> key, long growth) {}
+
+  private Tally tally(List<List<OperationRecord>> keys, Limits limits) {
+    Budget budget = Budget.start(limits);
     Tally tally = new Tally();
-    Deque<KeyHistory> left = new ArrayDeque<>(keys);
-    Set<KeyHistory> hard = Collections.newSetFromMap(new IdentityHashMap<>());
-    while (!left.isEmpty()) {
-      KeyHistory key = left.remove();
-      Budget searches = hard.contains(key) ? budget : budget.slice(FIRST_SLICE);
+    Deque<Turn> left = new ArrayDeque<>();
+    keys.forEach(operations -> left.add(new Turn(() -> loaded(operations), 1)));
+    while (!left.isEmpty() && (tally.first == null || limits.allKeys())) {
+      Turn turn = left.remove();
+      KeyHistory key = turn.key().get();
+      long most = turn.growth() * FIRST_TURN * (1 + key.operations().size() / 1_000);
+      Budget searches = left.isEmpty() ? budget : budget.turn(most);
       switch (decide(new Subhistory<>(key, model, order, budget, searches))) {
         case Decision.Explained found -> explained(key, found, tally);
-        case Decision.Parts(SequencedMap<String, List<OperationRecord>> parts) -> {
+        case Decision.Parts parts -> {
           String prefix = key.key() == null ? "" : key.key() + " ";
           parts
+              .operations()
               .reversed()
-              .forEach((name, own) -> left.addFirst(new KeyHistory(prefix + name, own)));
+              .forEach((part, own) ->
+                  left.addFirst(new Turn(() -> new KeyHistory(prefix + part, own), 1)));
         }
-        case Decision.GaveUp(String why) -> {
-          if (hard.add(key)) {
-            left.add(key);
-          } else {
-            tally.gaveUp.add(keyName(key.key()) + ": " + why);
-          }
+        case Decision.Paused _ -> left.add(new Turn(turn.key(), turn.growth() * GROWTH));
+        case Decision.GaveUp stop -> tally.gaveUp.add(keyName(key.key()) + ": " + stop.why());
+        case Decision.NoOrder none -> {
+          tally.invalid++;
+          tally.first = tally.first == null ? new Invalid(key, none) : tally.first;
         }
-        case Decision.NoOrder none -> tally.invalid.add(new Invalid(key, none));
       }
     }
+    tally.unchecked = left.size();
     return tally;
+  }
+
+  private KeyHistory loaded(List<OperationRecord> operations) {
+    boolean held = operations.size() <= MOST_HELD || !(model instanceof RegisterLike);
+    return new KeyHistory(
+        operations.getFirst().invoke().key(),
+        model.expand(held ? new ArrayList<>(operations) : operations));
   }
 
   private static <S, C> Decision decide(Subhistory<S, C> history) {
@@ -180,7 +209,9 @@ public final class OrderChecker<S, C> implements Checker {
   private record Invalid(KeyHistory key, Decision.NoOrder why) {}
 
   private static final class Tally {
-    private final List<Invalid> invalid = new ArrayList<>();
+    private @Nullable Invalid first;
+    private int invalid;
+    private int unchecked;
     private final List<String> gaveUp = new ArrayList<>();
     private final Map<String, Object> witnesses = new TreeMap<>();
     private long keys;
@@ -201,9 +232,9 @@ public final class OrderChecker<S, C> implements Checker {
     }
   }
 
-  private Guarantee conclude(Tally tally, Budget budget) {
-    if (!tally.invalid.isEmpty()) {
-      return explain(tally, budget);
+  private Guarantee conclude(Tally tally, Limits limits) {
+    if (tally.first != null) {
+      return withOtherKeys(explain(tally.first, tally.invalid, limits), tally);
     }
     if (!tally.gaveUp.isEmpty()) {
       return Guarantee.unknown(
@@ -234,12 +265,24 @@ public final class OrderChecker<S, C> implements Checker {
             .formatted(keys, operations);
   }
 
-  private Guarantee explain(Tally tally, Budget budget) {
-    Invalid first = tally.invalid.getFirst();
+  private static Guarantee withOtherKeys(Guarantee invalid, Tally tally) {
+    int undecided = tally.unchecked + tally.gaveUp.size();
+    if (undecided == 0 && tally.invalid == 1) {
+      return invalid;
+    }
+    Map<String, Object> details = new TreeMap<>(invalid.details());
+    details.put(KEYS_INVALID, (long) tally.invalid);
+    details.put(KEYS_UNCHECKED, (long) undecided);
+    return invalid.withDetails(details);
+  }
+
+  /** Minimising a counterexample has a time of its own, however long the violation took to find. */
+  private Guarantee explain(Invalid first, int invalidKeys, Limits limits) {
+    long millis = Math.min(EXPLAIN_MILLIS, limits.timeoutMillis());
+    Budget budget = Budget.start(new Limits(millis, limits.memoryBytes()));
     return switch (first.why()) {
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
-          new Explainer<>(name, part, order)
-              .explain(first.key(), shown, tally.invalid.size(), budget.atMost(EXPLAIN_MILLIS));
+          new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
       case Decision.Contradicted(Finding reason) ->
           Guarantee.invalid(
                   name,
@@ -253,27 +296,6 @@ public final class OrderChecker<S, C> implements Checker {
 
   static String keyName(@Nullable String key) {
     return key == null ? "the object" : "key " + key;
-  }
-
-  private List<KeyHistory> keys(List<Entry> history) {
-    return partition(Operations.ofClients(history)).stream()
-        .map(key -> new KeyHistory(key.key(), model.expand(key.operations())))
-        .toList();
-  }
-
-  private static List<KeyHistory> partition(List<OperationRecord> operations) {
-    Map<String, List<OperationRecord>> byKey = new LinkedHashMap<>();
-    List<OperationRecord> without = new ArrayList<>();
-    for (OperationRecord operation : operations) {
-      String key = operation.invoke().key();
-      (key == null ? without : byKey.computeIfAbsent(key, _ -> new ArrayList<>())).add(operation);
-    }
-    List<KeyHistory> keys = new ArrayList<>();
-    if (!without.isEmpty()) {
-      keys.add(new KeyHistory(null, without));
-    }
-    byKey.forEach((key, own) -> keys.add(new KeyHistory(key, own)));
-    return keys;
   }
 
   /**

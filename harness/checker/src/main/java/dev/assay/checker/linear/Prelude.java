@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +176,11 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
     @Override
     public @Nullable Effect<S> effect(C call) {
       return model.effect(call);
+    }
+
+    @Override
+    public UnaryOperator<S> representative(List<C> calls) {
+      return model.representative(calls);
     }
 
     @Override

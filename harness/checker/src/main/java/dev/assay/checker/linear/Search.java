@@ -19,6 +19,7 @@ final class Search {
   }
 
   private static final int CLOCK_EVERY = 64;
+  private static final String PAUSED = "its turn was over";
 
   /** Beyond this a search looks how much of the heap is free. */
   private static final long SMALL = 64 << 20;
@@ -38,7 +39,7 @@ final class Search {
   private int most;
   private String stopped = "";
 
-  private Search(Problem<?, ?> problem, Budget budget) {
+  private Search(Problem problem, Budget budget) {
     this.budget = budget;
     this.position = new SearchPosition(problem);
     this.allowedBytes = Math.min(SMALL, budget.memoryBytes());
@@ -46,12 +47,13 @@ final class Search {
 
   /** Gives up where the budget for searches does not suffice; decides in all other cases. */
   static <S, C> Decision decide(Subhistory<S, C> history) {
-    Problem<S, C> problem = history.problem();
+    Problem problem = history.problem();
     return switch (run(problem, history.searches)) {
       case SearchResult.Found(int[] found, long configurations) ->
-          history.explained(history.places(problem.ordered(found)), configurations);
+          history.explained(problem.places(found), configurations);
       case SearchResult.Impossible _ ->
           new Decision.Impossible(history.model(), history.operations());
+      case SearchResult.GaveUp stop when stop.why().equals(PAUSED) -> new Decision.Paused();
       case SearchResult.GaveUp(String why, int most, long configurations) ->
           new Decision.GaveUp(
               "%s after %d configurations; the furthest attempt explained %d of %d operations"
@@ -60,7 +62,7 @@ final class Search {
   }
 
   /** Looks for an order until there is one, or none is left, or the budget is used up. */
-  static SearchResult run(Problem<?, ?> problem, Budget budget) {
+  static SearchResult run(Problem problem, Budget budget) {
     return new Search(problem, budget).run();
   }
 
@@ -132,6 +134,8 @@ final class Search {
   private boolean outOfBudget() {
     if (arrivals++ % CLOCK_EVERY == 0 && budget.timeIsUp()) {
       stopped = "the time was up";
+    } else if (arrivals > budget.configurations()) {
+      stopped = PAUSED;
     } else if (outOfMemory(seen.bytes() + position.bytes(), seen.growthBytes())) {
       stopped = "the memory was used up";
     }

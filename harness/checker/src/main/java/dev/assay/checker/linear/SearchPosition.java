@@ -9,7 +9,7 @@ import dev.assay.checker.arrays.IntStack;
 final class SearchPosition {
   private static final int NONE = Steps.ILLEGAL;
 
-  private final Problem<?, ?> problem;
+  private final Problem problem;
   private final Steps steps;
   private final StateDemand outlook;
   private final int mandatory;
@@ -40,7 +40,7 @@ final class SearchPosition {
   /** The first operation, not taken, behind the horizon; none behind it was ever taken. */
   private int walkEnd;
 
-  SearchPosition(Problem<?, ?> problem) {
+  SearchPosition(Problem problem) {
     this.problem = problem;
     this.steps = problem.steps();
     this.outlook = new StateDemand(problem);
@@ -253,7 +253,7 @@ final class SearchPosition {
     private final int[] required;
     private final int[] producible;
 
-    StateDemand(Problem<?, ?> problem) {
+    StateDemand(Problem problem) {
       this.steps = problem.steps();
       this.required = new int[steps.closedStates()];
       this.producible = new int[steps.closedStates()];

@@ -1,15 +1,12 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 
 /** A model's step function over numbered states and numbered calls. */
 sealed interface Steps {
@@ -49,82 +46,32 @@ sealed interface Steps {
     private final int[] excludes;
     private final int[] produces;
 
-    private EffectSteps(int initial, int states, int calls) {
-      this.initial = initial;
-      this.states = states;
-      this.requires = new int[calls];
-      this.excludes = new int[calls];
-      this.produces = new int[calls];
-    }
-
-    static <S> EffectSteps of(S initial, List<Effect<S>> effects) {
-      Map<S, Integer> numbers = new HashMap<>();
-      for (Effect<S> effect : effects) {
-        observe(numbers, effect.requires());
-        observe(numbers, effect.excludes());
-      }
-      int first = numbers.getOrDefault(initial, ANY_OTHER);
-      EffectSteps steps = new EffectSteps(first, numbers.size() + 1, effects.size());
-      for (int call = 0; call < effects.size(); call++) {
-        Effect<S> effect = effects.get(call);
-        steps.requires[call] = number(numbers, effect.requires());
-        steps.excludes[call] = number(numbers, effect.excludes());
-        steps.produces[call] = number(numbers, effect.produces());
-      }
-      return steps;
-    }
-
-    private static <S> void observe(Map<S, Integer> numbers, @Nullable S state) {
-      if (state != null) {
-        numbers.putIfAbsent(state, numbers.size() + 1);
-      }
-    }
-
-    private static <S> int number(Map<S, Integer> numbers, @Nullable S state) {
-      return state == null ? ILLEGAL : numbers.getOrDefault(state, ANY_OTHER);
-    }
-
     /**
-     * Which of the optional effects can pay, given the mandatory ones (rules 2 and 4 of the
-     * package); true at the place of each that can.
+     * Takes over the effects of each call, and renumbers their states.
+     *
+     * @param states the states in the arrays are below this, or {@link #ILLEGAL} for none
      */
-    static <S> boolean[] worthTaking(List<Effect<S>> optional, List<Effect<S>> mandatory) {
-      boolean[] worth = new boolean[optional.size()];
-      Arrays.fill(worth, true);
-      Set<S> excluded = new HashSet<>();
-      mandatory.forEach(effect -> addIfPresent(excluded, effect.excludes()));
-      boolean changed = true;
-      while (changed) {
-        changed = false;
-        Set<S> required = new HashSet<>();
-        mandatory.forEach(effect -> addIfPresent(required, effect.requires()));
-        for (int at = 0; at < worth.length; at++) {
-          if (worth[at]) {
-            addIfPresent(required, optional.get(at).requires());
-          }
-        }
-        for (int at = 0; at < worth.length; at++) {
-          if (worth[at] && !pays(optional.get(at), required, excluded)) {
-            worth[at] = false;
-            changed = true;
-          }
+    EffectSteps(int initial, int states, int[] requires, int[] excludes, int[] produces) {
+      int[] numbers = new int[states];
+      int next = ANY_OTHER + 1;
+      for (int call = 0; call < requires.length; call++) {
+        int observed = Math.max(requires[call], excludes[call]);
+        if (observed != ILLEGAL && numbers[observed] == ANY_OTHER) {
+          numbers[observed] = next++;
         }
       }
-      return worth;
+      this.initial = numbers[initial];
+      this.states = next;
+      this.requires = renumbered(requires, numbers);
+      this.excludes = renumbered(excludes, numbers);
+      this.produces = renumbered(produces, numbers);
     }
 
-    private static <S> void addIfPresent(Set<S> states, @Nullable S state) {
-      if (state != null) {
-        states.add(state);
+    private static int[] renumbered(int[] states, int[] numbers) {
+      for (int call = 0; call < states.length; call++) {
+        states[call] = states[call] == ILLEGAL ? ILLEGAL : numbers[states[call]];
       }
-    }
-
-    private static <S> boolean pays(Effect<S> effect, Set<S> required, Set<S> excluded) {
-      S produced = effect.produces();
-      if (produced == null || produced.equals(effect.requires())) {
-        return false;
-      }
-      return required.contains(produced) || excluded.size() > (excluded.contains(produced) ? 1 : 0);
+      return states;
     }
 
     @Override
@@ -178,6 +125,7 @@ sealed interface Steps {
 
     private final Model<S, C> model;
     private final List<C> calls;
+    private final UnaryOperator<S> representative;
     private final Map<S, Integer> numbers = new HashMap<>();
     private final List<S> states = new ArrayList<>();
     private final List<int[]> answers = new ArrayList<>();
@@ -188,6 +136,7 @@ sealed interface Steps {
     ModelSteps(Model<S, C> model, List<C> calls) {
       this.model = model;
       this.calls = calls;
+      this.representative = model.representative(calls);
       this.readOnly = new boolean[calls.size()];
       for (int call = 0; call < readOnly.length; call++) {
         readOnly[call] = model.readOnly(calls.get(call));
@@ -205,7 +154,8 @@ sealed interface Steps {
       int[] row = answers.get(state);
       if (row[call] == NOT_ASKED) {
         S after = model.step(states.get(state), calls.get(call));
-        row[call] = after == null ? ILLEGAL : readOnly[call] ? state : number(after);
+        row[call] =
+            after == null ? ILLEGAL : readOnly[call] ? state : number(representative.apply(after));
       }
       return row[call];
     }

@@ -3,7 +3,6 @@ package dev.assay.checker.linear;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
-import dev.assay.checker.linear.Problem.ProblemBuilder.Sessions;
 import dev.assay.checker.model.Model;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,7 +18,7 @@ final class Subhistory<S, C> {
   private final Order order;
   private final Budget budget;
   final Budget searches;
-  private @Nullable Problem<S, C> problem;
+  private @Nullable Problem problem;
 
   /**
    * Nothing is decided yet.
@@ -58,8 +57,8 @@ final class Subhistory<S, C> {
   }
 
   /** The same as the search wants it. */
-  Problem<S, C> problem() {
-    Problem<S, C> made = problem == null ? Problem.of(model, operations(), order) : problem;
+  Problem problem() {
+    Problem made = problem == null ? Problem.of(model, operations(), order) : problem;
     problem = made;
     return made;
   }
@@ -81,7 +80,7 @@ final class Subhistory<S, C> {
         : null;
   }
 
-  /** The places of these operations in the list. */
+  /** The places of these very objects in the list, which must not be a view. */
   int[] places(List<OperationRecord> ordered) {
     IdentityHashMap<OperationRecord, Integer> places = new IdentityHashMap<>();
     for (int place = 0; place < operations().size(); place++) {
@@ -118,6 +117,7 @@ final class Subhistory<S, C> {
         Model<S, C> model, Order order, List<OperationRecord> all, int[] witness) {
       boolean[] placed = new boolean[all.size()];
       Map<String, Long> last = new HashMap<>();
+      long lastOfAll = -1;
       Model.Walk<C> walk = model.walk();
       for (int place : witness) {
         OperationRecord operation = all.get(place);
@@ -127,20 +127,22 @@ final class Subhistory<S, C> {
         }
         placed[place] = true;
         // Nothing that stands before it may have been invoked after it was completed.
-        String session = order == Order.REAL_TIME ? "" : Sessions.sessionOf(operation);
         long invoked = operation.invoke().index();
-        if (Math.max(last.getOrDefault(session, -1L), last.getOrDefault("", -1L))
-            > operation.returnIndex()) {
+        long latest =
+            order == Order.REAL_TIME
+                ? lastOfAll
+                : Math.max(
+                    lastOfAll, last.merge(Sessions.sessionOf(operation), invoked, Math::max));
+        if (latest > operation.returnIndex()) {
           return at(operation, "it stands after one that was invoked when it was over");
         }
-        last.merge(session, invoked, Math::max);
-        if (!model.readOnly(call)) {
-          last.merge("", invoked, Math::max);
+        if (order == Order.REAL_TIME || !model.readOnly(call)) {
+          lastOfAll = Math.max(lastOfAll, invoked);
         }
       }
       for (int place = 0; place < placed.length; place++) {
-        OperationRecord operation = all.get(place);
-        if (!placed[place]
+        OperationRecord operation = placed[place] ? null : all.get(place);
+        if (operation != null
             && operation.outcome() != EntryType.INFO
             && model.interpret(operation) != null) {
           return at(operation, "it took effect and is missing");

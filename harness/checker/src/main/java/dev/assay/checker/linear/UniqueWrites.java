@@ -8,6 +8,7 @@ import dev.assay.checker.zones.RegisterHistory;
 import dev.assay.checker.zones.ZoneOrder;
 import dev.assay.checker.zones.Zones;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,28 +17,39 @@ import org.jspecify.annotations.Nullable;
  * say what the state was not are put in afterwards; where that fails nothing is decided.
  */
 final class UniqueWrites {
-  private final Problem<?, ?> problem;
+  /** With more positions than this for each operation, sorting them is cheaper. */
+  private static final int SPARSE = 4;
+
+  private final Problem problem;
   private final EffectSteps steps;
 
   /** The operations that say what the state was not. */
   private final IntStack others = new IntStack();
 
   /** The number in the problem of each operation in the arrays. */
-  private final IntStack original = new IntStack();
+  private final IntStack original;
 
-  private final IntStack requires = new IntStack();
-  private final IntStack produces = new IntStack();
+  private final IntStack requires;
+  private final IntStack produces;
+
+  /** The positions that occur, in order; empty if they are dense enough to be used as they are. */
+  private final int[] positions;
+
   private int values;
 
-  private UniqueWrites(Problem<?, ?> problem, EffectSteps steps) {
+  private UniqueWrites(Problem problem, EffectSteps steps) {
     this.problem = problem;
     this.steps = steps;
     this.values = steps.closedStates();
+    this.original = new IntStack(problem.size() + 1);
+    this.requires = new IntStack(problem.size() + 1);
+    this.produces = new IntStack(problem.size() + 1);
+    this.positions = sparsePositions(problem);
   }
 
   /** Null if nothing can be said by zones. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
-    Problem<S, C> problem = history.problem();
+    Problem problem = history.problem();
     if (problem.order() != Order.REAL_TIME || !(problem.steps() instanceof EffectSteps steps)) {
       return null;
     }
@@ -69,17 +81,35 @@ final class UniqueWrites {
     return true;
   }
 
+  /** Zones take time for each position, and one key of many has few of the history's positions. */
+  private static int[] sparsePositions(Problem problem) {
+    int size = problem.size();
+    if (size == 0 || problem.call()[Math.max(0, problem.mandatory() - 1)] < SPARSE * (long) size) {
+      return new int[0];
+    }
+    int[] positions = Arrays.copyOf(problem.call(), 2 * size);
+    System.arraycopy(problem.ret(), 0, positions, size, size);
+    Arrays.sort(positions);
+    return positions;
+  }
+
+  private int rank(int position) {
+    return positions.length == 0 || position == RegisterHistory.NEVER
+        ? position
+        : Arrays.binarySearch(positions, position);
+  }
+
   private RegisterHistory history() {
     int[] start = new int[original.size()];
     int[] end = new int[original.size()];
-    int positions = 0;
+    int last = 0;
     for (int at = 0; at < start.length; at++) {
-      start[at] = problem.call()[original.at(at)];
-      end[at] = problem.ret()[original.at(at)];
-      positions = Math.max(positions, end[at] == RegisterHistory.NEVER ? start[at] : end[at]);
+      start[at] = rank(problem.call()[original.at(at)]);
+      end[at] = rank(problem.ret()[original.at(at)]);
+      last = Math.max(last, end[at] == RegisterHistory.NEVER ? start[at] : end[at]);
     }
     return new RegisterHistory(
-        start, end, requires.toArray(), produces.toArray(), values, steps.initial(), positions + 1);
+        start, end, requires.toArray(), produces.toArray(), values, steps.initial(), last + 1);
   }
 
   private @Nullable Decision decideByZones(Subhistory<?, ?> history) {
@@ -97,7 +127,7 @@ final class UniqueWrites {
         int[] order = order(register);
         yield order == null
             ? null
-            : history.explained(history.places(problem.ordered(order)), /* configurations */ 0);
+            : history.explained(problem.places(order), /* configurations */ 0);
       }
     };
   }
@@ -106,8 +136,8 @@ final class UniqueWrites {
     int[] triples = new int[3 * others.size()];
     for (int at = 0; at < others.size(); at++) {
       int operation = others.at(at);
-      triples[3 * at] = problem.call()[operation];
-      triples[3 * at + 1] = problem.ret()[operation];
+      triples[3 * at] = rank(problem.call()[operation]);
+      triples[3 * at + 1] = rank(problem.ret()[operation]);
       triples[3 * at + 2] = steps.excludes(problem.kind()[operation]);
     }
     int[] order = ZoneOrder.find(history, triples);

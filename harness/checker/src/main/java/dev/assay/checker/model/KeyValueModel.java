@@ -5,6 +5,10 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +61,22 @@ public record KeyValueModel() implements Model<String, KeyValueCall> {
     return switch (call) {
       case KeyValueCall.Get _ -> true;
       case KeyValueCall.Put _, KeyValueCall.Append _ -> false;
+    };
+  }
+
+  /** Until the next put, no get can follow a string that begins none of the values read. */
+  @Override
+  public UnaryOperator<String> representative(List<KeyValueCall> calls) {
+    NavigableSet<String> read = new TreeSet<>();
+    for (KeyValueCall call : calls) {
+      if (call instanceof KeyValueCall.Get get) {
+        read.add(get.value());
+      }
+    }
+    String unreadable = (read.isEmpty() ? "" : read.last()) + " ";
+    return state -> {
+      String next = read.ceiling(state);
+      return next != null && next.startsWith(state) ? state : unreadable;
     };
   }
 

@@ -3,6 +3,7 @@ package dev.assay.checker.model;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,6 +144,14 @@ public interface Model<S, C> {
    */
   default @Nullable Effect<S> effect(C call) {
     return null;
+  }
+
+  /**
+   * Maps each state to one that these calls cannot tell from it: every sequence of them must be
+   * legal from both or from neither. A search then visits such states once.
+   */
+  default UnaryOperator<S> representative(List<C> calls) {
+    return state -> state;
   }
 
   /** About how many bytes a state holds, for the memory limit. */

@@ -1,12 +1,14 @@
 package dev.assay.checker.recorded;
 
 import dev.assay.checker.formats.Meaning;
+import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.FailedOps;
@@ -42,6 +44,7 @@ public final class Remarks {
 
   private static final Pattern NUMBER = Pattern.compile("\\s*[+-]?\\d{1,18}(\\.0+)?\\s*");
   private static final int MOST_VALUES = 100_000;
+  private static final int MOST_OPERATIONS = 20_000;
   private static final int LONGEST_VALUE = 40;
 
   private Remarks() {}
@@ -57,14 +60,11 @@ public final class Remarks {
     if (!REGISTERS.contains(model)) {
       return assumedOfCollection(model, history, settings);
     }
-    boolean refused = false;
-    boolean nothing = false;
-    for (OperationRecord operation : Operations.ofClients(history)) {
-      Entry completion = operation.completion();
-      refused |= operation.invoke().f().equals("cas") && operation.outcome() == EntryType.FAIL;
-      nothing |=
-          completion != null && completion.type() == EntryType.OK && holdsNil(completion.value());
-    }
+    boolean refused = ReadHistory.of(history).count("cas", EntryType.FAIL) > 0;
+    boolean nothing =
+        history.stream()
+            .filter(line -> line.type() == EntryType.OK && line.actor() instanceof Actor.Client)
+            .anyMatch(line -> holdsNil(line.value()));
     List<String> parts = new ArrayList<>();
     if (refused) {
       parts.add(text(settings.failedOps()) + " (--failed-ops)");
@@ -194,7 +194,8 @@ public final class Remarks {
   private static Optional<String> textForNumber(List<OperationRecord> operations) {
     Set<Object> asked = new HashSet<>();
     Set<Object> answered = new HashSet<>();
-    for (OperationRecord operation : operations) {
+    for (OperationRecord operation :
+        operations.subList(0, Math.min(operations.size(), MOST_OPERATIONS))) {
       collect(operation.invoke().value(), asked);
       Entry completion = operation.completion();
       if (completion != null && completion.type() == EntryType.OK) {

@@ -7,7 +7,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -72,15 +73,28 @@ public final class UnknownBeginning implements Checker {
   public List<Guarantee> check(List<Entry> history, Limits limits) {
     List<Guarantee> judged = usual.check(history, limits);
     Guarantee first = judged.getFirst();
-    return first.verdict() == Verdict.INVALID
-        ? List.of(reconsidered(first, Operations.ofClients(history), limits))
-        : judged;
+    if (first.verdict() != Verdict.INVALID) {
+      return judged;
+    }
+    List<List<OperationRecord>> objects = ReadHistory.of(history).byKey();
+    return standsAnyway(first, objects) ? judged : List.of(reconsidered(first, objects, limits));
+  }
+
+  /** Whether the object of the counterexample shows no other initial value. */
+  private boolean standsAnyway(Guarantee invalid, List<List<OperationRecord>> objects) {
+    return invalid.evidence().stream()
+        .filter(line -> line.type() == EntryType.INVOKE)
+        .limit(1)
+        .flatMap(line ->
+            objects.stream()
+                .filter(each -> Objects.equals(each.getFirst().invoke().key(), line.key())))
+        .anyMatch(object -> reader.read(object).isEmpty());
   }
 
   private Guarantee reconsidered(
-      Guarantee invalid, List<OperationRecord> operations, Limits limits) {
+      Guarantee invalid, List<List<OperationRecord>> objects, Limits limits) {
     Optional<FirstValue> shown = Optional.empty();
-    for (List<OperationRecord> object : Operations.byKey(operations).values()) {
+    for (List<OperationRecord> object : objects) {
       Optional<FirstValue> value = reader.read(object);
       Checker checker = value.map(each -> beginning.apply(each.initial())).orElse(usual);
       Guarantee judged = checker.check(entries(object), limits).getFirst();

@@ -1,6 +1,7 @@
 package dev.assay.checker.txn;
 
 import dev.assay.checker.arrays.IntStack;
+import dev.assay.checker.history.IntColumn;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -134,16 +135,16 @@ final class DependencyGraph {
   static final class Builder {
     private final int transactions;
     private int nodes;
-    private final IntStack from;
-    private final IntStack to;
+    private final IntColumn from;
+    private final IntColumn to;
     private byte[] types;
     private boolean complete = true;
 
     Builder(int transactions, int expectedEdges) {
       this.transactions = transactions;
       this.nodes = transactions;
-      this.from = new IntStack(expectedEdges);
-      this.to = new IntStack(expectedEdges);
+      this.from = new IntColumn();
+      this.to = new IntColumn();
       this.types = new byte[Math.max(1, expectedEdges)];
     }
 
@@ -165,15 +166,15 @@ final class DependencyGraph {
         types = Arrays.copyOf(types, 2 * at);
       }
       types[at] = (byte) type;
-      from.push(source);
-      to.push(destination);
+      from.add(source);
+      to.add(destination);
     }
 
     DependencyGraph build() {
       int edges = from.size();
       int[] first = new int[nodes + 1];
       for (int at = 0; at < edges; at++) {
-        first[from.at(at) + 1]++;
+        first[from.get(at) + 1]++;
       }
       for (int node = 0; node < nodes; node++) {
         first[node + 1] += first[node];
@@ -182,8 +183,8 @@ final class DependencyGraph {
       int[] target = new int[edges];
       byte[] type = new byte[edges];
       for (int at = 0; at < edges; at++) {
-        int slot = next[from.at(at)]++;
-        target[slot] = to.at(at);
+        int slot = next[from.get(at)]++;
+        target[slot] = to.get(at);
         type[slot] = types[at];
       }
       return new DependencyGraph(transactions, first, target, type, complete);

@@ -3,6 +3,7 @@ package dev.assay.checker.txn;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
+import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
@@ -79,9 +80,15 @@ public final class TxnChecker implements Checker {
   }
 
   private static List<OperationRecord> transactions(List<Entry> entries) {
-    return Operations.ofClients(entries).stream()
-        .filter(each -> each.invoke().value() != null || each.outcome() == EntryType.OK)
-        .toList();
+    List<OperationRecord> all = Operations.ofClients(entries);
+    IntStack kept = new IntStack(all.size() + 1);
+    for (int at = 0; at < all.size(); at++) {
+      OperationRecord operation = all.get(at);
+      if (operation.invoke().value() != null || operation.outcome() == EntryType.OK) {
+        kept.push(at);
+      }
+    }
+    return Operations.view(kept.size(), at -> all.get(kept.at(at)));
   }
 
   /**
@@ -318,7 +325,7 @@ public final class TxnChecker implements Checker {
       } else if (!lists) {
         builder.read(key, new int[] {builder.element(key, value)}, 0, 1);
       } else if (value instanceof List<?> list) {
-        int[] elements = list.stream().mapToInt(each -> builder.element(key, each)).toArray();
+        int[] elements = builder.elements(key, list);
         builder.read(key, elements, 0, elements.length);
       } else {
         throw HistoryException.at(
@@ -327,6 +334,9 @@ public final class TxnChecker implements Checker {
     }
 
     private static String keyText(@Nullable Object key) {
+      if (key instanceof Long) {
+        return key.toString();
+      }
       return key instanceof String text ? text : key == null ? "nil" : EntryJson.valueText(key);
     }
   }

@@ -1,7 +1,7 @@
 package dev.assay.checker.txn;
 
-import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.IntColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -178,27 +178,36 @@ public final class TxnHistory {
 
   /** Puts a {@link TxnHistory} together, one transaction after the other. Used by one thread. */
   public static final class TxnHistoryBuilder {
-    private final IntStack outcome = new IntStack();
-    private final IntStack process = new IntStack();
-    private final IntStack invoked = new IntStack();
-    private final IntStack completed = new IntStack();
-    private final IntStack opStart = new IntStack();
-    private final IntStack opKind = new IntStack();
-    private final IntStack opKey = new IntStack();
-    private final IntStack opElement = new IntStack();
-    private final IntStack opLength = new IntStack();
-    private final IntStack pool = new IntStack();
-    private final IntStack elementKey = new IntStack();
+    private final IntColumn outcome = new IntColumn();
+    private final IntColumn process = new IntColumn();
+    private final IntColumn invoked = new IntColumn();
+    private final IntColumn completed = new IntColumn();
+    private final IntColumn opStart = new IntColumn();
+    private final IntColumn opKind = new IntColumn();
+    private final IntColumn opKey = new IntColumn();
+    private final IntColumn opElement = new IntColumn();
+    private final IntColumn opLength = new IntColumn();
+    private final IntColumn pool = new IntColumn();
+    private final IntColumn elementKey = new IntColumn();
     private Object[] elementValue = new Object[64];
     private final List<String> keys = new ArrayList<>();
     private final Map<String, Integer> keyNumbers = new HashMap<>();
     private final List<Map<Object, Integer>> elements = new ArrayList<>();
 
+    private final List<Longest> longestReads = new ArrayList<>();
+
+    /** A key's longest read in the pool, with room to grow. Reads of its prefixes share it. */
+    private static final class Longest {
+      private int start;
+      private int length;
+      private int room;
+    }
+
     /** A transaction begins, at this position of the history. */
     public void begin(int ofProcess, int position) {
-      opStart.push(opKind.size());
-      process.push(ofProcess);
-      invoked.push(position);
+      opStart.add(opKind.size());
+      process.add(ofProcess);
+      invoked.add(position);
     }
 
     /** The transaction begun last is committed, at this position. */
@@ -217,8 +226,8 @@ public final class TxnHistory {
     }
 
     private void end(byte how, int position) {
-      outcome.push(how);
-      completed.push(position);
+      outcome.add(how);
+      completed.add(position);
     }
 
     /** The number of a key. */
@@ -227,6 +236,7 @@ public final class TxnHistory {
           name,
           _ -> {
             keys.add(name);
+            longestReads.add(new Longest());
             elements.add(new HashMap<>());
             return keys.size() - 1;
           });
@@ -244,7 +254,7 @@ public final class TxnHistory {
         elementValue = Arrays.copyOf(elementValue, 2 * number);
       }
       elementValue[number] = value;
-      elementKey.push(key);
+      elementKey.add(key);
       return number;
     }
 
@@ -254,10 +264,43 @@ public final class TxnHistory {
 
     /** A read that showed these elements, in this order. */
     public void read(int key, int[] shown, int from, int length) {
-      operation(TxnHistory.READ, key, pool.size(), length);
-      for (int at = from; at < from + length; at++) {
-        pool.push(shown[at]);
+      Longest longest = longestReads.get(key);
+      int shared = 0;
+      while (shared < Math.min(length, longest.length)
+          && pool.get(longest.start + shared) == shown[from + shared]) {
+        shared++;
       }
+      int start = longest.start;
+      if (shared < length && (shared < longest.length || length > longest.room)) {
+        start = pool.size();
+        shared = 0;
+        int room = length > longest.length ? length + length / 2 : length;
+        for (int at = 0; at < room; at++) {
+          pool.add(TxnHistory.NONE);
+        }
+        longest.room = length > longest.length ? room : longest.room;
+      }
+      for (int at = shared; at < length; at++) {
+        pool.set(start + at, shown[from + at]);
+      }
+      if (length > longest.length) {
+        longest.start = start;
+        longest.length = length;
+      }
+      operation(TxnHistory.READ, key, start, length);
+    }
+
+    /** The elements of a list that was read; those of the key's longest read need no lookup. */
+    int[] elements(int key, List<?> values) {
+      Longest longest = longestReads.get(key);
+      int[] shown = new int[values.size()];
+      int at = 0;
+      for (Object value : values.toArray()) {
+        int likely = at < longest.length ? pool.get(longest.start + at) : TxnHistory.NONE;
+        boolean same = likely != TxnHistory.NONE && elementValue[likely].equals(value);
+        shown[at++] = same ? likely : element(key, value);
+      }
+      return shown;
     }
 
     /** A read of unknown result. */
@@ -266,21 +309,21 @@ public final class TxnHistory {
     }
 
     private void operation(byte kind, int key, int element, int length) {
-      opKind.push(kind);
-      opKey.push(key);
-      opElement.push(element);
-      opLength.push(length);
+      opKind.add(kind);
+      opKey.add(key);
+      opElement.add(element);
+      opLength.add(length);
     }
 
     public TxnHistory build() {
-      opStart.push(opKind.size());
+      opStart.add(opKind.size());
       return new TxnHistory(this);
     }
 
-    private static byte[] bytes(IntStack values) {
+    private static byte[] bytes(IntColumn values) {
       byte[] bytes = new byte[values.size()];
       for (int at = 0; at < bytes.length; at++) {
-        bytes[at] = (byte) values.at(at);
+        bytes[at] = (byte) values.get(at);
       }
       return bytes;
     }

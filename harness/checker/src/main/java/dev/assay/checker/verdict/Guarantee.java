@@ -76,4 +76,9 @@ public record Guarantee(
     all.addAll(sentences);
     return new Guarantee(name, verdict, anomaly, reason, all, evidence, details, graph, known);
   }
+
+  /** The same with other details. */
+  public Guarantee withDetails(Map<String, Object> others) {
+    return new Guarantee(name, verdict, anomaly, reason, story, evidence, others, graph, known);
+  }
 }

@@ -37,8 +37,7 @@ class LimitsTest {
   @Test
   void givesUpWhenTheMemoryIsUsedUp() {
     Budget budget = Budget.start(new Limits(60_000, 4 << 20), System::nanoTime, Long.MAX_VALUE);
-    Problem<?, ?> problem =
-        Problem.of(REGISTER, Operations.pair(hopeless().build()), Order.REAL_TIME);
+    Problem problem = Problem.of(REGISTER, Operations.pair(hopeless().build()), Order.REAL_TIME);
     assertThat(Search.run(problem, budget))
         .isInstanceOfSatisfying(
             SearchResult.GaveUp.class,
@@ -51,8 +50,7 @@ class LimitsTest {
     Budget budget =
         Budget.start(
             new Limits(1_000, 1 << 30), () -> clock.addAndGet(100_000_000), Long.MAX_VALUE);
-    Problem<?, ?> problem =
-        Problem.of(REGISTER, Operations.pair(hopeless().build()), Order.REAL_TIME);
+    Problem problem = Problem.of(REGISTER, Operations.pair(hopeless().build()), Order.REAL_TIME);
     assertThat(Search.run(problem, budget))
         .isInstanceOfSatisfying(
             SearchResult.GaveUp.class,
@@ -87,5 +85,21 @@ class LimitsTest {
         OrderChecker.linearizable(REGISTER).check(history.build(), limits).getFirst();
     assertThat(invalid.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(invalid.reason()).contains("key y");
+  }
+
+  @Test
+  void aViolationIsReportedWithoutWaitingForAHardKey() {
+    HistoryBuilder history = hopeless();
+    for (String key : List.of("y", "z")) {
+      history.add(EntryType.INVOKE, 200, "read", key, null, null);
+      history.add(EntryType.OK, 200, "read", key, 5L, null);
+    }
+    OrderChecker<?, ?> checker = OrderChecker.linearizable(REGISTER);
+    Guarantee first =
+        checker.check(history.build(), new Limits(600_000, 4 << 20, false)).getFirst();
+    assertThat(first.reason()).contains("key y");
+    assertThat(first.details()).containsEntry("keysInvalid", 1L).containsEntry("keysUnchecked", 2L);
+    Guarantee all = checker.check(history.build(), new Limits(600_000, 4 << 20, true)).getFirst();
+    assertThat(all.details()).containsEntry("keysInvalid", 2L).containsEntry("keysUnchecked", 1L);
   }
 }

@@ -83,7 +83,7 @@ class PreludeTest {
     int found = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
       List<OperationRecord> operations = random(new Random(seed));
-      Problem<String, ?> problem = Problem.of(new KeyValueModel(), operations, Order.REAL_TIME);
+      Problem problem = Problem.of(new KeyValueModel(), operations, Order.REAL_TIME);
       boolean impossible =
           Search.run(problem, Budget.start(Limits.DEFAULT)) instanceof SearchResult.Impossible;
       Prelude<String> prelude = impossible ? Prelude.of(new KeyValueModel(), operations) : null;

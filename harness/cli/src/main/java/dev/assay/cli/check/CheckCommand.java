@@ -13,6 +13,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.Worth;
+import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.recorded.Remarks;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.FailureGraph;
@@ -35,17 +36,23 @@ import dev.assay.report.RecordedInput;
 import dev.assay.report.ReportInput;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.text.TerminalText;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -90,7 +97,7 @@ public final class CheckCommand extends Subcommand.WithJson {
       description = "Writes an HTML report of the one history that is judged.")
   private @Nullable Path report;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  @Spec private @Nullable CommandSpec spec;
 
   @Option(names = "--follow", description = "Judges one history while it is being written.")
   private boolean follow;
@@ -112,7 +119,27 @@ public final class CheckCommand extends Subcommand.WithJson {
       Optional<List<Part>> guarantees,
       Optional<List<String>> notices,
       Optional<String> assumed,
-      Optional<List<String>> hints) {}
+      Optional<List<String>> hints,
+      Optional<Keys> keys) {}
+
+  /** The keys of an invalid history, unless exactly one is invalid and all others are valid. */
+  record Keys(long invalid, long unchecked) {
+    static Optional<Keys> of(Judgement judgement) {
+      for (Guarantee each : judgement.guarantees()) {
+        if (each.details().get(OrderChecker.KEYS_INVALID) instanceof Long invalid
+            && each.details().get(OrderChecker.KEYS_UNCHECKED) instanceof Long unchecked) {
+          return Optional.of(new Keys(invalid, unchecked));
+        }
+      }
+      return Optional.empty();
+    }
+
+    String text(boolean allKeys) {
+      return "keys: %d invalid, %d %s"
+          .formatted(
+              invalid, unchecked, allKeys ? "undecided" : "unchecked (--all-keys checks them)");
+    }
+  }
 
   record Part(String name, String verdict, String reason) {}
 
@@ -125,6 +152,42 @@ public final class CheckCommand extends Subcommand.WithJson {
    * @param order the ids ({@code op}, or else the invocation's index) of all that took effect
    */
   record Witness(String guarantee, Object key, Object order) {}
+
+  /**
+   * The command for the usual arguments, without picocli: Java cannot cache its classes, and they
+   * take longer to load than a small check takes. Null for all other arguments, wrong ones
+   * included.
+   *
+   * @param arguments beginning with {@code check}
+   */
+  public static @Nullable CheckCommand ofPlain(String... arguments) {
+    CheckCommand command = new CheckCommand();
+    command.files = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (int at = 1; at < arguments.length; at++) {
+      String word = arguments[at];
+      boolean hasValue = at + 1 < arguments.length && isPlain(arguments[at + 1]);
+      if (isPlain(word)) {
+        command.files.add(Path.of(word));
+      } else if (!seen.add(word)) {
+        return null;
+      } else if (word.equals("--json")) {
+        command.json = true;
+      } else if (word.equals("--independent")) {
+        command.independent = true;
+      } else if (!hasValue || !command.options.set(word, arguments[++at])) {
+        return null;
+      }
+    }
+    return command.files.isEmpty() ? null : command;
+  }
+
+  /** Not an option, a file of arguments, a variable of picocli's, or a name that Java refuses. */
+  private static boolean isPlain(String word) {
+    return !word.isEmpty()
+        && "-@".indexOf(word.charAt(0)) < 0
+        && word.chars().allMatch(unit -> unit >= ' ' && unit <= '~' && unit != '$');
+  }
 
   @Override
   public Integer call() {
@@ -149,6 +212,10 @@ public final class CheckCommand extends Subcommand.WithJson {
         System.err.println("assay check: " + shown(message));
         printJson(new Unreadable(file, message));
         codes.add(ExitCode.NO_INPUT);
+      } catch (OutOfMemoryError full) {
+        notice("assay check: " + file + ": " + Judge.outOfMemory());
+        printJson(new Unreadable(file, Judge.outOfMemory()));
+        codes.add(ExitCode.UNKNOWN);
       }
     }
     if (dot != null) {
@@ -185,7 +252,7 @@ public final class CheckCommand extends Subcommand.WithJson {
   }
 
   private Guarantee whole(Path file) {
-    RecordedHistory recorded = read(file, HistoryFormat.JSONL);
+    RecordedHistory recorded = read(file, HistoryFormat.JSONL, UnaryOperator.identity());
     List<Entry> entries = recorded.history().entries();
     Checker data = options.checkers(entries, recorded.meaning()).getFirst();
     return data.check(entries, options.limits()).getFirst();
@@ -193,16 +260,14 @@ public final class CheckCommand extends Subcommand.WithJson {
 
   private Judgement check(Path file, HistoryFormat form) {
     Stopwatch watch = new Stopwatch();
-    RecordedHistory recorded = read(file, form);
-    List<Entry> entries = recorded.history().entries();
-    List<Checker> checkers = new ArrayList<>(options.checkers(entries, recorded.meaning()));
-    checkers.replaceAll(checker -> witness == null ? checker : checker.withWitness());
+    RecordedHistory recorded;
     Judgement judgement;
-    try {
-      judgement = Judge.judge(entries, checkers, options.limits());
-    } catch (HistoryException contradictory) {
-      throw NoInputException.of(file, contradictory);
+    try (CheckProgress progress = new CheckProgress(file, Screen.ERR.terminal(), System.err)) {
+      recorded = read(file, form, progress::counting);
+      progress.checking(recorded.history().entries().size(), options.limits());
+      judgement = judge(file, recorded);
     }
+    List<Entry> entries = recorded.history().entries();
     Checked checked = summary(file, recorded, judgement, watch.millis());
     recorded.history().notices().forEach(notice -> notice(file + ": " + notice));
     printEither(checked, () -> print(checked, judgement, entries));
@@ -215,9 +280,20 @@ public final class CheckCommand extends Subcommand.WithJson {
     return judgement;
   }
 
-  private RecordedHistory read(Path file, HistoryFormat form) {
+  private Judgement judge(Path file, RecordedHistory recorded) {
+    List<Entry> entries = recorded.history().entries();
+    List<Checker> checkers = new ArrayList<>(options.checkers(entries, recorded.meaning()));
+    checkers.replaceAll(checker -> witness == null ? checker : checker.withWitness());
     try {
-      RecordedHistory recorded = HistoryFiles.recorded(file, form);
+      return Judge.judge(entries, checkers, options.limits());
+    } catch (HistoryException contradictory) {
+      throw NoInputException.of(file, contradictory);
+    }
+  }
+
+  private RecordedHistory read(Path file, HistoryFormat form, UnaryOperator<InputStream> watched) {
+    try (InputStream in = new BufferedInputStream(watched.apply(Files.newInputStream(file)))) {
+      RecordedHistory recorded = HistoryFiles.recorded(in, form);
       return independent
           ? new RecordedHistory(Independent.split(recorded.history()), recorded.meaning())
           : recorded;
@@ -250,7 +326,8 @@ public final class CheckCommand extends Subcommand.WithJson {
         options.ofWorkload()
             ? Optional.empty()
             : Remarks.assumed(options.subject(), entries, meaning, options.settings(meaning)),
-        Optional.of(Remarks.hints(options.ofWorkload() ? "" : options.subject(), entries)));
+        Optional.of(Remarks.hints(options.ofWorkload() ? "" : options.subject(), entries)),
+        Keys.of(judgement));
   }
 
   private void print(Path file, FollowedCheck.Result result) {
@@ -264,6 +341,7 @@ public final class CheckCommand extends Subcommand.WithJson {
             result.millis(),
             guarantee.reason(),
             guarantee.evidence().stream().map(EntryJson::toMap).toList(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -290,6 +368,9 @@ public final class CheckCommand extends Subcommand.WithJson {
           .flatMap(guarantee -> guarantee.story().stream())
           .forEach(each -> System.out.println("    " + shown(each)));
     }
+    checked
+        .keys()
+        .ifPresent(keys -> System.out.println("    " + keys.text(options.limits().allKeys())));
     judgement.worth().flatMap(Worth::warning).ifPresent(text -> System.out.println("  " + text));
     checked.assumed().ifPresent(each -> System.out.println("    assumed " + shown(each)));
     checked.hints().orElseThrow().forEach(each -> System.out.println("    hint: " + shown(each)));
@@ -313,7 +394,8 @@ public final class CheckCommand extends Subcommand.WithJson {
     remarks.put("Hint", shown(String.join("; ", checked.hints().orElseThrow())));
     remarks.put("Notice", shown(String.join("; ", checked.notices().orElseThrow())));
     remarks.values().removeIf(String::isEmpty);
-    List<String> words = spec.root().commandLine().getParseResult().originalArgs();
+    List<String> words =
+        Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
     String command = PastedCommand.of(words.toArray(String[]::new));
     String name = String.valueOf(checked.file().getFileName());
     ReportInput input =

@@ -100,8 +100,26 @@ final class CheckOptions {
       names = "--memory",
       paramLabel = "SIZE",
       converter = Sizes.class,
-      description = "For each check (2g).")
-  private Long memory = Limits.DEFAULT.memoryBytes();
+      description = "For the history and each check (half of the machine's memory).")
+  private Long memory = Runtime.getRuntime().maxMemory();
+
+  @Option(names = "--all-keys", description = "Goes on with the other keys after a violation.")
+  private boolean allKeys;
+
+  /** Sets an option whose value is any word; false for other options. */
+  boolean set(String option, String word) {
+    switch (option) {
+      case "--model" -> model = word;
+      case "--workload" -> workload = word;
+      case "--consistency" -> consistency = word;
+      case "--failed-ops" -> failedOps = word;
+      case "--nil" -> nil = word;
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
 
   /** The model's or the workload's name. */
   String subject() {
@@ -114,7 +132,7 @@ final class CheckOptions {
 
   /** A quarter of the memory is left for the history and the virtual machine. */
   Limits limits() {
-    return new Limits(timeout.toMillis(), memory / 4 * 3);
+    return new Limits(timeout.toMillis(), memory / 4 * 3, allKeys);
   }
 
   /** Refuses what cannot be meant, before a file is read. */
@@ -181,7 +199,8 @@ final class CheckOptions {
     List<Checker> all =
         WorkloadCheckers.of(name)
             .orElseThrow(() -> UsageException.unknown("workload", name, WorkloadCheckers.names()));
-    boolean ofRun = history.isEmpty() || history.stream().anyMatch(entry -> Events.ofRunner(entry));
+    boolean ofRun =
+        history.isEmpty() || Events.besideOperations(history).anyMatch(Events::ofRunner);
     List<Checker> asked = new ArrayList<>(ofRun ? all : WorkloadCheckers.ofData(name).orElse(all));
     asked.set(0, configured(name, asked.getFirst()));
     return asked.stream().map(checker -> (Checker) new ClockDoubt(checker)).toList();

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record Screen(boolean terminal, boolean colours) {
   public static final Screen OUT = of(1);
-  static final Screen ERR = of(2);
+  public static final Screen ERR = of(2);
 
   private static final String PLAIN = "\033[0m";
 

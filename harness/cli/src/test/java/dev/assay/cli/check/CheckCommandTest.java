@@ -61,6 +61,23 @@ final class CheckCommandTest {
 
   @ParameterizedTest
   @CsvSource({
+    "--model register h, true",
+    "h --json --independent --model a --nil b --failed-ops c --consistency d i, true",
+    "--model register, false",
+    "h --model, false",
+    "--model --json h, false",
+    "--model a --model b h, false",
+    "--model=register h, false",
+    "--model register --help h, false",
+    "--model register @more, false",
+    "--model register --timeout 1s h, false"
+  })
+  void allButTheUsualArgumentsGoToPicocli(String arguments, boolean usual) {
+    assertThat(CheckCommand.ofPlain(("check " + arguments).split(" ")) != null).isEqualTo(usual);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "--model queue --initial 3, 64",
     "--model counter --initial x, 64",
     "--model multi-register --initial 3, 64",

@@ -16,7 +16,7 @@ final class EdnInput {
   }
 
   private final Reader in;
-  private final char[] buffer = new char[8192];
+  private final char[] buffer = new char[1024];
   private int at;
   private int end;
   private long line = 1;
@@ -40,6 +40,24 @@ final class EdnInput {
       line += unit == '\n' || (unit == '\r' && peek() != '\n') ? 1 : 0;
     }
     return unit;
+  }
+
+  /** Skips the rest of the line if it is blank and nothing of the next line has been read. */
+  boolean finishLine() {
+    int rest = at;
+    while (rest < end && (buffer[rest] == ' ' || buffer[rest] == ',')) {
+      rest++;
+    }
+    rest += rest < end && buffer[rest] == '\r' ? 1 : 0;
+    if (rest == end - 1 && buffer[rest] == '\n') {
+      at = end;
+      line++;
+    }
+    return at == end && (end == 0 || buffer[end - 1] == '\n');
+  }
+
+  void countLine() {
+    line++;
   }
 
   long line() {

@@ -53,6 +53,20 @@ public final class EdnReader {
     return value;
   }
 
+  /**
+   * Whether the reader has used up all that it has read, and that ended with a line feed. If the
+   * text below gives at most a line at a time, the caller may then take a line of it, and call
+   * {@link #countLine}.
+   */
+  public boolean finishLine() {
+    return in.finishLine();
+  }
+
+  /** The caller has taken a line of the text. */
+  public void countLine() {
+    in.countLine();
+  }
+
   /** The line on which the reader stands, from 1. */
   public long line() {
     return in.line();

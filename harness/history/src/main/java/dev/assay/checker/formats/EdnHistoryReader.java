@@ -6,27 +6,36 @@ import dev.assay.checker.edn.EdnReader;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.LineFields;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A history in EDN: maps one after the other, or one vector or list of maps. */
 final class EdnHistoryReader implements EntrySource {
+  private final EdnLines lines;
   private final EdnReader reader;
   private final LooseEntries entries = new LooseEntries();
   private boolean inSequence;
 
-  EdnHistoryReader(Reader in) {
-    this.reader = new EdnReader(in);
+  EdnHistoryReader(InputStream utf8) {
+    this.lines = new EdnLines(utf8);
+    this.reader = new EdnReader(TextInput.characters(lines));
   }
 
   @Override
   public @Nullable Entry next() throws IOException {
+    LineFields scanned = reader.finishLine() ? lines.scan() : null;
+    if (scanned != null) {
+      Entry entry = entry(scanned);
+      reader.countLine();
+      return entry;
+    }
     try {
       Object value = nextValue();
-      return value == null ? null : entry(value);
+      return value == null ? null : entry(fields(value));
     } catch (EdnException e) {
       throw new HistoryException(e.getMessage() == null ? "not EDN" : e.getMessage(), e);
     }
@@ -50,13 +59,17 @@ final class EdnHistoryReader implements EntrySource {
     }
   }
 
-  private Entry entry(Object value) {
+  private LineFields fields(Object value) {
     Object bare = value instanceof Edn.Tagged(String _, Object inner) ? inner : value;
     if (!(bare instanceof Map<?, ?> map)) {
       throw broken("expected a map, not " + EdnValues.text(value));
     }
+    return LineFields.of(name -> field(map, name));
+  }
+
+  private Entry entry(LineFields fields) {
     try {
-      return entries.entry(name -> field(map, name));
+      return entries.entry(fields);
     } catch (HistoryException e) {
       throw broken(String.valueOf(e.getMessage()));
     }

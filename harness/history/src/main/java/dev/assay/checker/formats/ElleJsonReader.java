@@ -4,6 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
+import dev.assay.checker.history.LineFields;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class ElleJsonReader implements EntrySource {
     }
     try {
       if (JsonValues.read(parser) instanceof Map<?, ?> map) {
-        return entries.entry(name -> field(map, name));
+        return entries.entry(LineFields.of(name -> field(map, name)));
       }
     } catch (HistoryException e) {
       throw broken(String.valueOf(e.getMessage()), e);

@@ -111,7 +111,7 @@ public final class HistoryFiles {
     return switch (format) {
       case AUTO -> throw new IllegalArgumentException("the format was not guessed");
       case JSONL -> new HistoryReader(plain);
-      case EDN, KV_EDN -> new EdnHistoryReader(TextInput.characters(plain));
+      case EDN, KV_EDN -> new EdnHistoryReader(plain);
       case JEPSEN_LOG -> new JepsenLogReader(TextInput.characters(plain));
       case ELLE_JSON -> new ElleJsonReader(plain, guessed);
       case BINARY -> new BinaryHistoryReader(plain);

@@ -6,11 +6,16 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.ReadHistory;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,68 +33,52 @@ public final class Independent {
    *     or no operation has a key
    */
   public static History split(History history) {
-    Map<Object, Integer> open = new HashMap<>();
-    List<@Nullable Entry> split = new ArrayList<>();
-    Map<Integer, Integer> completions = new HashMap<>();
-    for (Entry entry : history.entries()) {
-      Entry keyed = isPair(entry) ? split(entry) : entry;
-      int place = split.size();
-      split.add(keyed);
-      Object identity = entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-      if (entry.type() == EntryType.INVOKE) {
-        open.put(identity, place);
-        continue;
-      }
-      Integer begun = entry.type().completes() ? open.remove(identity) : null;
-      if (begun != null) {
-        completions.put(begun, place);
-        Entry invoke = split.get(begun);
-        if (invoke != null && invoke.key() == null) {
-          split.set(begun, invoke.withKey(keyed.key()));
-        }
-      }
-    }
+    ReadHistory entries = ReadHistory.unchecked(history.entries());
+    int[] partners = entries.partners();
+    IntFunction<Entry> keyed =
+        at -> {
+          Entry entry = splitIfPair(entries.get(at));
+          return entry.key() == null && partners[at] > at
+              ? entry.withKey(splitIfPair(entries.get(partners[at])).key())
+              : entry;
+        };
+    ReadHistory split = ReadHistory.packed(IntStream.range(0, partners.length).mapToObj(keyed));
     List<String> notices = new ArrayList<>(history.notices());
-    leaveOut(split, completions, notices);
-    List<Entry> kept = new ArrayList<>();
-    for (Entry entry : split) {
-      if (entry != null) {
-        kept.add(entry);
-      }
-    }
-    return new History(kept, notices);
+    BitSet keyless = keyless(split, partners, notices);
+    IntStream kept = IntStream.range(0, partners.length).filter(at -> !keyless.get(at));
+    return new History(
+        keyless.isEmpty() ? split : ReadHistory.packed(kept.mapToObj(split::get)), notices);
   }
 
-  /** Takes out the operations without a key. */
-  private static void leaveOut(
-      List<@Nullable Entry> entries, Map<Integer, Integer> completions, List<String> notices) {
-    Map<String, Boolean> keyed = new TreeMap<>();
-    for (Entry entry : entries) {
-      if (entry != null && isInvocation(entry)) {
-        keyed.merge(entry.f(), entry.key() != null, Boolean::logicalOr);
+  private static Entry splitIfPair(Entry entry) {
+    return isPair(entry) ? split(entry) : entry;
+  }
+
+  /** The positions of the operations without a key. */
+  private static BitSet keyless(List<Entry> entries, int[] partners, List<String> notices) {
+    Set<String> keyed = new HashSet<>();
+    BitSet keyless = new BitSet();
+    for (int at = 0; at < partners.length; at++) {
+      Entry entry = entries.get(at);
+      if (isInvocation(entry) && entry.key() == null) {
+        keyless.set(at);
+      } else if (isInvocation(entry)) {
+        keyed.add(entry.f());
       }
     }
-    boolean none = !keyed.containsValue(true);
     Map<String, Integer> left = new TreeMap<>();
-    for (int place = 0; place < entries.size(); place++) {
-      Entry entry = entries.get(place);
-      if (entry == null || !isInvocation(entry) || entry.key() != null) {
-        continue;
-      }
-      Integer completion = completions.get(place);
-      Entry done = completion == null ? null : entries.get(completion);
-      boolean failed = done != null && done.type() == EntryType.FAIL;
-      if (!isNothing(entry) && (none || (!failed && keyed.getOrDefault(entry.f(), false)))) {
+    for (int at : keyless.stream().toArray()) {
+      Entry entry = entries.get(at);
+      boolean failed = partners[at] > at && entries.get(partners[at]).type() == EntryType.FAIL;
+      if (!isNothing(entry) && (keyed.isEmpty() || (!failed && keyed.contains(entry.f())))) {
         throw notAPair(entry);
       }
       left.merge(entry.f(), 1, Integer::sum);
-      entries.set(place, null);
-      if (completion != null) {
-        entries.set(completion, null);
-      }
+      keyless.set(Math.max(at, partners[at]));
     }
     left.forEach((f, count) ->
         notices.add("operations without a key are left out: %d of %s".formatted(count, f)));
+    return keyless;
   }
 
   private static boolean isInvocation(Entry entry) {

@@ -7,6 +7,9 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.HistoryReader;
+import dev.assay.checker.history.LineFields;
+import dev.assay.checker.history.LineFields.Field;
+import dev.assay.checker.history.PlainValue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -84,15 +87,13 @@ final class JepsenLogReader implements EntrySource {
       boolean reason = failed && !said.isEmpty() && said.getFirst() instanceof Edn.Keyword;
       Object value = said.isEmpty() || reason ? null : EdnValues.value(said.getFirst());
       Object error = reason ? said.getFirst() : failed && said.size() > 1 ? said.get(1) : null;
-      return entries.entry(name ->
-          switch (name) {
-            case "process" -> process(group(matcher, "process"));
-            case "type" -> type;
-            case "f" -> group(matcher, "f");
-            case "value" -> value;
-            case "error" -> EdnValues.text(error);
-            default -> null;
-          });
+      LineFields fields = new LineFields();
+      fields.set(Field.PROCESS, process(group(matcher, "process")));
+      fields.set(Field.TYPE, type);
+      fields.set(Field.F, group(matcher, "f"));
+      fields.set(Field.VALUE, value == null ? null : PlainValue.of(value));
+      fields.set(Field.ERROR, EdnValues.text(error));
+      return entries.entry(fields);
     } catch (HistoryException e) {
       throw new HistoryException("line %d: %s".formatted(line, e.getMessage()), e);
     }

@@ -6,8 +6,9 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.LineFields;
+import dev.assay.checker.history.LineFields.Field;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.history.PlainValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,11 +28,6 @@ final class LooseEntries {
 
   /** As a spreadsheet writes it that takes numbers for texts. */
   private static final Pattern TIME = Pattern.compile("\\s*\\d{1,18}\\s*");
-
-  /** The fields of one operation; values are those of a history's entry. */
-  interface Fields {
-    @Nullable Object get(String name);
-  }
 
   private final PositionPairs pairs = new PositionPairs();
 
@@ -56,22 +52,21 @@ final class LooseEntries {
    * @throws HistoryException if a field is missing or of the wrong kind, or if it completes what is
    *     not open; the message names no line
    */
-  Entry entry(Fields given) {
-    Fields fields = name -> plain(given.get(name));
+  Entry entry(LineFields fields) {
     EntryType type = type(fields);
-    Object process = absent(fields.get("assay/process"));
-    process = process == null ? absent(fields.get("process")) : process;
-    String named = text(fields, "f");
+    Object process = fields.given(Field.ASSAY_PROCESS);
+    process = process == null ? fields.given(Field.PROCESS) : process;
+    String named = text(fields, Field.F);
     String f = named == null ? null : named.strip();
     Actor actor = process == null ? null : actor(process);
     if (actor != null && "dequeue".equals(f) && "drain".equals(open.get(actor))) {
-      fields = withinDrain(fields, type, actor);
+      withinDrain(fields, type, actor);
     }
     if (actor != null && notOfAClient(fields, type, actor)) {
       EntryType told = actor instanceof Actor.Client ? EntryType.EVENT : type;
       return entry(fields, told, actor, f == null ? actor.toString() : f);
     }
-    demandSameShape(actor == null, type, f, fields.get("value") instanceof List);
+    demandSameShape(actor == null, type, f, fields.get(Field.VALUE) instanceof List);
     if (type == EntryType.INVOKE) {
       demandInvocations();
     }
@@ -85,16 +80,17 @@ final class LooseEntries {
    * Some Jepsen tests log the dequeues of a drain while the drain is open, under the same process.
    * Each gets an operation id, which lets it overlap the drain.
    */
-  private Fields withinDrain(Fields fields, EntryType type, Actor actor) {
+  private void withinDrain(LineFields fields, EntryType type, Actor actor) {
     if (type == EntryType.INVOKE) {
       drained.put(actor, index);
     }
-    Long op = drained.get(actor);
-    return name -> name.equals("assay/op") && fields.get(name) == null ? op : fields.get(name);
+    if (fields.get(Field.ASSAY_OP) == null) {
+      fields.set(Field.ASSAY_OP, drained.get(actor));
+    }
   }
 
   /** Events, what the nemesis does, and completions without an invocation. */
-  private boolean notOfAClient(Fields fields, EntryType type, Actor actor) {
+  private boolean notOfAClient(LineFields fields, EntryType type, Actor actor) {
     return type == EntryType.EVENT
         || actor instanceof Actor.Nemesis
         || (type == EntryType.INFO
@@ -102,8 +98,8 @@ final class LooseEntries {
             && (invoked || actor instanceof Actor.Node));
   }
 
-  private static Object identity(Fields fields, Actor actor) {
-    return fields.get("assay/op") instanceof Long op && op >= 0 ? (Object) op : actor;
+  private static Object identity(LineFields fields, Actor actor) {
+    return fields.get(Field.ASSAY_OP) instanceof Long op && op >= 0 ? (Object) op : actor;
   }
 
   private void demandInvocations() {
@@ -168,8 +164,8 @@ final class LooseEntries {
     completionsAlone = true;
   }
 
-  private Entry anonymous(Fields fields, EntryType type, @Nullable String f) {
-    Object value = fields.get("value");
+  private Entry anonymous(LineFields fields, EntryType type, @Nullable String f) {
+    Object value = fields.get(Field.VALUE);
     if (type == EntryType.INVOKE && f != null) {
       return entry(fields, type, new Actor.Client(pairs.invoke(f, value, index)), f);
     }
@@ -181,38 +177,40 @@ final class LooseEntries {
     return entry(fields, type, new Actor.Client(begun.process()), begun.f());
   }
 
-  private Entry entry(Fields fields, EntryType type, Actor actor, @Nullable String f) {
+  private Entry entry(LineFields fields, EntryType type, Actor actor, @Nullable String f) {
     if (f == null) {
       throw missing("f");
     }
-    String key = text(fields, "key");
+    String key = text(fields, Field.KEY);
     return new Entry(
         index++,
-        time(fields.get("time")),
+        time(fields.get(Field.TIME)),
         type,
         actor,
         f,
-        fields.get("assay/op") instanceof Long op && op >= 0 ? op : -1,
-        key != null ? key : text(fields, "assay/key"),
-        Boolean.TRUE.equals(fields.get("assay/silent")) ? null : fields.get("value"),
-        text(fields, "error"),
-        text(fields, "node"),
-        text(fields, "assay/session"),
-        hint(fields.get("assay/hint")));
+        fields.get(Field.ASSAY_OP) instanceof Long op && op >= 0 ? op : -1,
+        key != null ? key : text(fields, Field.ASSAY_KEY),
+        Boolean.TRUE.equals(fields.get(Field.ASSAY_SILENT)) ? null : fields.get(Field.VALUE),
+        text(fields, Field.ERROR),
+        text(fields, Field.NODE),
+        text(fields, Field.ASSAY_SESSION),
+        hint(fields.get(Field.ASSAY_HINT)));
   }
 
   private static long time(@Nullable Object value) {
+    if (value == null || value instanceof Long) {
+      return value == null ? -1 : Math.max(-1, (Long) value);
+    }
     return switch (value) {
-      case Long time when time >= 0 -> time;
       case Double late when late >= 0 && late < Long.MAX_VALUE -> late.longValue();
       case String text when TIME.matcher(text).matches() -> Long.parseLong(text.strip());
-      case null, default -> -1;
+      default -> -1;
     };
   }
 
-  private static EntryType type(Fields fields) {
-    String own = text(fields, "assay/type");
-    String word = own != null ? own : text(fields, "type");
+  private static EntryType type(LineFields fields) {
+    String own = text(fields, Field.ASSAY_TYPE);
+    String word = own != null ? own : text(fields, Field.TYPE);
     if (word == null) {
       throw missing("type");
     }
@@ -232,16 +230,14 @@ final class LooseEntries {
   }
 
   private static Actor actor(Object process) {
-    return switch (process) {
-      case Long number when number >= 0 && number <= Integer.MAX_VALUE ->
-          new Actor.Client(number.intValue());
-      case Long number ->
-          throw new HistoryException("the process %d is out of range".formatted(number));
-      default -> {
-        String name = String.valueOf(text(process)).strip();
-        yield name.equals("nemesis") ? new Actor.Nemesis() : new Actor.Node(name);
+    if (process instanceof Long number) {
+      if (number < 0 || number > Integer.MAX_VALUE) {
+        throw new HistoryException("the process %d is out of range".formatted(number));
       }
-    };
+      return new Actor.Client(number.intValue());
+    }
+    String name = String.valueOf(text(process)).strip();
+    return name.equals("nemesis") ? new Actor.Nemesis() : new Actor.Node(name);
   }
 
   private static @Nullable Hint hint(@Nullable Object value) {
@@ -254,25 +250,21 @@ final class LooseEntries {
     return order == null || scope == null || number == null ? null : new Hint(order, scope, number);
   }
 
-  private static @Nullable Object plain(@Nullable Object value) {
-    return value == null ? null : PlainValue.of(value);
-  }
-
   private static @Nullable Object absent(@Nullable Object value) {
     return value == Nil.NIL ? null : value;
   }
 
-  private static @Nullable String text(Fields fields, String name) {
-    return text(absent(fields.get(name)));
+  private static @Nullable String text(LineFields fields, Field field) {
+    return text(fields.given(field));
   }
 
   private static @Nullable String text(@Nullable Object value) {
-    return switch (value) {
-      case null -> null;
-      case String text -> text;
-      case Long _, Double _, Boolean _, List<?> _, Map<?, ?> _ -> EntryJson.valueText(value);
-      default -> throw new HistoryException("not text: " + value);
-    };
+    return value == null || value instanceof String
+        ? (String) value
+        : switch (value) {
+          case Long _, Double _, Boolean _, List<?> _, Map<?, ?> _ -> EntryJson.valueText(value);
+          default -> throw new HistoryException("not text: " + value);
+        };
   }
 
   private static HistoryException missing(String name) {

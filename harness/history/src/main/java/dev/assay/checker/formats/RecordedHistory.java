@@ -4,20 +4,23 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.history.TimeOrder;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * A whole history as checkers want it, from any recorder: clients are numbers, what was completed
@@ -60,20 +63,24 @@ public record RecordedHistory(History history, Meaning meaning) {
   /** Clients that have names get numbers that no other client has. */
   private static List<Entry> withNumbers(List<Entry> entries, List<String> notices) {
     Map<Actor, Actor> numbers = new LinkedHashMap<>();
+    List<Actor> named =
+        Events.besideOperations(entries)
+            .filter(entry -> entry.type() != EntryType.EVENT && entry.type() != EntryType.INFO)
+            .map(Entry::actor)
+            .filter(Actor.Node.class::isInstance)
+            .distinct()
+            .toList();
+    if (named.isEmpty()) {
+      return entries;
+    }
     int next = 0;
     for (Entry entry : entries) {
       if (entry.actor() instanceof Actor.Client(int number)) {
         next = Math.max(next, number == Integer.MAX_VALUE ? 0 : number + 1);
       }
     }
-    for (Entry entry : entries) {
-      boolean works = entry.type() != EntryType.EVENT && entry.type() != EntryType.INFO;
-      if (works && entry.actor() instanceof Actor.Node && !numbers.containsKey(entry.actor())) {
-        numbers.put(entry.actor(), new Actor.Client(next++));
-      }
-    }
-    if (numbers.isEmpty()) {
-      return entries;
+    for (Actor name : named) {
+      numbers.put(name, new Actor.Client(next++));
     }
     notices.add(
         "clients with names are told by numbers: "
@@ -82,12 +89,12 @@ public record RecordedHistory(History history, Meaning meaning) {
                 .map(each -> "%s is process %s".formatted(each.getKey(), each.getValue()))
                 .collect(Collectors.joining(", "))
             + (numbers.size() > MOST_NAMED ? ", …" : ""));
-    return entries.stream()
-        .map(entry ->
-            entry.type() == EntryType.EVENT
-                ? entry
-                : entry.withActor(numbers.getOrDefault(entry.actor(), entry.actor())))
-        .toList();
+    return ReadHistory.packed(
+        entries.stream()
+            .map(entry ->
+                entry.type() == EntryType.EVENT
+                    ? entry
+                    : entry.withActor(numbers.getOrDefault(entry.actor(), entry.actor()))));
   }
 
   /**
@@ -95,11 +102,14 @@ public record RecordedHistory(History history, Meaning meaning) {
    * as the only one of its process, so that no order is claimed that the file does not hold.
    */
   private static List<Entry> withInvocations(List<Entry> entries, List<String> notices) {
+    if (entries.stream().anyMatch(entry -> entry.type() == EntryType.INVOKE)) {
+      return entries;
+    }
     List<Entry> done =
         entries.stream()
             .filter(entry -> entry.actor() instanceof Actor.Client && entry.type().completes())
             .toList();
-    if (done.isEmpty() || entries.stream().anyMatch(entry -> entry.type() == EntryType.INVOKE)) {
+    if (done.isEmpty()) {
       return entries;
     }
     notices.add(
@@ -122,28 +132,28 @@ public record RecordedHistory(History history, Meaning meaning) {
 
   /** An acknowledged change was made with the value of its completion, where that has one. */
   private static List<Entry> withCompletedValues(List<Entry> entries) {
-    Map<Object, Integer> open = new HashMap<>();
-    @Nullable List<Entry> changed = null;
-    for (int at = 0; at < entries.size(); at++) {
-      Entry entry = entries.get(at);
-      Object identity = entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-      if (entry.type() == EntryType.INVOKE) {
-        open.put(identity, at);
-      } else if (entry.type().completes()) {
-        Integer place = open.remove(identity);
-        if (place != null && entry.type() == EntryType.OK && replaces(entries.get(place), entry)) {
-          changed = changed == null ? new ArrayList<>(entries) : changed;
-          changed.set(place, changed.get(place).withValue(entry.value()));
-        }
+    int[] partners = ReadHistory.unchecked(entries).partners();
+    BitSet changed = new BitSet();
+    for (int at = 0; at < partners.length; at++) {
+      if (partners[at] > at && replaces(entries.get(at), entries.get(partners[at]))) {
+        changed.set(at);
       }
     }
-    return changed == null ? entries : changed;
+    if (changed.isEmpty()) {
+      return entries;
+    }
+    IntFunction<Entry> completed =
+        at -> entries.get(at).withValue(entries.get(partners[at]).value());
+    return ReadHistory.packed(
+        IntStream.range(0, partners.length)
+            .mapToObj(at -> changed.get(at) ? completed.apply(at) : entries.get(at)));
   }
 
   private static boolean replaces(Entry invoke, Entry done) {
     boolean said = done.value() != null && done.value() != Nil.NIL;
     boolean asked = invoke.value() != null && invoke.value() != Nil.NIL;
     return said
+        && done.type() == EntryType.OK
         && !FINDING.contains(invoke.f())
         && (asked || CHANGING.contains(invoke.f()))
         && !Objects.equals(invoke.value(), done.value());
@@ -152,11 +162,9 @@ public record RecordedHistory(History history, Meaning meaning) {
   private static void tellWhatIsLeftOut(List<Entry> entries, List<String> notices) {
     Set<String> whose = new HashSet<>();
     long lines = 0;
-    for (Entry entry : entries) {
-      if (entry.type() == EntryType.EVENT || !(entry.actor() instanceof Actor.Client)) {
-        whose.add(entry.actor().toString());
-        lines++;
-      }
+    for (Entry entry : Events.besideOperations(entries).toList()) {
+      whose.add(entry.actor().toString());
+      lines++;
     }
     if (lines > 0) {
       notices.add(

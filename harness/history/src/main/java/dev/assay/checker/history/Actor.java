@@ -10,6 +10,17 @@ public sealed interface Actor {
       }
     }
 
+    // Written out, as for no other actor: the generated methods slow down the start of a check.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Client client && client.number == number;
+    }
+
+    @Override
+    public int hashCode() {
+      return number;
+    }
+
     @Override
     public String toString() {
       return Integer.toString(number);

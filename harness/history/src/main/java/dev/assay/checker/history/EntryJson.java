@@ -1,6 +1,8 @@
 package dev.assay.checker.history;
 
+import dev.assay.checker.history.LineFields.Field;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +19,18 @@ import tools.jackson.core.json.JsonReadFeature;
  * ignored.
  */
 public final class EntryJson {
-  /** People write comments into their files, and commas behind what comes last. */
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-          .enable(JsonReadFeature.ALLOW_YAML_COMMENTS)
-          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-          .build();
+  /** A class of its own, so that Jackson is loaded only when a line needs it. */
+  private static final class Lenient {
+    /** People write comments into their files, and commas behind what comes last. */
+    private static final JsonFactory FACTORY =
+        JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .enable(JsonReadFeature.ALLOW_YAML_COMMENTS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .build();
+  }
+
+  private static final EntryType[] TYPES = EntryType.values();
 
   private EntryJson() {}
 
@@ -94,7 +101,8 @@ public final class EntryJson {
   }
 
   static Entry parse(byte[] bytes, int from, int length) {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
+    try (JsonParser parser =
+        Lenient.FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new HistoryException("not a JSON object");
       }
@@ -102,7 +110,7 @@ public final class EntryJson {
       if (parser.nextToken() != null) {
         throw new HistoryException("more than one JSON value on the line");
       }
-      return new EntryFields(asMap(value)).entry();
+      return entry(LineFields.of(asMap(value)::get));
     } catch (JacksonException e) {
       throw JsonValues.notJson(e);
     }
@@ -110,7 +118,8 @@ public final class EntryJson {
 
   /** Whether it is one whole JSON object, whatever stands in it. */
   static boolean isObject(byte[] bytes, int from, int length) {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
+    try (JsonParser parser =
+        Lenient.FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       return parser.nextToken() == JsonToken.START_OBJECT
           && parser.skipChildren().currentToken() == JsonToken.END_OBJECT
           && parser.nextToken() == null;
@@ -126,112 +135,99 @@ public final class EntryJson {
     throw new HistoryException("not a JSON object");
   }
 
-  /** Makes an entry from the fields of a parsed line, and says which field is wrong. */
-  record EntryFields(Map<?, ?> fields) {
-    Entry entry() {
-      return new Entry(
-          number("index", true),
-          number("time", false),
-          type(),
-          actor(),
-          requiredText("f").strip(),
-          number("op", false),
-          text("key"),
-          fields.get("value"),
-          error(),
-          text("node"),
-          text("session"),
-          hint());
+  /** Makes an entry from the fields of a line, or says which field is wrong. */
+  static Entry entry(LineFields fields) {
+    if (fields.given(Field.INDEX) == null) {
+      throw missing("index");
     }
+    return new Entry(
+        number(fields, Field.INDEX),
+        number(fields, Field.TIME),
+        type(required("type", fields.get(Field.TYPE)).strip()),
+        actor(fields.get(Field.PROCESS)),
+        required("f", fields.get(Field.F)).strip(),
+        number(fields, Field.OP),
+        text("key", fields.get(Field.KEY)),
+        fields.get(Field.VALUE),
+        error(fields.given(Field.ERROR)),
+        text("node", fields.get(Field.NODE)),
+        text("session", fields.get(Field.SESSION)),
+        hint(fields.given(Field.HINT)));
+  }
 
-    private long number(String name, boolean required) {
-      Object value = plain(name);
-      return switch (value == Nil.NIL ? null : value) {
-        case null -> {
-          if (required) {
-            throw missing(name);
-          }
-          yield -1;
-        }
-        case Long number when number >= 0 -> number;
-        case Long number ->
-            throw new HistoryException("%s is negative: %d".formatted(name, number));
-        default -> throw new HistoryException("%s is not an integer: %s".formatted(name, value));
-      };
+  private static long number(LineFields fields, Field field) {
+    Object value = fields.given(field);
+    if (value instanceof Long number && number >= 0) {
+      return number;
     }
-
-    private @Nullable Object plain(String name) {
-      Object value = fields.get(name);
-      return value == null ? null : PlainValue.of(value);
+    if (value != null) {
+      String why = value instanceof Long ? "negative" : "not an integer";
+      throw new HistoryException("%s is %s: %s".formatted(field.word(), why, value));
     }
+    return -1;
+  }
 
-    /** Other recorders give it parts: {@code ["timeout", "..."]}. */
-    private @Nullable String error() {
-      Object value = fields.get("error");
-      return value == null || value == Nil.NIL || value instanceof String
-          ? text("error")
-          : EntryJson.valueText(value);
+  /** Other recorders give it parts: {@code ["timeout", "..."]}. */
+  private static @Nullable String error(@Nullable Object value) {
+    return value == null || value instanceof String ? (String) value : valueText(value);
+  }
+
+  private static @Nullable String text(String name, @Nullable Object value) {
+    if (value == null || value == Nil.NIL) {
+      return null;
     }
-
-    private @Nullable String text(String name) {
-      Object value = plain(name);
-      return switch (value) {
-        case null -> null;
-        case Nil _ -> null;
-        case String text -> text;
-        case Long number -> number.toString();
-        default -> throw new HistoryException("%s is not text: %s".formatted(name, value));
-      };
+    if (value instanceof String || PlainValue.of(value) instanceof Long) {
+      return PlainValue.of(value).toString();
     }
+    throw new HistoryException("%s is not text: %s".formatted(name, value));
+  }
 
-    private String requiredText(String name) {
-      String text = text(name);
-      if (text == null) {
-        throw missing(name);
+  private static String required(String name, @Nullable Object value) {
+    String text = text(name, value);
+    if (text == null) {
+      throw missing(name);
+    }
+    return text;
+  }
+
+  private static EntryType type(String word) {
+    for (EntryType type : TYPES) {
+      if (type.word().equals(word)) {
+        return type;
       }
-      return text;
     }
+    return Arrays.stream(TYPES)
+        .filter(type -> type.word().equalsIgnoreCase(word))
+        .findFirst()
+        .orElseThrow(() -> new HistoryException("unknown type: " + word));
+  }
 
-    private EntryType type() {
-      String word = requiredText("type").strip();
-      for (EntryType type : EntryType.values()) {
-        if (type.word().equalsIgnoreCase(word)) {
-          return type;
-        }
-      }
-      throw new HistoryException("unknown type: " + word);
+  private static Actor actor(@Nullable Object process) {
+    if (process instanceof Long number && number >= 0 && number <= Integer.MAX_VALUE) {
+      return new Actor.Client(number.intValue());
     }
+    if (process instanceof String name) {
+      return name.equals("nemesis") ? new Actor.Nemesis() : new Actor.Node(name);
+    }
+    throw process == null
+        ? missing("process")
+        : new HistoryException("process is neither a number nor a name: " + process);
+  }
 
-    private Actor actor() {
-      Object process = plain("process");
-      return switch (process) {
-        case null -> throw missing("process");
-        case Long number when number >= 0 && number <= Integer.MAX_VALUE ->
-            new Actor.Client(number.intValue());
-        case String name when name.equals("nemesis") -> new Actor.Nemesis();
-        case String name -> new Actor.Node(name);
-        default -> throw new HistoryException("process is neither a number nor a name: " + process);
-      };
+  private static @Nullable Hint hint(@Nullable Object hint) {
+    if (hint instanceof Map<?, ?> map) {
+      return new Hint(
+          required("order", map.get("order")),
+          required("scope", map.get("scope")),
+          required("value", map.get("value")));
     }
+    if (hint != null) {
+      throw new HistoryException("hint is not an object: " + hint);
+    }
+    return null;
+  }
 
-    private @Nullable Hint hint() {
-      Object hint = fields.get("hint");
-      return switch (hint) {
-        case null -> null;
-        case Nil _ -> null;
-        case Map<?, ?> map -> {
-          EntryFields inner = new EntryFields(map);
-          yield new Hint(
-              inner.requiredText("order"),
-              inner.requiredText("scope"),
-              inner.requiredText("value"));
-        }
-        default -> throw new HistoryException("hint is not an object: " + hint);
-      };
-    }
-
-    private static HistoryException missing(String name) {
-      return new HistoryException("the field %s is missing".formatted(name));
-    }
+  private static HistoryException missing(String name) {
+    return new HistoryException("the field %s is missing".formatted(name));
   }
 }

@@ -136,10 +136,21 @@ public final class Events {
     return entry.type() == EntryType.EVENT && OF_RUNNER.contains(entry.f());
   }
 
+  /** Whether the line invokes or completes a client's operation. */
+  static boolean isOfOperation(Entry entry) {
+    return entry.type() != EntryType.EVENT && entry.actor() instanceof Actor.Client;
+  }
+
+  /** Events and the lines of the nemesis and of nodes, in order. */
+  public static Stream<Entry> besideOperations(List<Entry> history) {
+    return history instanceof ReadHistory read
+        ? read.besideOperations().stream()
+        : history.stream().filter(entry -> !isOfOperation(entry));
+  }
+
   /** The events of this name, in order. */
   public static Stream<Entry> of(List<Entry> history, String name) {
-    List<Entry> where = history instanceof ReadHistory read ? read.events() : history;
-    return where.stream()
+    return besideOperations(history)
         .filter(entry -> entry.type() == EntryType.EVENT && entry.f().equals(name));
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,7 +14,7 @@ import java.util.List;
  */
 public record History(List<Entry> entries, List<String> notices) {
   public History {
-    entries = List.copyOf(entries);
+    entries = entries instanceof ReadHistory ? entries : List.copyOf(entries);
     notices = List.copyOf(notices);
   }
 
@@ -41,10 +40,10 @@ public record History(List<Entry> entries, List<String> notices) {
    * @throws HistoryException if it is broken; the message names the place
    */
   public static History read(EntrySource source) throws IOException {
-    List<Entry> entries = new ArrayList<>();
+    ReadHistory.Packer entries = new ReadHistory.Packer();
     for (Entry entry = source.next(); entry != null; entry = source.next()) {
       entries.add(entry);
     }
-    return new History(entries, source.notices());
+    return new History(entries.history, source.notices());
   }
 }

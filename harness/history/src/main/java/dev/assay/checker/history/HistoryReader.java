@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,14 @@ public final class HistoryReader implements EntrySource {
 
   private final InputStream in;
   private final int longestLineBytes;
+  private final LineScanner scanner = new LineScanner(false);
   private byte[] buffer = new byte[64 << 10];
   private int start;
   private int end;
+
+  /** Just behind the last line feed that is known to be in the buffer. */
+  private int wholeLines;
+
   private long lines;
   private long entries;
   private List<String> notices = List.of();
@@ -42,17 +48,34 @@ public final class HistoryReader implements EntrySource {
   @Override
   public @Nullable Entry next() throws IOException {
     while (true) {
-      int newline = findNewline();
-      if (newline < 0) {
+      if (start >= wholeLines && !findWholeLines()) {
         return end > start ? last() : null;
       }
-      int from = start;
-      start = newline + 1;
       lines++;
+      int from = start;
+      int next = scanner.scan(buffer, from);
+      if (next >= 0) {
+        start = next;
+        return entry(() -> EntryJson.entry(scanner.fields()));
+      }
+      int newline = findNewline();
+      start = newline + 1;
       if (!blank(from, newline)) {
         return parse(from, length(from, newline));
       }
     }
+  }
+
+  private boolean findWholeLines() throws IOException {
+    if (findNewline() < 0) {
+      wholeLines = 0;
+      return false;
+    }
+    wholeLines = end;
+    while (buffer[wholeLines - 1] != '\n') {
+      wholeLines--;
+    }
+    return true;
   }
 
   private boolean blank(int from, int to) {
@@ -99,9 +122,13 @@ public final class HistoryReader implements EntrySource {
   }
 
   private Entry parse(int from, int length) {
+    return entry(() -> EntryJson.parse(buffer, from, length));
+  }
+
+  private Entry entry(Supplier<Entry> line) {
     Entry entry;
     try {
-      entry = EntryJson.parse(buffer, from, length);
+      entry = line.get();
     } catch (HistoryException e) {
       throw new HistoryException("line %d: %s".formatted(lines, e.getMessage()), e);
     }

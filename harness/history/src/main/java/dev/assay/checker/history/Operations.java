@@ -1,24 +1,19 @@
 package dev.assay.checker.history;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.function.IntFunction;
 
 /**
  * Puts invocations and completions together: by operation id, and where the recorder gave none, by
  * process, which then does one thing after the other.
  */
 public final class Operations {
-  private final List<OperationRecord> paired = new ArrayList<>();
-  private final Map<Object, Integer> open = new HashMap<>();
-  private final Set<Long> usedIds = new HashSet<>();
-  private long lastIndex = -1;
-
   private Operations() {}
 
   /**
@@ -27,21 +22,19 @@ public final class Operations {
    * @throws HistoryException if the history contradicts itself; the message names the index
    */
   public static List<OperationRecord> pair(List<Entry> entries) {
-    Operations operations = new Operations();
-    for (Entry entry : entries) {
-      operations.accept(entry);
-    }
-    return List.copyOf(operations.paired);
+    return List.copyOf(ReadHistory.unchecked(entries).all());
   }
 
   /** As {@link #pair}, of clients alone. */
   public static List<OperationRecord> ofClients(List<Entry> entries) {
-    if (entries instanceof ReadHistory read) {
-      return read.ofClients();
-    }
-    return pair(entries).stream()
-        .filter(operation -> operation.invoke().actor() instanceof Actor.Client)
-        .toList();
+    return entries instanceof ReadHistory read
+        ? read.ofClients()
+        : List.copyOf(ReadHistory.of(entries).ofClients());
+  }
+
+  /** A list that holds nothing, and asks for an operation each time it is needed. */
+  public static List<OperationRecord> view(int size, IntFunction<OperationRecord> operation) {
+    return new View(size, operation);
   }
 
   /** By the object that they work on, in the order of its first one; "" where there is only one. */
@@ -54,55 +47,23 @@ public final class Operations {
     return keys;
   }
 
-  private void accept(Entry entry) {
-    if (entry.index() <= lastIndex) {
-      throw broken(entry, "it comes after index %d".formatted(lastIndex));
-    }
-    lastIndex = entry.index();
-    switch (entry.type()) {
-      case INVOKE -> invoke(entry);
-      case OK, FAIL, INFO -> complete(entry);
-      case EVENT -> {}
-    }
-  }
+  private static final class View extends AbstractList<OperationRecord> implements RandomAccess {
+    private final int size;
+    private final IntFunction<OperationRecord> operation;
 
-  private static Object identity(Entry entry) {
-    return entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-  }
+    private View(int size, IntFunction<OperationRecord> operation) {
+      this.size = size;
+      this.operation = operation;
+    }
 
-  private void invoke(Entry entry) {
-    if (entry.op() >= 0 && !usedIds.add(entry.op())) {
-      throw broken(entry, "the operation id %d was used before".formatted(entry.op()));
+    @Override
+    public OperationRecord get(int at) {
+      return operation.apply(Objects.checkIndex(at, size));
     }
-    Integer before = open.put(identity(entry), paired.size());
-    if (before != null) {
-      throw broken(
-          entry,
-          "process %s invokes an operation while that of index %d is open"
-              .formatted(entry.actor(), paired.get(before).invoke().index()));
-    }
-    paired.add(new OperationRecord(entry, null));
-  }
 
-  private void complete(Entry entry) {
-    @Nullable Integer position = open.remove(identity(entry));
-    if (position == null) {
-      if (entry.actor() instanceof Actor.Client) {
-        throw broken(entry, "it completes an operation that is not open");
-      }
-      return; // In Jepsen's format both lines of a nemesis operation are "info".
+    @Override
+    public int size() {
+      return size;
     }
-    Entry invoke = paired.get(position).invoke();
-    if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
-      throw broken(
-          entry,
-          "%s by %s completes %s by %s of index %d"
-              .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
-    }
-    paired.set(position, new OperationRecord(invoke, entry));
-  }
-
-  private static HistoryException broken(Entry entry, String what) {
-    return new HistoryException("index %d: %s".formatted(entry.index(), what));
   }
 }

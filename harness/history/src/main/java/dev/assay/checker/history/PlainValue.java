@@ -18,6 +18,18 @@ public final class PlainValue {
 
   /** The same value in that form; itself if it has it already. */
   public static Object of(Object value) {
+    return isSurelyPlain(value) ? value : converted(value);
+  }
+
+  /** Every entry that is made asks this, so the usual cases are tested first. */
+  private static boolean isSurelyPlain(@Nullable Object value) {
+    return value instanceof Long
+        || value instanceof String
+        || value instanceof Nil
+        || value instanceof PlainList;
+  }
+
+  private static Object converted(Object value) {
     return switch (value) {
       case Integer _, Short _, Byte _ -> ((Number) value).longValue();
       case Float number -> number(number.doubleValue());
@@ -37,21 +49,22 @@ public final class PlainValue {
   }
 
   private static boolean isPlain(@Nullable Object value) {
-    return switch (value) {
-      case null -> true;
-      case Integer _, Short _, Byte _, Float _ -> false;
-      case Double number -> !isWhole(number);
-      case List<?> list -> {
-        for (Object element : list) {
-          if (!isPlain(element)) {
-            yield false;
+    return isSurelyPlain(value)
+        || switch (value) {
+          case null -> true;
+          case Integer _, Short _, Byte _, Float _ -> false;
+          case Double number -> !isWhole(number);
+          case List<?> list -> {
+            for (Object element : list) {
+              if (!isPlain(element)) {
+                yield false;
+              }
+            }
+            yield true;
           }
-        }
-        yield true;
-      }
-      case Map<?, ?> map -> map.values().stream().allMatch(PlainValue::isPlain);
-      default -> true;
-    };
+          case Map<?, ?> map -> map.values().stream().allMatch(PlainValue::isPlain);
+          default -> true;
+        };
   }
 
   private static Object number(double number) {

@@ -18,12 +18,15 @@ import java.util.Optional;
 public record TimeOrder(long backwards, long line) {
   /** Where they run backwards; empty if they do not, or if an operation's line has no time. */
   public static Optional<TimeOrder> broken(List<Entry> entries) {
+    if (entries instanceof ReadHistory read && read.timesAscend()) {
+      return Optional.empty();
+    }
     long latest = -1;
     long most = 0;
     long line = -1;
     BigInteger grain = BigInteger.ZERO;
     for (Entry entry : entries) {
-      if (!isOperation(entry)) {
+      if (!Events.isOfOperation(entry)) {
         continue;
       }
       if (entry.time() < 0) {
@@ -39,15 +42,11 @@ public record TimeOrder(long backwards, long line) {
       return Optional.empty();
     }
     for (Entry entry : entries) {
-      if (isOperation(entry)) {
+      if (Events.isOfOperation(entry)) {
         grain = grain.gcd(BigInteger.valueOf(entry.time()));
       }
     }
     return most > grain.longValue() ? Optional.of(new TimeOrder(most, line)) : Optional.empty();
-  }
-
-  private static boolean isOperation(Entry entry) {
-    return entry.type() != EntryType.EVENT && entry.actor() instanceof Actor.Client;
   }
 
   /**
@@ -58,12 +57,12 @@ public record TimeOrder(long backwards, long line) {
     Map<Object, Long> last = new HashMap<>();
     for (Entry entry : entries) {
       Object whose = entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-      if (isOperation(entry) && last.getOrDefault(whose, -1L) > entry.time()) {
+      if (Events.isOfOperation(entry) && last.getOrDefault(whose, -1L) > entry.time()) {
         return Optional.empty();
       }
       last.put(whose, entry.time());
     }
-    List<Entry> sorted = new ArrayList<>(entries.stream().filter(TimeOrder::isOperation).toList());
+    List<Entry> sorted = new ArrayList<>(entries.stream().filter(Events::isOfOperation).toList());
     sorted.sort(Comparator.comparingLong(Entry::time));
     for (int at = 0; at < sorted.size(); at++) {
       sorted.set(at, sorted.get(at).withIndex(at));

@@ -1,0 +1,78 @@
+package dev.assay.cli.check;
+
+import dev.assay.checker.Limits;
+import dev.assay.engine.Stopwatch;
+import dev.assay.report.text.TerminalText;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** On a terminal, one line that says each second what a check is doing. Closing erases it. */
+final class CheckProgress implements AutoCloseable {
+  private static final String ERASE = "\r\033[K";
+
+  private final Path file;
+  private final PrintStream screen;
+  private final Stopwatch watch = new Stopwatch();
+  private final AtomicLong bytes = new AtomicLong();
+  private final @Nullable ScheduledExecutorService timer;
+  private volatile long lines = -1;
+  private volatile long timeoutMillis;
+  private volatile boolean shown;
+
+  CheckProgress(Path file, boolean terminal, PrintStream screen) {
+    this.file = file;
+    this.screen = screen;
+    this.timer =
+        terminal
+            ? Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
+            : null;
+    if (timer != null) {
+      var _ = timer.scheduleAtFixedRate(this::show, 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  /** The file's stream, with its bytes counted. */
+  InputStream counting(InputStream in) {
+    return new FilterInputStream(in) {
+      @Override
+      public int read(byte[] target, int offset, int length) throws IOException {
+        int count = super.read(target, offset, length);
+        bytes.addAndGet(Math.max(0, count));
+        return count;
+      }
+    };
+  }
+
+  void checking(long read, Limits limits) {
+    timeoutMillis = limits.timeoutMillis();
+    lines = read;
+  }
+
+  void show() {
+    String doing =
+        lines < 0
+            ? "read %d of %d MB".formatted(bytes.get() >> 20, file.toFile().length() >> 20)
+            : "checking %d lines (--timeout %ds)".formatted(lines, timeoutMillis / 1000);
+    String name = TerminalText.line(String.valueOf(file.getFileName()));
+    shown = true;
+    screen.printf("%s%4d s %.24s: %s", ERASE, watch.millis() / 1000, name, doing).flush();
+  }
+
+  @Override
+  public void close() {
+    if (timer != null) {
+      timer.close();
+    }
+    if (shown) {
+      screen.append(ERASE).flush();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.assay.checker.history;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The fields of one line of a text format that mean something to us, as plain values. */
+public final class LineFields {
+  private static final Field[] ALL = Field.values();
+  private static final Map<String, Field> NAMED = new HashMap<>();
+
+  static {
+    for (Field field : ALL) {
+      NAMED.put(field.word(), field);
+    }
+  }
+
+  private final @Nullable Object[] values = new @Nullable Object[ALL.length];
+
+  /** Those that begin with {@code ASSAY_} hold what other tools' formats have no place for. */
+  public enum Field {
+    INDEX,
+    TIME,
+    TYPE,
+    PROCESS,
+    F,
+    OP,
+    KEY,
+    VALUE,
+    ERROR,
+    NODE,
+    SESSION,
+    HINT,
+    ASSAY_TYPE,
+    ASSAY_PROCESS,
+    ASSAY_OP,
+    ASSAY_KEY,
+    ASSAY_SILENT,
+    ASSAY_SESSION,
+    ASSAY_HINT;
+
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '/');
+
+    /** Its name in a file. */
+    public String word() {
+      return word;
+    }
+  }
+
+  /** Asks for each field by its name. */
+  public static LineFields of(Function<String, @Nullable Object> line) {
+    LineFields fields = new LineFields();
+    for (Field field : ALL) {
+      Object value = line.apply(field.word());
+      fields.set(field, value == null ? null : PlainValue.of(value));
+    }
+    return fields;
+  }
+
+  static @Nullable Field named(String word) {
+    return NAMED.get(word);
+  }
+
+  public @Nullable Object get(Field field) {
+    return values[field.ordinal()];
+  }
+
+  /** As {@link #get}, but null for nil too. */
+  public @Nullable Object given(Field field) {
+    Object value = get(field);
+    return value == Nil.NIL ? null : value;
+  }
+
+  public void set(Field field, @Nullable Object value) {
+    values[field.ordinal()] = value;
+  }
+
+  void clear() {
+    Arrays.fill(values, null);
+  }
+}

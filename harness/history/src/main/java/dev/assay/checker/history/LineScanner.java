@@ -1,0 +1,275 @@
+package dev.assay.checker.history;
+
+import dev.assay.checker.history.LineFields.Field;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the usual lines of JSON and EDN straight from their bytes: one map on one line, of whole
+ * numbers, ASCII text without escapes, keywords, lists, maps and sets of numbers. It reports no
+ * errors. It declines any other line, which then goes to the format's full parser; so whatever it
+ * accepts, that parser must read alike. Used by one thread.
+ */
+public final class LineScanner {
+  private static final int DEEPEST = 20;
+  private static final int MOST_DIGITS = 18;
+  private static final int LONGEST_TEXT = 40_000;
+  private static final int MOST_UNKNOWN_FIELDS = 32;
+
+  /** Short texts recur, so each is made once, or again after another has taken its slot. */
+  private static final int LONGEST_CACHED = 32;
+
+  private static final int CACHE_SLOTS = 1 << 14;
+
+  /** By byte: whether it continues a keyword or a literal, ends an EDN token, is plain text. */
+  private static final boolean[] IN_WORD = new boolean[256];
+
+  private static final boolean[] ENDS_TOKEN = new boolean[256];
+  private static final boolean[] IN_TEXT = new boolean[256];
+
+  static {
+    for (int unit = 0; unit < 128; unit++) {
+      IN_WORD[unit] = Character.isLetterOrDigit(unit) || "*!_?$%&=<>.+-/".indexOf(unit) >= 0;
+      ENDS_TOKEN[unit] = " \t,\"()[]{}".indexOf(unit) >= 0;
+      IN_TEXT[unit] = unit >= ' ' && unit != '"' && unit != '\\';
+    }
+  }
+
+  private final boolean edn;
+  private final LineFields fields = new LineFields();
+  private final List<String> unknown = new ArrayList<>();
+  private final @Nullable Word[] cache = new @Nullable Word[CACHE_SLOTS];
+  private byte[] bytes = {};
+  private int at;
+
+  /** The elements of the lists that are open. */
+  private Object[] stack = new Object[64];
+
+  private int top;
+
+  private static final class Word {
+    private final byte[] bytes;
+    private final String text;
+    private final @Nullable Field field;
+
+    private Word(byte[] bytes) {
+      this.bytes = bytes;
+      this.text = new String(bytes, StandardCharsets.ISO_8859_1);
+      this.field = bytes.length > LONGEST_CACHED ? null : LineFields.named(text);
+    }
+  }
+
+  /** Reads EDN, or else JSON. */
+  public LineScanner(boolean edn) {
+    this.edn = edn;
+  }
+
+  /** The fields of the last line that was accepted. */
+  public LineFields fields() {
+    return fields;
+  }
+
+  /**
+   * Reads the line that begins at {@code from}. Its line feed must be in the array.
+   *
+   * @return where the next line begins; -1 if the line is declined
+   */
+  public int scan(byte[] lines, int from) {
+    bytes = lines;
+    at = from;
+    top = 0;
+    fields.clear();
+    unknown.clear();
+    if (edn && bytes[at] == '#' && bytes[at + 1] >= 'a' && bytes[at + 1] <= 'z') {
+      at++;
+      var _ = word(IN_WORD); // Jepsen prints operations as records: #jepsen.history.Op{…}.
+    }
+    if (!take('{')) {
+      return -1;
+    }
+    while (!take('}')) {
+      Word name = name();
+      Object value = name == null ? null : value(0);
+      if (name == null || value == null || !keep(name, value) || !separated('}')) {
+        return -1;
+      }
+    }
+    at += peek() == '\r' ? 1 : 0;
+    return bytes[at] == '\n' ? at + 1 : -1;
+  }
+
+  /** False if the field stands twice. */
+  private boolean keep(Word name, Object value) {
+    Field field = name.field;
+    if (field == null) {
+      return unknown.size() < MOST_UNKNOWN_FIELDS
+          && !unknown.contains(name.text)
+          && unknown.add(name.text);
+    }
+    boolean first = fields.get(field) == null;
+    fields.set(field, value);
+    return first;
+  }
+
+  /** The next byte that is no blank. */
+  private byte peek() {
+    byte unit = bytes[at];
+    while (unit == ' ' || unit == '\t' || (unit == ',' && edn)) {
+      unit = bytes[++at];
+    }
+    return unit;
+  }
+
+  private boolean take(char expected) {
+    boolean found = peek() == expected;
+    at += found ? 1 : 0;
+    return found;
+  }
+
+  private boolean separated(char closing) {
+    return edn || take(',') || bytes[at] == closing;
+  }
+
+  private @Nullable Word name() {
+    if (edn) {
+      return take(':') ? token() : null;
+    }
+    Word name = take('"') ? text() : null;
+    return name != null && take(':') ? name : null;
+  }
+
+  private @Nullable Object value(int depth) {
+    byte first = peek();
+    if (first == '-' || (first >= '0' && first <= '9')) {
+      return number();
+    }
+    if (first >= 'a') {
+      return first == '{' ? map(depth) : literal();
+    }
+    if (first == '"' || (first == ':' && edn)) {
+      at++;
+      Word word = first == '"' ? text() : token();
+      return word == null ? null : word.text;
+    }
+    if (first == '[' || (first == '(' && edn)) {
+      Object[] elements = elements(first == '[' ? ']' : ')', depth);
+      return elements == null ? null : new PlainList(elements);
+    }
+    return edn && first == '#' && bytes[++at] == '{' ? set(depth) : null;
+  }
+
+  private @Nullable Object number() {
+    byte[] line = bytes;
+    boolean negative = line[at] == '-';
+    int from = negative ? at + 1 : at;
+    int end = from;
+    long number = 0;
+    for (int digit = line[end] - '0'; digit >= 0 && digit <= 9; digit = line[++end] - '0') {
+      number = number * 10 + digit;
+    }
+    at = end;
+    int digits = end - from;
+    boolean padded = line[from] == '0' && (digits > 1 || negative);
+    if (digits == 0 || digits > MOST_DIGITS || padded || !ENDS_TOKEN[line[end] & 0xff]) {
+      return null;
+    }
+    return negative ? -number : number;
+  }
+
+  private @Nullable Object literal() {
+    Word word = token();
+    return switch (word == null ? "" : word.text) {
+      case "true" -> true;
+      case "false" -> false;
+      case "nil" -> edn ? Nil.NIL : null;
+      case "null" -> edn ? null : Nil.NIL;
+      default -> null;
+    };
+  }
+
+  private @Nullable Word token() {
+    Word word = word(IN_WORD);
+    return word.bytes.length > 0 && ENDS_TOKEN[bytes[at] & 0xff] ? word : null;
+  }
+
+  private @Nullable Word text() {
+    Word word = word(IN_TEXT);
+    return word.bytes.length <= LONGEST_TEXT && bytes[at++] == '"' ? word : null;
+  }
+
+  /** The bytes from here on that the table allows. */
+  private Word word(boolean[] allowed) {
+    byte[] line = bytes;
+    int from = at;
+    int end = from;
+    int hash = 0;
+    while (allowed[line[end] & 0xff]) {
+      hash = 31 * hash + line[end++];
+    }
+    at = end;
+    int slot = (hash ^ hash >>> 14) & (CACHE_SLOTS - 1);
+    Word word = cache[slot];
+    if (word == null || !spells(word.bytes, from, end)) {
+      word = new Word(Arrays.copyOfRange(line, from, end));
+      cache[slot] = end - from <= LONGEST_CACHED ? word : cache[slot];
+    }
+    return word;
+  }
+
+  private boolean spells(byte[] word, int from, int end) {
+    int same = 0;
+    while (same < word.length && word[same] == bytes[from + same]) {
+      same++;
+    }
+    return same == word.length && same == end - from;
+  }
+
+  private Object @Nullable [] elements(char closing, int depth) {
+    int first = top;
+    at++;
+    while (!take(closing)) {
+      Object element = depth < DEEPEST ? value(depth + 1) : null;
+      if (element == null || !separated(closing)) {
+        return null;
+      }
+      stack = top < stack.length ? stack : Arrays.copyOf(stack, 2 * top);
+      stack[top++] = element;
+    }
+    Object[] elements = Arrays.copyOfRange(stack, first, top);
+    top = first;
+    return elements;
+  }
+
+  /** A set is a list in ascending order. */
+  private @Nullable Object set(int depth) {
+    Object[] elements = elements('}', depth);
+    if (elements == null || !Arrays.stream(elements).allMatch(Long.class::isInstance)) {
+      return null;
+    }
+    Arrays.sort(elements);
+    for (int i = 1; i < elements.length; i++) {
+      if (elements[i].equals(elements[i - 1])) {
+        return null;
+      }
+    }
+    return new PlainList(elements);
+  }
+
+  private @Nullable Object map(int depth) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    at++;
+    while (!take('}')) {
+      Word name = depth < DEEPEST ? name() : null;
+      Object value = name == null ? null : value(depth + 1);
+      if (name == null || value == null || map.put(name.text, value) != null || !separated('}')) {
+        return null;
+      }
+    }
+    return map;
+  }
+}
