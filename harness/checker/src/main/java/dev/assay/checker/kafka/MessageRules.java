@@ -1,0 +1,109 @@
+package dev.assay.checker.kafka;
+
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Story;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** Checks that each message has one offset of its own, and is polled if and only if committed. */
+record MessageRules(LogHistory history, LogFindings findings) {
+  /** For a key, the highest offset that an ok transaction polled. */
+  private record Reach(long offset, Transaction poller) {}
+
+  void check() {
+    history.messages.forEach(this::checkOffsets);
+    Map<String, Reach> reached = new HashMap<>();
+    for (Transaction poller : history.transactions) {
+      history.meter.step();
+      for (Message message : poller.polled) {
+        checkRead(poller, message);
+        if (poller.ok() && !message.offsets.isEmpty()) {
+          Reach reach = new Reach(message.offsets.firstKey(), poller);
+          reached.merge(message.key, reach, (old, _) -> old.offset < reach.offset ? reach : old);
+        }
+      }
+    }
+    for (Transaction sender : history.transactions) {
+      if (sender.committed()) {
+        sender.sent.stream()
+            .filter(message -> !message.delivered)
+            .forEach(message -> checkUndelivered(sender, message, reached));
+      }
+    }
+  }
+
+  private void checkOffsets(Message message) {
+    for (long offset : message.offsets.keySet()) {
+      Message other = history.log(message.key).getOrDefault(offset, message);
+      if (!other.equals(message)) {
+        findings.error("inconsistent-offsets", () -> conflict(other, offset, message, offset));
+      }
+      long first = message.offsets.firstKey();
+      if (offset != first) {
+        findings.error("duplicate", () -> conflict(message, first, message, offset));
+      }
+    }
+  }
+
+  /** Two messages at one offset, or one message at two. */
+  private static Story conflict(Message first, long at, Message second, long also) {
+    OperationRecord one = Objects.requireNonNull(first.offsets.get(at)).operation();
+    OperationRecord two = Objects.requireNonNull(second.offsets.get(also)).operation();
+    return Story.of("%s is at offset %d, and %s is at offset %d", first, at, second, also)
+        .then("In %s, %s has offset %d.", one, first, at)
+        .then("However, in %s, %s has offset %d.", two, second, also)
+        .known(one, "offset %d holds %s", at, first)
+        .broken(two, "offset %d holds %s", also, second);
+  }
+
+  private void checkRead(Transaction poller, Message message) {
+    Transaction sender = message.sender;
+    if (sender == null) {
+      findings.error("phantom", () -> badRead(poller, message, "no operation sent it"));
+    } else if (sender.id == poller.id) {
+      String flaw = "the same transaction sent it and had not committed";
+      findings.error("precommitted-read", () -> badRead(poller, message, flaw));
+    } else if (poller.ok() && sender.outcome == EntryType.FAIL) {
+      findings.error("G1a", () -> badRead(poller, message, "its send failed"));
+    }
+  }
+
+  private static Story badRead(Transaction poller, Message message, String flaw) {
+    OperationRecord send = message.sender == null ? null : message.sender.operation();
+    return Story.of("a poll returned %s, although %s", message, flaw)
+        .thenIf(send != null, "In %s, the producer sends %s.", send, message)
+        .then("In %s, the consumer receives %s.", poller.operation(), message)
+        .then("However, %s.", flaw)
+        .showing(send)
+        .broken(poller.operation(), "%s", flaw);
+  }
+
+  private void checkUndelivered(Transaction sender, Message message, Map<String, Reach> reached) {
+    Reach reach = reached.get(message.key);
+    if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
+      String proof =
+          "has reached offset %d, and the message is at offset %d"
+              .formatted(reach.offset, message.offsets.lastKey());
+      findings.error("lost-write", () -> missing(sender, message, reach.poller, proof));
+    }
+    Transaction last = history.lastPoll;
+    if (last != null && sender.precedes(last)) {
+      findings.error("unseen", () -> missing(sender, message, last, "makes the test's last poll"));
+    } else if (sender.ok()) {
+      String reason = "No successful poll began after %s was sent. End with polls of every key.";
+      findings.undecided(reason.formatted(message));
+    }
+  }
+
+  private static Story missing(Transaction sender, Message message, Transaction by, String proof) {
+    return Story.of("%s was committed and never polled", message)
+        .then("In %s, the producer sends %s.", sender.operation(), message)
+        .thenIf(!sender.ok(), "That transaction committed: another of its messages was polled.")
+        .then("In %s, a consumer %s.", by.operation(), proof)
+        .then("However, no successful poll returns the message.")
+        .known(sender.operation(), "%s is in the log", message)
+        .broken(by.operation(), "%s is missing", message);
+  }
+}

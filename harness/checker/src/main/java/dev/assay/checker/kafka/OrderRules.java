@@ -1,0 +1,86 @@
+package dev.assay.checker.kafka;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Story;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks that each process polls, or sends, in the order of each log.
+ *
+ * @param f {@code poll} or {@code send}
+ */
+record OrderRules(String f, LogHistory history, LogFindings findings) {
+  private static final Set<String> REASSIGNING = Set.of("assign", "subscribe", "crash");
+
+  /** A message, and the transaction that polled or sent it. */
+  private record Position(Message message, Transaction by) {
+    long offset() {
+      return message.offsets.lastKey();
+    }
+  }
+
+  void check() {
+    boolean polls = f.equals("poll");
+    Map<Actor, Map<String, Position>> processes = new HashMap<>();
+    for (Transaction transaction : history.transactions) {
+      history.meter.step();
+      Entry invoke = transaction.operation().invoke();
+      Map<String, Position> kept = processes.computeIfAbsent(invoke.actor(), _ -> new HashMap<>());
+      boolean failed = transaction.outcome == EntryType.FAIL;
+      if (!failed && REASSIGNING.contains(invoke.f())) {
+        kept.keySet().retainAll(transaction.keys);
+      }
+      Map<String, Position> reached = new HashMap<>();
+      for (Message message : polls ? transaction.polled : transaction.sent) {
+        Position to = new Position(message, transaction);
+        Position from = reached.put(message.key, to);
+        from = from == null && (polls || !failed) ? kept.get(message.key) : from;
+        if (from != null && !from.message.offsets.isEmpty() && !message.offsets.isEmpty()) {
+          checkMove(from, to, polls);
+        }
+      }
+      // A transaction that does not end ok must rewind its consumer.
+      if (polls ? transaction.ok() : !failed) {
+        kept.putAll(reached);
+      }
+    }
+  }
+
+  private void checkMove(Position from, Position to, boolean polls) {
+    boolean internal = from.by.id == to.by.id;
+    boolean forward = from.offset() < to.offset();
+    long expected = forward ? history.log(to.message.key).higherKey(from.offset()) : to.offset();
+    if (forward && (expected == to.offset() || (!polls && !internal))) {
+      return;
+    }
+    String anomaly = (internal ? "int-" : "") + (forward ? f + "-skip" : "nonmonotonic-" + f);
+    // Concurrent producers interleave, and a consumer group moves the positions of its members.
+    if (polls ? !internal && history.subscribes : forward) {
+      findings.allowed(anomaly);
+    } else if (polls && history.subscribes && !history.recordsRebalances) {
+      findings.undecided(
+          "A rebalance would explain the %s at %s, but the history has no rebalance steps."
+              .formatted(anomaly, to.message));
+    } else if (!(polls && internal && to.by.keys.contains(to.message.key))) {
+      findings.error(anomaly, () -> explain(from, to, expected));
+    }
+  }
+
+  private Story explain(Position from, Position to, long expected) {
+    OperationRecord first = from.by.operation();
+    OperationRecord second = to.by.operation();
+    String flaw = expected == to.offset() ? "does not advance" : "skips offset " + expected;
+    Message next = history.log(to.message.key).getOrDefault(expected, to.message);
+    return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
+        .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
+        .then("Next, in %s, it %ss %s at offset %d.", second, f, to.message, to.offset())
+        .then("However, that %s.", expected == to.offset() ? flaw : flaw + ", which holds " + next)
+        .showing(first, next.offsets.getOrDefault(expected, to.by).operation())
+        .broken(second, "offset %d after %d %s", to.offset(), from.offset(), flaw);
+  }
+}

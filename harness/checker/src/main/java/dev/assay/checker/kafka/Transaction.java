@@ -1,0 +1,46 @@
+package dev.assay.checker.kafka;
+
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.OperationRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One client operation, with its keys and messages resolved. */
+final class Transaction {
+  /** Its position among the client operations, in the order of invocation. */
+  final int id;
+
+  final EntryType outcome;
+  final List<Message> sent = new ArrayList<>();
+  final List<Message> polled = new ArrayList<>();
+
+  /** The keys that were rebalanced during it; for assign and subscribe, the new keys. */
+  final Set<String> keys = new HashSet<>();
+
+  private final List<OperationRecord> operations;
+
+  Transaction(List<OperationRecord> operations, int id) {
+    this.operations = operations;
+    this.id = id;
+    this.outcome = operation().outcome();
+  }
+
+  OperationRecord operation() {
+    return operations.get(id);
+  }
+
+  boolean ok() {
+    return outcome == EntryType.OK;
+  }
+
+  boolean committed() {
+    return ok() || (outcome == EntryType.INFO && sent.stream().anyMatch(each -> each.delivered));
+  }
+
+  /** Whether it ended ok before the other one began. */
+  boolean precedes(Transaction other) {
+    return ok() && id < other.id && operation().returnIndex() < other.operation().invoke().index();
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Checks Kafka-style logs by the rules of Jepsen's {@code jepsen.tests.kafka}, which Maelstrom's
+ * workload {@code kafka} uses too. {@code docs/logs.md} lists the anomalies and the differences.
+ *
+ * <p>Glossary: a <em>key</em> names one append-only log, a Kafka partition. A <em>message</em> is a
+ * value that is sent to a key once and stored at an <em>offset</em>; offsets may have gaps. A
+ * <em>transaction</em> is an operation made of sends and polls. It is <em>committed</em> if it
+ * ended ok, or if its outcome is unknown and an ok transaction polled one of its messages.
+ */
+@NullMarked
+package dev.assay.checker.kafka;
+
+import org.jspecify.annotations.NullMarked;

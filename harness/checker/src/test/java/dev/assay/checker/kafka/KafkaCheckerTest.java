@@ -1,0 +1,158 @@
+package dev.assay.checker.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.Limits;
+import dev.assay.checker.formats.HistoryFiles;
+import dev.assay.checker.formats.HistoryFormat;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scenarios in Jepsen's EDN. An operation is written "process outcome f value". */
+class KafkaCheckerTest {
+  private static final String SENT =
+      "0 ok send [[:send 1 [0 :a]] [:send 1 [2 :b]] [:send 1 [5 :c]]]";
+  private static final String ALL = "9 ok poll [[:poll {1 [[0 :a] [2 :b] [5 :c]]}]]";
+  private static final String A = "1 ok poll [[:poll {1 [[0 :a]]}]]";
+  private static final String C = "1 ok poll [[:poll {1 [[5 :c]]}]]";
+
+  private static List<Entry> history(String... operations) throws IOException {
+    StringBuilder edn = new StringBuilder();
+    for (String operation : operations) {
+      String[] words = operation.split(" ", 4);
+      for (String type : List.of("invoke", words[1])) {
+        edn.append(
+            "{:process %s :type :%s :f :%s :value %s}\n"
+                .formatted(words[0], type, words[2], words[3]));
+      }
+    }
+    byte[] bytes = edn.toString().getBytes(UTF_8);
+    return HistoryFiles.read(new ByteArrayInputStream(bytes), HistoryFormat.EDN).entries();
+  }
+
+  private static Guarantee check(String... operations) throws IOException {
+    return new KafkaChecker().check(history(operations), Limits.DEFAULT).getFirst();
+  }
+
+  @Test
+  void gapsBetweenOffsetsAreValid() throws IOException {
+    assertThat(check(SENT, "9 info crash nil", "8 ok debug-topic-partitions [1]", ALL).verdict())
+        .isEqualTo(Verdict.VALID);
+  }
+
+  @Test
+  void aSkipShowsBothPollsAndTheSkippedMessage() throws IOException {
+    Guarantee result = check(SENT, A, "1 ok poll [[:poll {1 []}]]", C, ALL);
+
+    assertThat(result.anomaly()).isEqualTo("poll-skip");
+    assertThat(result.reason())
+        .isEqualTo("A poll of message \"c\" of key \"1\" at offset 5 skips offset 2.");
+    assertThat(result.story().getLast()).contains("which holds message \"b\"");
+    assertThat(result.evidence()).extracting(Entry::index).containsExactly(2L, 3L, 6L, 7L, 8L, 9L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1 ok assign [2], VALID",
+    "1 info assign [2], VALID",
+    "1 info crash nil, VALID",
+    "7 ok subscribe [1], VALID",
+    "1 ok assign [1 2], INVALID",
+    "1 fail assign [2], INVALID",
+    "7 ok assign [2], INVALID",
+    "1 fail txn [[:poll {1 [[2 :b]]}]], INVALID",
+    "1 ok txn [[:poll {1 [[2 :b]]}]], VALID"
+  })
+  void onlySomeOperationsExcuseAJump(String between, Verdict verdict) throws IOException {
+    assertThat(check(SENT, A, between, C, ALL).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[:rebalance [1]], VALID", "[:rebalance [2]], INVALID", "[:poll], UNKNOWN"})
+  void aJumpWithinASubscribersTransactionNeedsARebalance(String step, Verdict verdict)
+      throws IOException {
+    String jump = "1 ok txn [[:poll {1 [[0 :a]]}] %s [:poll {1 [[5 :c]]}]]".formatted(step);
+
+    assertThat(check(SENT, "1 ok subscribe [1]", jump, ALL).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void anUnknownTransactionLosesAWriteOnlyIfItCommitted() throws IOException {
+    String unknown = "2 info txn [[:send 1 [1 :x]] [:send 2 [0 :y]]]";
+
+    assertThat(check(SENT, unknown, ALL).verdict()).isEqualTo(Verdict.VALID);
+    assertThat(check(SENT, unknown, ALL, "3 ok poll [[:poll {2 [[0 :y]]}]]").anomaly())
+        .isEqualTo("lost-write");
+  }
+
+  @Test
+  void aMessageIsUnseenOnlyIfAPollFollowedIt() throws IOException {
+    String late = "0 ok send [[:send 1 [6 :d]]]";
+
+    assertThat(check(SENT, late, ALL).anomaly()).isEqualTo("unseen");
+    assertThat(check(SENT, ALL, late).reason()).startsWith("No successful poll began after");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0 ok poll [[:poll {}]] | No successful poll returned a message",
+        "0 ok read 1 | a log knows send, poll",
+        "0 ok txn [[:append 1 2]] | a step must be",
+        "0 ok txn [[]] | a step must be",
+        "0 ok poll [[:poll [1 2]]] | a step must be",
+        "0 ok poll [[:poll {1 2}]] | a list of messages",
+        "0 ok poll [[:poll {1 [[:a 2]]}]] | expected [offset message]",
+        "0 ok assign 1 | is not a list",
+        "0 ok send [[:send 1 2] [:send 1 2]] | is sent twice"
+      })
+  void anEmptyOrMalformedHistoryIsUnknown(String operation, String reason) throws IOException {
+    Guarantee result = check(operation);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains(reason);
+  }
+
+  @Test
+  void theMemoryLimitMakesTheVerdictUnknown() throws IOException {
+    Guarantee result =
+        new KafkaChecker().check(history(SENT, ALL), new Limits(60_000, 1_000)).getFirst();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains("memory");
+  }
+
+  @Test
+  void aLongCycleNeedsNoRecursionAndIsShownInPart() {
+    int count = 20_000;
+    List<Entry> history = new ArrayList<>();
+    for (EntryType type : List.of(EntryType.INVOKE, EntryType.OK)) {
+      for (long at = 0; at < count; at++) {
+        long next = (at + 1) % count;
+        List<Object> steps =
+            List.of(
+                List.of("send", "x", List.of(at, at)),
+                List.of("poll", Map.of("x", List.of(List.of(next, next)))));
+        history.add(Entry.line(history.size(), type, new Actor.Client((int) at), "txn", steps));
+      }
+    }
+
+    Guarantee result = new KafkaChecker().check(history, Limits.DEFAULT).getFirst();
+
+    assertThat(result.anomaly()).isEqualTo("G1c");
+    assertThat(result.story()).hasSize(22);
+  }
+}
