@@ -6,6 +6,7 @@ import dev.assay.checker.eventual.SetFullChecker;
 import dev.assay.checker.eventual.TotalQueueChecker;
 import dev.assay.checker.eventual.UniqueIdsChecker;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.kafka.KafkaChecker;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.CounterModel;
 import dev.assay.checker.model.FailedOps;
@@ -59,6 +60,7 @@ public final class ModelCheckers {
     ALL.put("pn-counter", _ -> new PnCounterChecker());
     ALL.put("unique-ids", _ -> new UniqueIdsChecker());
     ALL.put("kv", _ -> NonVacuous.needing("get", OrderChecker.linearizable(new KeyValueModel())));
+    ALL.put("kafka", _ -> new KafkaChecker());
     linearizable("znodes", new ZnodeModel());
     ALL.put(
         "list-append",

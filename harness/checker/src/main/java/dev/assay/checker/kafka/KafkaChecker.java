@@ -23,13 +23,14 @@ public final class KafkaChecker implements Checker {
   private static Guarantee decide(List<OperationRecord> operations, Limits limits) {
     LogHistory history = new LogHistory(Meter.start(limits, PASSES * operations.size(), "steps"));
     LogFindings findings = new LogFindings();
-    Judging.within(() -> {
-          history.read(operations);
-          new MessageRules(history, findings).check();
-          new OrderRules("poll", history, findings).check();
-          new OrderRules("send", history, findings).check();
-          new ReadCycles(history, findings).check();
-        })
+    Judging.within(
+            () -> {
+              history.read(operations);
+              new MessageRules(history, findings).check();
+              new OrderRules("poll", history, findings).check();
+              new OrderRules("send", history, findings).check();
+              new ReadCycles(history, findings).check();
+            })
         .ifPresent(findings::undecided);
     return findings.conclude(history.messages.stream().filter(each -> each.delivered).count());
   }

@@ -27,6 +27,7 @@ final class LogHistory {
   final Meter meter;
   boolean subscribes;
   boolean recordsRebalances;
+  boolean hasBlindPolls;
 
   /** Of the ok transactions with a poll, the last one to begin. */
   @Nullable Transaction lastPoll;
@@ -91,6 +92,9 @@ final class LogHistory {
       lastPoll = transaction.ok() ? transaction : lastPoll;
       if (argument instanceof Map<?, ?> byKey) {
         byKey.forEach((key, pairs) -> poll(transaction, key, pairs, line));
+      } else if (transaction.ok()) {
+        transaction.blind = true;
+        hasBlindPolls = true;
       }
     } else if ("rebalance".equals(f) && argument instanceof List<?> keys) {
       recordsRebalances = true;

@@ -81,6 +81,13 @@ record MessageRules(LogHistory history, LogFindings findings) {
   }
 
   private void checkUndelivered(Transaction sender, Message message, Map<String, Reach> reached) {
+    if (history.hasBlindPolls) {
+      findings.undecided(
+          "No anomaly was found, but no recorded poll returned %s, and some polls"
+                  .formatted(message)
+              + " ended ok without a recorded result, so they may have returned it.");
+      return;
+    }
     Reach reach = reached.get(message.key);
     if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
       String proof =

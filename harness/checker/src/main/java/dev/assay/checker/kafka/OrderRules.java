@@ -35,6 +35,10 @@ record OrderRules(String f, LogHistory history, LogFindings findings) {
       if (!failed && REASSIGNING.contains(invoke.f())) {
         kept.keySet().retainAll(transaction.keys);
       }
+      if (polls && transaction.blind) {
+        kept.clear();
+        continue;
+      }
       Map<String, Position> reached = new HashMap<>();
       for (Message message : polls ? transaction.polled : transaction.sent) {
         Position to = new Position(message, transaction);

@@ -19,6 +19,9 @@ final class Transaction {
   /** The keys that were rebalanced during it; for assign and subscribe, the new keys. */
   final Set<String> keys = new HashSet<>();
 
+  /** Whether it ended ok with a poll whose result was not recorded. */
+  boolean blind;
+
   private final List<OperationRecord> operations;
 
   Transaction(List<OperationRecord> operations, int id) {

@@ -200,7 +200,7 @@ class HistoryGeneratorTest {
   private static void assertCount(Subject subject, int operations, int asked) {
     boolean framed =
         subject instanceof GeneratedWorkload
-            || Set.of("set-full", "total-queue", "pn-counter", "unique-ids")
+            || Set.of("set-full", "total-queue", "pn-counter", "unique-ids", "kafka")
                 .contains(subject.word());
     int more = framed ? 1_000 + asked / 10 : 0;
     assertThat(operations).isBetween(asked, asked + more);

@@ -69,6 +69,8 @@ class KafkaCheckerTest {
     "1 info assign [2], VALID",
     "1 info crash nil, VALID",
     "7 ok subscribe [1], VALID",
+    "1 ok poll [[:poll]], VALID",
+    "1 fail poll [[:poll]], INVALID",
     "1 ok assign [1 2], INVALID",
     "1 fail assign [2], INVALID",
     "7 ok assign [2], INVALID",
@@ -80,7 +82,7 @@ class KafkaCheckerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"[:rebalance [1]], VALID", "[:rebalance [2]], INVALID", "[:poll], UNKNOWN"})
+  @CsvSource({"[:rebalance [1]], VALID", "[:rebalance [2]], INVALID", "[:poll {}], UNKNOWN"})
   void aJumpWithinASubscribersTransactionNeedsARebalance(String step, Verdict verdict)
       throws IOException {
     String jump = "1 ok txn [[:poll {1 [[0 :a]]}] %s [:poll {1 [[5 :c]]}]]".formatted(step);
@@ -95,6 +97,15 @@ class KafkaCheckerTest {
     assertThat(check(SENT, unknown, ALL).verdict()).isEqualTo(Verdict.VALID);
     assertThat(check(SENT, unknown, ALL, "3 ok poll [[:poll {2 [[0 :y]]}]]").anomaly())
         .isEqualTo("lost-write");
+  }
+
+  @Test
+  void aPollWithoutARecordedResultMayHaveReturnedAnyMessage() throws IOException {
+    Guarantee result = check(SENT, C, "2 ok poll [[:poll]]");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains("without a recorded result");
+    assertThat(check(SENT, C, "2 info poll [[:poll]]").anomaly()).isEqualTo("lost-write");
   }
 
   @Test

@@ -72,7 +72,7 @@ class KafkaDifferentialTest {
         steps.add(List.of("poll", Map.of(item.key(), List.of(pair))));
       }
       if (op.f().equals("txn")) {
-        steps.addAll(List.of(List.of("poll"), List.of("rebalance", op.keys())));
+        steps.addAll(List.of(List.of("poll", Map.of()), List.of("rebalance", op.keys())));
       }
       Object value = Set.of("txn", "send").contains(op.f()) ? steps : op.keys();
       Actor process = new Actor.Client(op.process());

@@ -24,6 +24,7 @@ public enum GeneratedModel implements Subject {
   PN_COUNTER("pn-counter"),
   UNIQUE_IDS("unique-ids"),
   KV("kv", 10, false),
+  KAFKA("kafka", 5, true),
   ZNODES("znodes", 10, true),
   LIST_APPEND("list-append", 10, true),
   RW_REGISTER("rw-register", 10, true);
@@ -76,6 +77,7 @@ public enum GeneratedModel implements Subject {
       case PN_COUNTER -> new PnCounterService(random);
       case UNIQUE_IDS -> new UniqueIdsService(random);
       case KV -> new KeyValueStore(random);
+      case KAFKA -> new KafkaService(how, random);
       case ZNODES -> new ZnodeStore(how, random);
       case LIST_APPEND -> new TxnStore(how, random, TxnStore.Kind.LISTS);
       case RW_REGISTER -> new TxnStore(how, random, TxnStore.Kind.REGISTERS);

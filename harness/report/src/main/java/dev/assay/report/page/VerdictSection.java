@@ -170,6 +170,7 @@ record VerdictSection(PageModel picture) {
             Map.entry("membership", "a group shows its living members alone"),
             Map.entry("access", "nobody gets at what belongs to another, or is told of it"),
             Map.entry("barrier", "no client passes before all have arrived"),
+            Map.entry("ordered-log", "each sent message has one offset, and is polled in order"),
             Map.entry("unique-names", "no sequential name is given out twice, and they grow"),
             Map.entry("atomic", "several changes made at once are all seen, or none of them"),
             Map.entry("replicas-agree", "all nodes hold the same data at the same position"),
