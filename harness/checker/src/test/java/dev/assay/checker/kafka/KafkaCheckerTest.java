@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.Limits;
 import dev.assay.checker.formats.HistoryFiles;
 import dev.assay.checker.formats.HistoryFormat;
+import dev.assay.checker.generate.GeneratedModel;
+import dev.assay.checker.generate.HistoryGenerator;
+import dev.assay.checker.generate.HistorySettings;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -59,7 +62,8 @@ class KafkaCheckerTest {
     assertThat(result.anomaly()).isEqualTo("poll-skip");
     assertThat(result.reason())
         .isEqualTo("A poll of message \"c\" of key \"1\" at offset 5 skips offset 2.");
-    assertThat(result.story().getLast()).contains("which holds message \"b\"");
+    assertThat(result.story().get(2)).contains("which holds message \"b\"");
+    assertThat(result.story().getLast()).isEqualTo("Anomalies: poll-skip (1).");
     assertThat(result.evidence()).extracting(Entry::index).containsExactly(2L, 3L, 6L, 7L, 8L, 9L);
   }
 
@@ -147,6 +151,18 @@ class KafkaCheckerTest {
   }
 
   @Test
+  void eachPlantIsReportedUnderItsOwnName() {
+    for (String plant : GeneratedModel.KAFKA.plants().keySet()) {
+      List<Entry> history = new ArrayList<>();
+      HistorySettings settings = HistorySettings.of(1, 50, 3, 2);
+      HistoryGenerator.generate(GeneratedModel.KAFKA, settings, List.of(plant), history::add);
+
+      assertThat(new KafkaChecker().check(history, Limits.DEFAULT).getFirst().anomaly())
+          .isEqualTo(plant);
+    }
+  }
+
+  @Test
   void aLongCycleNeedsNoRecursionAndIsShownInPart() {
     int count = 20_000;
     List<Entry> history = new ArrayList<>();
@@ -164,6 +180,6 @@ class KafkaCheckerTest {
     Guarantee result = new KafkaChecker().check(history, Limits.DEFAULT).getFirst();
 
     assertThat(result.anomaly()).isEqualTo("G1c");
-    assertThat(result.story()).hasSize(22);
+    assertThat(result.story()).hasSize(23);
   }
 }

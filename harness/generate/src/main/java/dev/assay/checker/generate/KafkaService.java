@@ -89,8 +89,8 @@ final class KafkaService extends Store.Randomized implements Service {
         plant("phantom", "a polled message was never sent", "p00"),
         plant("G1a", "a poll returns a message whose send failed", "f00 p00"),
         plant("lost-write", "polls pass over an acknowledged message", "s00 s11 p11"),
-        plant("int-poll-skip", "a poll leaves out a message", "s00 s11 s22 p0022"),
-        plant("poll-skip", "a message is skipped between polls", "s00 s11 s22 p00 p22"),
+        plant("int-poll-skip", "a poll leaves out a message", "s00 s11 s22 p0022, p11"),
+        plant("poll-skip", "a message is skipped between polls", "s00 s11 s22 p00 p22, p11"),
         plant("nonmonotonic-poll", "a consumer polls a message again", "s00 p00 p00"),
         plant("nonmonotonic-send", "a later send gets a lower offset", "s11 s00 p0011"),
         plant("unseen", "an acknowledged message is never polled", "s00"),
@@ -98,11 +98,17 @@ final class KafkaService extends Store.Randomized implements Service {
   }
 
   /**
-   * Operations of one process on a new key. Each is a letter, for a send, a failed send or a poll,
-   * and pairs of digits: an offset and a message.
+   * Operations on a new key; after a comma, those of another process. Each is a letter, for a send,
+   * a failed send or a poll, and pairs of digits: an offset and a message.
    */
   private Plant plant(String anomaly, String says, String operations) {
-    return Plant.of(anomaly, says, script -> show(script, "p" + ++fresh, operations));
+    return Plant.of(
+        anomaly,
+        says,
+        script -> {
+          String key = "p" + ++fresh;
+          List.of(operations.split(", ", -1)).forEach(part -> show(script, key, part));
+        });
   }
 
   private static void show(Script script, String key, String operations) {
