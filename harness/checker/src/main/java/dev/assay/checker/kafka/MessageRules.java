@@ -99,8 +99,9 @@ record MessageRules(LogHistory history, LogFindings findings) {
     if (last != null && sender.precedes(last)) {
       findings.error("unseen", () -> missing(sender, message, last, "makes the test's last poll"));
     } else if (sender.ok()) {
-      String reason = "No successful poll began after %s was sent. End with polls of every key.";
-      findings.undecided(reason.formatted(message));
+      findings.undecided(
+          "No successful poll began after %s was sent. End with polls of every key."
+              .formatted(message));
     }
   }
 
