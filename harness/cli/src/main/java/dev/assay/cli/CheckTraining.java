@@ -19,14 +19,22 @@ public final class CheckTraining {
           "g.edn register",
           "b.edn cas-register --values 3 --indeterminate 5",
           "c.edn cas-register --plant stale-read",
+          "h.edn cas-register --values 4 --clients 5 --operations 80 --plant lost-write",
           "d.edn kv --plant stale-get",
           "e.edn list-append --plant G-single",
           "f.edn list-append");
 
   private static final String LOG =
       """
+      INFO jepsen.util - 0 :invoke :write 1
+      INFO jepsen.util - 0 :ok :write 1
       INFO jepsen.util - 0 :invoke :cas [1 2]
+      INFO jepsen.util - 1 :invoke :cas [2 3]
       INFO jepsen.util - 0 :info :cas :timed-out
+      INFO jepsen.util - 1 :ok :cas [2 3]
+      INFO jepsen.util - 1 :invoke :cas [1 4]
+      INFO jepsen.util - 1 :fail :cas [1 4]
+      INFO jepsen.util - 2 :invoke :write 3
       INFO jepsen.util - 1 :invoke :read nil
       INFO jepsen.util - 1 :ok :read 2
       """;

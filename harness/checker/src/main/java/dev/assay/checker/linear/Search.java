@@ -27,7 +27,7 @@ final class Search {
   private final Budget budget;
   private final SearchPosition position;
   private final Configurations seen = new Configurations();
-  private final long[] row = new long[Configurations.LONGEST_ROW];
+  private final long[] row;
   private final IntStack choices = new IntStack();
   private final IntStack frames = new IntStack();
   private long allowedBytes;
@@ -42,6 +42,8 @@ final class Search {
   private Search(Problem problem, Budget budget) {
     this.budget = budget;
     this.position = new SearchPosition(problem);
+    int longest = 3 + problem.mandatory() / Long.SIZE + problem.groups().length;
+    this.row = new long[Math.min(longest, Configurations.LONGEST_ROW)];
     this.allowedBytes = Math.min(SMALL, budget.memoryBytes());
   }
 
@@ -179,10 +181,12 @@ final class Search {
   static final class Configurations {
     private static final int CHUNK_BITS = 14;
     private static final int CHUNK = 1 << CHUNK_BITS;
-    private static final int FIRST_CHUNK = 1 << 12;
+
+    /** Minimising a counterexample takes thousands of tiny searches. */
+    private static final int FIRST_CHUNK = 1 << 8;
 
     /** The longest row that can be stored, in longs. */
-    static final int LONGEST_ROW = FIRST_CHUNK - 1;
+    static final int LONGEST_ROW = (1 << 12) - 1;
 
     private final List<long[]> chunks = new ArrayList<>();
     private int[] table = new int[1 << 8];
@@ -226,7 +230,8 @@ final class Search {
 
     private int store(long[] row, int length) {
       if (chunks.isEmpty() || used + length + 1 > chunks.getLast().length) {
-        long[] chunk = new long[chunks.isEmpty() ? FIRST_CHUNK : CHUNK];
+        long wanted = chunks.isEmpty() ? FIRST_CHUNK : 4L * chunks.getLast().length;
+        long[] chunk = new long[Math.clamp(wanted, length + 1, CHUNK)];
         chunks.add(chunk);
         bytes += 8L * chunk.length;
         used = 0;

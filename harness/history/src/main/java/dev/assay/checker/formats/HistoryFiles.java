@@ -134,7 +134,8 @@ public final class HistoryFiles {
   /** Says the format by the first characters that are no blank and no comment. */
   private static HistoryFormat guess(InputStream in) throws IOException {
     String start = new String(start(in, LOOK_AHEAD), StandardCharsets.UTF_8);
-    String bare = start.replaceAll("(?m)^\\s*(;|//|#\\s).*$", "").strip();
+    boolean mayComment = start.contains(";") || start.contains("//") || start.contains("#");
+    String bare = (mayComment ? start.replaceAll("(?m)^\\s*(;|//|#\\s).*$", "") : start).strip();
     if (bare.isEmpty()) {
       return start.isBlank() ? HistoryFormat.JSONL : HistoryFormat.EDN;
     }

@@ -16,7 +16,6 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +26,9 @@ import org.jspecify.annotations.Nullable;
  * hold an operation.
  */
 final class JepsenLogReader implements EntrySource {
-  private static final Pattern OPERATION =
-      Pattern.compile(
-          "(?:^|.*\\s)(?<process>\\d+|nemesis|:[\\w.*+!?<>=/-]+)\\s+:(?<type>invoke|ok|fail|info)"
-              + "\\s+:(?<f>\\S+)(?:\\s+(?<value>.*))?");
+  private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
+  private static final Pattern NAME = Pattern.compile("nemesis|:[\\w.*+!?<>=/-]+");
+
   private final BufferedReader lines;
   private final int longestLine;
   private final LooseEntries entries = new LooseEntries();
@@ -58,9 +56,9 @@ final class JepsenLogReader implements EntrySource {
       if (text.isBlank()) {
         continue;
       }
-      Matcher matcher = OPERATION.matcher(text);
-      if (matcher.matches()) {
-        return entry(matcher);
+      Logged logged = Logged.in(text);
+      if (logged != null) {
+        return entry(logged);
       }
       skipped++;
     }
@@ -76,32 +74,73 @@ final class JepsenLogReader implements EntrySource {
 
   /** Whether the line holds an operation. */
   static boolean holdsOperation(String line) {
-    return OPERATION.matcher(line).matches();
+    return Logged.in(line) != null;
   }
 
-  private Entry entry(Matcher matcher) {
+  /** The parts of a line, without the colons of type and f. {@code rest} may be empty. */
+  private record Logged(String process, String type, String f, String rest) {
+    /** The operation that begins the line, or else the last one in it; null if there is none. */
+    static @Nullable Logged in(String line) {
+      Logged found = null;
+      String process = "";
+      String type = "";
+      int processStart = 0;
+      int typeStart = 0;
+      for (int from = skip(line, 0, true), to; from < line.length(); from = skip(line, to, true)) {
+        to = skip(line, from, false);
+        String word = line.substring(from, to);
+        if (word.length() > 1
+            && word.charAt(0) == ':'
+            && TYPES.contains(type)
+            && isProcess(process)) {
+          found = new Logged(process, type.substring(1), word.substring(1), line.substring(to));
+          if (processStart == 0) {
+            break;
+          }
+        }
+        process = type;
+        processStart = typeStart;
+        type = word;
+        typeStart = from;
+      }
+      return found;
+    }
+
+    private static int skip(String line, int from, boolean blanks) {
+      int at = from;
+      while (at < line.length() && (line.charAt(at) <= ' ') == blanks) {
+        at++;
+      }
+      return at;
+    }
+
+    private static boolean isProcess(String word) {
+      int digits = 0;
+      while (digits < word.length() && word.charAt(digits) >= '0' && word.charAt(digits) <= '9') {
+        digits++;
+      }
+      return digits > 0 ? digits == word.length() : NAME.matcher(word).matches();
+    }
+  }
+
+  private Entry entry(Logged logged) {
     try {
-      String type = group(matcher, "type");
-      List<Object> said = values(group(matcher, "value"));
+      String type = logged.type();
+      List<Object> said = values(logged.rest());
       boolean failed = type.equals("fail") || type.equals("info");
       boolean reason = failed && !said.isEmpty() && said.getFirst() instanceof Edn.Keyword;
       Object value = said.isEmpty() || reason ? null : EdnValues.value(said.getFirst());
       Object error = reason ? said.getFirst() : failed && said.size() > 1 ? said.get(1) : null;
       LineFields fields = new LineFields();
-      fields.set(Field.PROCESS, process(group(matcher, "process")));
+      fields.set(Field.PROCESS, process(logged.process()));
       fields.set(Field.TYPE, type);
-      fields.set(Field.F, group(matcher, "f"));
+      fields.set(Field.F, logged.f());
       fields.set(Field.VALUE, value == null ? null : PlainValue.of(value));
       fields.set(Field.ERROR, EdnValues.text(error));
       return entries.entry(fields);
     } catch (HistoryException e) {
       throw new HistoryException("line %d: %s".formatted(line, e.getMessage()), e);
     }
-  }
-
-  private static String group(Matcher matcher, String name) {
-    String group = matcher.group(name);
-    return group == null ? "" : group;
   }
 
   private static Object process(String word) {

@@ -1,5 +1,6 @@
 package dev.assay.checker.history;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,5 +38,19 @@ public record OperationRecord(Entry invoke, @Nullable Entry completion) {
     return completion == null || completion.type() == EntryType.INFO
         ? Long.MAX_VALUE
         : completion.index();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof OperationRecord that
+        && invoke.index() == that.invoke.index()
+        && Objects.equals(invoke, that.invoke)
+        && Objects.equals(completion, that.completion);
+  }
+
+  /** Its position tells an operation from the others, and is much cheaper to hash than values. */
+  @Override
+  public int hashCode() {
+    return Long.hashCode(invoke.index());
   }
 }
