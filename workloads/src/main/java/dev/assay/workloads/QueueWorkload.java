@@ -8,6 +8,7 @@ import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
@@ -15,6 +16,7 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -36,8 +38,10 @@ import java.util.random.RandomGenerator;
  *
  * <p>A dequeue whose deletion leaves open what happened says in its outcome which element it may
  * have taken. Every deletion before was refused for certain.
+ *
+ * @param eventual whether elements may be delivered late, as in {@code total-queue}
  */
-record QueueWorkload(String name, NodePaths paths) implements TreeWorkload {
+record QueueWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
   static final String ENQUEUE = "enqueue";
   static final String DEQUEUE = "dequeue";
   private static final String PREFIX = "n";
@@ -57,9 +61,18 @@ record QueueWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    List<Generator> drains =
-        keys.stream().<Generator>map(key -> new Drain(key, Drain.NONE, 0)).toList();
-    return Generators.eachNode(Generators.concat(drains));
+    return Generators.eachNode(drains(keys));
+  }
+
+  /** Empties these queues, one after the other. */
+  static Generator drains(List<String> keys) {
+    return Generators.concat(
+        keys.stream().<Generator>map(key -> new Drain(key, Drain.NONE, 0)).toList());
+  }
+
+  @Override
+  public Optional<Convergence> convergence() {
+    return eventual ? Optional.of(new QueueConvergence()) : Optional.empty();
   }
 
   @Override

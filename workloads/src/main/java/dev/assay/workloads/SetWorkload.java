@@ -4,6 +4,7 @@ import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
@@ -11,6 +12,7 @@ import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,8 +25,11 @@ import java.util.random.RandomGenerator;
  * <p>An addition creates one node and is tried once. A read is a {@code sync}, then the names of
  * all buckets one after the other: no snapshot, but elements never go away, so that it must hold
  * all whose addition was acknowledged before it began.
+ *
+ * @param eventual whether reads may lag, as in {@code set-full}; they then leave out the {@code
+ *     sync}
  */
-record SetWorkload(String name, NodePaths paths) implements TreeWorkload {
+record SetWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
   private static final long BUCKET_SIZE = 10_000;
 
   private static final String NAMES_ERROR = "the list of names was answered by";
@@ -40,6 +45,11 @@ record SetWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   @Override
+  public Optional<Convergence> convergence() {
+    return eventual ? Optional.of(new SetConvergence()) : Optional.empty();
+  }
+
+  @Override
   public void carryOut(Operation operation, Conversation conversation) {
     switch (operation.f()) {
       case "add" -> {
@@ -48,7 +58,13 @@ record SetWorkload(String name, NodePaths paths) implements TreeWorkload {
         }
         add(element, conversation);
       }
-      case "read" -> conversation.sync(paths.root(), () -> read(conversation));
+      case "read" -> {
+        if (eventual) {
+          read(conversation);
+        } else {
+          conversation.sync(paths.root(), () -> read(conversation));
+        }
+      }
       default -> throw new IllegalArgumentException("a set cannot do " + operation);
     }
   }

@@ -29,37 +29,35 @@ public final class Workloads {
       case LOCK -> new LockWorkload(name, paths, Work.PLAIN);
       case LOCK_FENCED -> new LockWorkload(name, paths, Work.FENCED);
       case MEMBERSHIP -> new MembershipWorkload(name, paths);
-      case QUEUE -> new QueueWorkload(name, paths);
+      case QUEUE -> new QueueWorkload(name, paths, false);
       case REGISTER -> new RegisterWorkload(name, paths, Reads.LINEARIZABLE);
       case REGISTER_LOCAL -> new RegisterWorkload(name, paths, Reads.LOCAL);
       case REPLICAS -> new ReplicaWorkload(name, paths);
       case RW_REGISTER -> new TransactionWorkload(name, "w");
       case SEQUENCE -> new SequenceWorkload(name, paths);
       case SESSION -> new SessionWorkload(name, paths);
-      case SET -> new SetWorkload(name, paths);
+      case SET -> new SetWorkload(name, paths, false);
+      case SET_FULL -> new SetWorkload(name, paths, true);
+      case TOTAL_QUEUE -> new QueueWorkload(name, paths, true);
       case WATCH -> new WatchWorkload(name, paths);
     };
   }
 
-  /** The workloads that run on a tree of nodes, and so on the reference server; sorted. */
+  /** The workloads that a suite or a simulation runs on the reference server by default; sorted. */
   public static List<String> names() {
-    return sorted(data -> data != Data.TRANSACTIONS);
+    return sorted(kind -> kind.data() != Data.TRANSACTIONS && !kind.isRelaxed());
   }
 
   /** The workloads that need a client with transactions. */
   public static List<String> transactional() {
-    return sorted(data -> data == Data.TRANSACTIONS);
+    return sorted(kind -> kind.data() == Data.TRANSACTIONS);
   }
 
-  private static List<String> sorted(Predicate<Data> which) {
-    return Stream.of(WorkloadKind.values())
-        .filter(kind -> which.test(kind.data()))
-        .map(WorkloadKind::word)
-        .sorted()
-        .toList();
+  private static List<String> sorted(Predicate<WorkloadKind> which) {
+    return Stream.of(WorkloadKind.values()).filter(which).map(WorkloadKind::word).sorted().toList();
   }
 
-  /** Throws {@link IllegalArgumentException} unless it is one of {@link #names}. */
+  /** Throws {@link IllegalArgumentException} unless the reference server can run it. */
   public static String simulated(String name) {
     if (transactional().contains(name)) {
       throw new IllegalArgumentException("the reference server has no transactions for " + name);
@@ -69,6 +67,11 @@ public final class Workloads {
 
   /** The names that {@link #named} knows. */
   public static List<String> all() {
+    return Stream.concat(strict().stream(), sorted(WorkloadKind::isRelaxed).stream()).toList();
+  }
+
+  /** All but the relaxed workloads, which run only when they are named. */
+  public static List<String> strict() {
     return Stream.concat(names().stream(), transactional().stream()).toList();
   }
 

@@ -16,6 +16,7 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
+import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class VirtualRun {
 
   final List<Entry> history = new ArrayList<>();
   final FakeService service;
-  private final VirtualTimeDriver driver = new VirtualTimeDriver();
+  final VirtualTimeDriver driver = new VirtualTimeDriver();
 
   VirtualRun() {
     service = new FakeService(driver, 11);
@@ -56,6 +57,10 @@ final class VirtualRun {
 
   void run(String name, double rate, long seed) {
     Workload workload = Workloads.named(name);
+    run(name, rate, seed, (_, node) -> workload.client(service.open(node)));
+  }
+
+  void run(String name, double rate, long seed, Client.Factory clients) {
     RunSpec spec =
         new RunSpec("fake", "sim", 3, name, List.of(), 10, rate, MAIN_MILLIS, seed, "", Map.of());
     RunParts parts =
@@ -65,8 +70,8 @@ final class VirtualRun {
             driver,
             new QuietCluster(driver),
             new NoNemesis(),
-            workload,
-            (_, node) -> workload.client(service.open(node)),
+            Workloads.named(name),
+            clients,
             history::add);
     CompletableFuture<RunCompletion> end =
         new Runner(parts, RunnerSettings.of(MAIN_MILLIS, 5_000)).start();

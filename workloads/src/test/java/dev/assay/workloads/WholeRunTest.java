@@ -22,7 +22,17 @@ class WholeRunTest {
   private final FakeService service = run.service;
 
   @ParameterizedTest
-  @ValueSource(strings = {"register", "register-local", "set", "counter", "queue", "append"})
+  @ValueSource(
+      strings = {
+        "register",
+        "register-local",
+        "set",
+        "counter",
+        "queue",
+        "append",
+        "set-full",
+        "total-queue"
+      })
   void aCorrectServiceIsValidAndEveryKindSucceeds(String name) {
     run.run(name, 1);
     Judgement judgement = run.judge(name);
@@ -33,7 +43,17 @@ class WholeRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"register", "register-local", "set", "counter", "queue", "append"})
+  @ValueSource(
+      strings = {
+        "register",
+        "register-local",
+        "set",
+        "counter",
+        "queue",
+        "append",
+        "set-full",
+        "total-queue"
+      })
   void aCorrectServiceWithLostRepliesIsValidToo(String name) {
     for (long seed = 1; seed <= 3; seed++) {
       VirtualRun fresh = new VirtualRun();

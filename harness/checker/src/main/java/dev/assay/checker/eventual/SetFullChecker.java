@@ -221,6 +221,9 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private void noteAbsent() {
       List<Element> open = new ArrayList<>(elements.values());
       for (OperationRecord read : reads.reversed()) {
+        if (open.isEmpty()) {
+          return;
+        }
         mark(read);
         long begin = begin(read);
         long end = read.returnIndex();

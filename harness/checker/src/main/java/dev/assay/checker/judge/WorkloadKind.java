@@ -25,6 +25,8 @@ import dev.assay.checker.barrier.BarrierChecker;
 import dev.assay.checker.config.ConfigChecker;
 import dev.assay.checker.counter.CounterChecker;
 import dev.assay.checker.ephemeral.EphemeralChecker;
+import dev.assay.checker.eventual.SetFullChecker;
+import dev.assay.checker.eventual.TotalQueueChecker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.lock.ElectionCheckers;
@@ -124,7 +126,9 @@ public enum WorkloadKind {
   ACCESS(Data.SUBTREE, "enter write leave pry listen", List.of(new AccessChecker())),
   REPLICAS(Data.SUBTREE, "change look", List.of(new ReplicaChecker())),
   LIST_APPEND(Data.TRANSACTIONS, "txn", List.of(new ClaimedConsistency(TxnChecker::ofLists))),
-  RW_REGISTER(Data.TRANSACTIONS, "txn", List.of(new ClaimedConsistency(TxnChecker::ofRegisters)));
+  RW_REGISTER(Data.TRANSACTIONS, "txn", List.of(new ClaimedConsistency(TxnChecker::ofRegisters))),
+  SET_FULL(Data.SUBTREE, "add read", List.of(new SetFullChecker(true, false))),
+  TOTAL_QUEUE(Data.SUBTREE, "enqueue dequeue", List.of(new TotalQueueChecker(true)));
 
   /** What a workload operates on. */
   public enum Data {
@@ -169,6 +173,11 @@ public enum WorkloadKind {
   /** Its name in histories and on the command line. */
   public String word() {
     return word;
+  }
+
+  /** Whether it checks a weaker guarantee on the operations of another workload. */
+  public boolean isRelaxed() {
+    return this == SET_FULL || this == TOTAL_QUEUE;
   }
 
   public Data data() {

@@ -189,7 +189,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
             .anyMatch(system -> !system.unserved().keySet().containsAll(Workloads.transactional()));
     List<String> named = Descriptions.workloads(workloads, first.own());
     List<String> chosen =
-        !named.isEmpty() ? named : transactions ? Workloads.all() : Workloads.names();
+        !named.isEmpty() ? named : transactions ? Workloads.strict() : Workloads.names();
     long millis = timeLimit == null ? known.timeLimitMillis(simulated()) : timeLimit.toMillis();
     RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed).withBug(bug);
     return new SuiteRequest(

@@ -13,6 +13,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Scheduler.OpenOperation;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,7 @@ public final class Runner {
   private final Journal journal;
   private final StatusWatch watch;
   private final TimeLimitExtension exercise;
+  private final Optional<Convergence> convergence;
   private final FaultGate gate;
   private final FaultTrack faults;
   private final @Nullable FailoverSteering failover;
@@ -119,6 +122,7 @@ public final class Runner {
     this.journal = new Journal(parts.driver(), this::record);
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
     this.gate = new FaultGate(turns, parts.spec(), watch::lastSeenHealthy);
+    this.convergence = parts.workload().convergence();
     this.exercise =
         new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), planned);
     this.faults =
@@ -369,17 +373,21 @@ public final class Runner {
   private void enterReading(int firstProcess) {
     stage = Stage.READING;
     journal.event("phase", "final");
+    List<String> sample = keys.sample(MOST_FINAL_KEYS);
+    long waitNanos = convergence.isPresent() ? settings.recoveryNanos() : 0;
     ClientStage reads =
         recorded(
             new Scheduler.Settings(
                 nodes().size(), firstProcess, nodes(), settings.operationNanos()),
-            parts.workload().finalReads(keys.sample(MOST_FINAL_KEYS)),
+            convergence
+                .map(lagging -> lagging.finalReads(sample, waitNanos))
+                .orElseGet(() -> parts.workload().finalReads(sample)),
             () -> {},
             () -> end(new RunCompletion.Completed()));
     clients = reads;
     reads.start();
     turns.after(
-        Math.min(settings.finalNanos(), mostWaitNanos),
+        Math.min(waitNanos + settings.finalNanos(), mostWaitNanos),
         () -> {
           if (stage == Stage.READING) {
             reads.stop();
@@ -410,6 +418,7 @@ public final class Runner {
           public Entry completed(OpenOperation open, Outcome outcome, String session) {
             Entry entry = journal.completed(open, outcome, session);
             exercise.completed(entry);
+            convergence.ifPresent(lagging -> lagging.completed(entry));
             return entry;
           }
 

@@ -3,6 +3,7 @@ package dev.assay.core.spi;
 import dev.assay.checker.judge.WorkloadKind;
 import dev.assay.core.run.Seed;
 import java.util.List;
+import java.util.Optional;
 
 /** What clients do. What must hold is declared by name, for the checkers to find. */
 public interface Workload {
@@ -40,6 +41,11 @@ public interface Workload {
    * @param keys the keys of the main phase's operations, or as many of them as shall be read
    */
   Generator finalReads(List<String> keys);
+
+  /** Present if the system may lag behind in the final phase; new for each run. */
+  default Optional<Convergence> convergence() {
+    return Optional.empty();
+  }
 
   /** A client that carries the operations out on a session. */
   Client client(Coordination session);

@@ -36,7 +36,9 @@ public enum GeneratedWorkload implements Subject {
   QUEUE(2, "enqueue dequeue", QueueService::new),
   APPEND(2, "append read", AppendService::new),
   ACCESS(0, "enter write leave pry listen", AccessService::new),
-  REPLICAS(0, "change look", ReplicaService::new);
+  REPLICAS(0, "change look", ReplicaService::new),
+  SET_FULL(0, "add read", (_, random) -> new SetFullService(random, true)),
+  TOTAL_QUEUE(0, "enqueue dequeue", (_, random) -> new TotalQueueService(random));
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final BiFunction<Service.How, SplittableRandom, Service> service;

@@ -6,6 +6,7 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
@@ -116,16 +117,17 @@ public final class NatsSystem extends InstalledSystem {
     boolean unreadable = !version.matches(".*\\d+\\.\\d+.*");
     boolean old = unreadable || UP_TO_2_9_20.matcher(version).find();
     boolean ofBucket = violation.of("linearizable", "counter", "append");
+    boolean ofStream = violation.of("durable", "queue", "converges", "at-least-once");
     List<String> causes = new ArrayList<>();
     if (ofBucket && old && violation.nodes() > 1) {
       causes.add(SAME_REVISION);
     }
-    if ((ofBucket || violation.of("durable", "queue"))
+    if ((ofBucket || ofStream)
         && violation.after("power-loss")
         && !syncsAlways(violation.settings())) {
       causes.add(UNSYNCED);
     }
-    if (violation.of("durable", "queue")
+    if (ofStream
         && violation.leaderChanged()
         && violation.faults().stream().anyMatch(kind -> kind.startsWith("partition"))
         && (unreadable || UP_TO_2_10_22.matcher(version).find())) {

@@ -6,6 +6,8 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
@@ -103,6 +105,8 @@ public final class RedisSystem extends InstalledSystem {
                 "counter",
                 "append",
                 "queue",
+                "converges",
+                "at-least-once",
                 "mutual-exclusion",
                 "fenced",
                 "one-leader");

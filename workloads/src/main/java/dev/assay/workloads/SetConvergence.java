@@ -1,0 +1,40 @@
+package dev.assay.workloads;
+
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.model.SetModel;
+import dev.assay.core.spi.Convergence;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads each node until it returns every element that was acknowledged or read anywhere. */
+final class SetConvergence implements Convergence {
+  private final Set<Object> known = new HashSet<>();
+
+  @Override
+  public void completed(Entry entry) {
+    if (entry.type() == EntryType.OK) {
+      known.addAll(
+          entry.f().equals("read")
+              ? SetModel.elements(entry)
+              : Collections.singleton(entry.value()));
+    }
+  }
+
+  @Override
+  public Generator finalReads(List<String> keys, long waitNanos) {
+    Generator read = TreeWorkload.untilOk(new Operation("read", null, null));
+    return Rounds.onEachNode(
+        read, last -> isComplete(last) ? Optional.empty() : Optional.of(read), waitNanos);
+  }
+
+  private boolean isComplete(@Nullable Entry read) {
+    return read != null && new HashSet<>(SetModel.elements(read)).containsAll(known);
+  }
+}
