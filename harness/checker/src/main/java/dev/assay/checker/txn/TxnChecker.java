@@ -175,7 +175,7 @@ public final class TxnChecker implements Checker {
     Anomaly first = analysis.anomalies().first(against);
     List<Consistency> broken = analysis.anomalies().broken();
     List<String> notEven = words(Consistency.weakest(broken));
-    String weakest = String.join(" and ", notEven);
+    String weakest = String.join(" or ", notEven);
     List<String> story = new ArrayList<>(first.story());
     for (AnomalyKind kind : against) {
       for (Anomaly each : analysis.anomalies().of(kind)) {
@@ -185,8 +185,11 @@ public final class TxnChecker implements Checker {
       }
     }
     story.add(
-        "The weakest model that this breaks is %s; so none of these holds: %s."
-            .formatted(weakest, String.join(", ", words(broken))));
+        "The weakest %s %s; so none of these holds: %s."
+            .formatted(
+                notEven.size() == 1 ? "model that this breaks is" : "models that this breaks are",
+                String.join(" and ", notEven),
+                String.join(", ", words(broken))));
     Map<String, Object> details = new TreeMap<>(counts(analysis));
     details.put("notEven", notEven);
     details.put("not", words(broken));

@@ -39,6 +39,7 @@ import dev.assay.report.text.TerminalText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,13 +69,13 @@ public final class CheckCommand extends Subcommand.WithJson {
   /** How checkers name an entry. Indexes begin with 0, and lines with 1. */
   private static final Pattern INDEX = Pattern.compile("\\bindex (\\d{1,18})\\b");
 
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "The histories.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "The histories, or folders of Jepsen, Maelstrom or Assay that hold them.")
   private List<Path> files = List.of();
 
   @Mixin private CheckOptions options = new CheckOptions();
-
-  @Option(names = "--independent", description = "Values are [key, value] pairs.")
-  private boolean independent;
 
   @Option(
       names = "--format",
@@ -174,7 +175,7 @@ public final class CheckCommand extends Subcommand.WithJson {
       } else if (word.equals("--json")) {
         command.json = true;
       } else if (word.equals("--independent")) {
-        command.independent = true;
+        command.options.independent = true;
       } else if (!hasValue || !command.options.set(word, arguments[++at])) {
         return null;
       }
@@ -191,8 +192,8 @@ public final class CheckCommand extends Subcommand.WithJson {
 
   @Override
   public Integer call() {
-    options.validate();
     HistoryFormat form = format(format);
+    validate(form);
     if (follow) {
       return follow(form);
     }
@@ -204,14 +205,15 @@ public final class CheckCommand extends Subcommand.WithJson {
     FailureGraph failure = FailureGraph.NONE;
     for (Path file : files) {
       try {
-        Judgement judgement = check(file, form);
+        CheckOptions used = optionsFor(file);
+        Judgement judgement = check(used.history(file), used, form);
         codes.add(ExitCode.of(judgement.verdict()));
         failure = failure.isEmpty() ? judgement.graph() : failure;
-      } catch (NoInputException unreadable) {
+      } catch (NoInputException | UsageException unreadable) {
         String message = String.valueOf(unreadable.getMessage());
         System.err.println("assay check: " + shown(message));
         printJson(new Unreadable(file, message));
-        codes.add(ExitCode.NO_INPUT);
+        codes.add(unreadable instanceof UsageException ? ExitCode.USAGE : ExitCode.NO_INPUT);
       } catch (OutOfMemoryError full) {
         notice("assay check: " + file + ": " + Judge.outOfMemory());
         printJson(new Unreadable(file, Judge.outOfMemory()));
@@ -222,6 +224,25 @@ public final class CheckCommand extends Subcommand.WithJson {
       writeDot(dot, failure);
     }
     return codes.contains(ExitCode.INVALID) ? ExitCode.INVALID : ExitCode.gravest(codes);
+  }
+
+  /** Without a model or a workload, every argument must be a folder that may name one. */
+  private void validate(HistoryFormat form) {
+    if (options.hasSubject()) {
+      options.validate();
+      return;
+    }
+    for (Path file : files) {
+      if (!Files.isDirectory(file)) {
+        throw new UsageException(HistoryStart.of(file, form).advice(file));
+      }
+    }
+  }
+
+  private CheckOptions optionsFor(Path argument) {
+    return Files.isDirectory(argument)
+        ? options.completedBy(HistoryFolder.open(argument))
+        : options;
   }
 
   static HistoryFormat format(String name) {
@@ -236,12 +257,14 @@ public final class CheckCommand extends Subcommand.WithJson {
     if (files.size() > 1 || (form != HistoryFormat.AUTO && form != HistoryFormat.JSONL)) {
       throw new UsageException("--follow judges one file, of the format jsonl");
     }
-    Path file = files.getFirst();
+    CheckOptions used = optionsFor(files.getFirst());
+    Path file = used.history(files.getFirst());
     Consumer<String> progress = json ? _ -> {} : CheckCommand::notice;
     Consumer<String> notices = CheckCommand::notice;
-    Supplier<Guarantee> whole = () -> whole(file);
+    Supplier<Guarantee> whole = () -> whole(file, used);
     var source =
-        new FollowedCheck.Source(idle, independent, options::streaming, whole, notices, progress);
+        new FollowedCheck.Source(
+            idle, used.splitsKeys(), used::streaming, whole, notices, progress);
     FollowedCheck check = new FollowedCheck(file, source);
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(check::stop);
@@ -251,28 +274,29 @@ public final class CheckCommand extends Subcommand.WithJson {
     }
   }
 
-  private Guarantee whole(Path file) {
-    RecordedHistory recorded = read(file, HistoryFormat.JSONL, UnaryOperator.identity());
+  private Guarantee whole(Path file, CheckOptions used) {
+    RecordedHistory recorded = read(file, used, HistoryFormat.JSONL, UnaryOperator.identity());
     List<Entry> entries = recorded.history().entries();
-    Checker data = options.checkers(entries, recorded.meaning()).getFirst();
+    Checker data = used.checkers(entries, recorded.meaning()).getFirst();
     return data.check(entries, options.limits()).getFirst();
   }
 
-  private Judgement check(Path file, HistoryFormat form) {
+  private Judgement check(Path file, CheckOptions used, HistoryFormat form) {
     Stopwatch watch = new Stopwatch();
     RecordedHistory recorded;
     Judgement judgement;
-    try (CheckProgress progress = new CheckProgress(file, Screen.ERR.terminal(), System.err)) {
-      recorded = read(file, form, progress::counting);
+    PrintStream screen = System.err;
+    try (CheckProgress progress = new CheckProgress(file, Screen.ERR.terminal(), screen)) {
+      recorded = read(file, used, form, progress::counting);
       progress.checking(recorded.history().entries().size(), options.limits());
-      judgement = judge(file, recorded);
+      judgement = judge(file, used, recorded);
     }
     List<Entry> entries = recorded.history().entries();
-    Checked checked = summary(file, recorded, judgement, watch.millis());
+    Checked checked = summary(file, used, recorded, judgement, watch.millis());
     recorded.history().notices().forEach(notice -> notice(file + ": " + notice));
-    printEither(checked, () -> print(checked, judgement, entries));
+    printEither(checked, () -> print(checked, judgement, entries, used));
     if (report != null) {
-      writeReport(report, checked, judgement, entries);
+      writeReport(report, checked, judgement, entries, used.subject());
     }
     if (witness != null) {
       writeWitness(witness, judgement);
@@ -280,9 +304,9 @@ public final class CheckCommand extends Subcommand.WithJson {
     return judgement;
   }
 
-  private Judgement judge(Path file, RecordedHistory recorded) {
+  private Judgement judge(Path file, CheckOptions used, RecordedHistory recorded) {
     List<Entry> entries = recorded.history().entries();
-    List<Checker> checkers = new ArrayList<>(options.checkers(entries, recorded.meaning()));
+    List<Checker> checkers = new ArrayList<>(used.checkers(entries, recorded.meaning()));
     checkers.replaceAll(checker -> witness == null ? checker : checker.withWitness());
     try {
       return Judge.judge(entries, checkers, options.limits());
@@ -291,18 +315,22 @@ public final class CheckCommand extends Subcommand.WithJson {
     }
   }
 
-  private RecordedHistory read(Path file, HistoryFormat form, UnaryOperator<InputStream> watched) {
+  private RecordedHistory read(
+      Path file, CheckOptions used, HistoryFormat form, UnaryOperator<InputStream> watched) {
     try (InputStream in = new BufferedInputStream(watched.apply(Files.newInputStream(file)))) {
       RecordedHistory recorded = HistoryFiles.recorded(in, form);
-      return independent
-          ? new RecordedHistory(Independent.split(recorded.history()), recorded.meaning())
-          : recorded;
+      // A lone log is read as porcupine reads it, but a store's history.txt is Jepsen's.
+      boolean jepsens = used.ofFolder() && recorded.meaning() == Meaning.PORCUPINE;
+      return new RecordedHistory(
+          used.splitsKeys() ? Independent.split(recorded.history()) : recorded.history(),
+          jepsens ? Meaning.JEPSEN : recorded.meaning());
     } catch (IOException | RuntimeException unreadable) {
       throw NoInputException.of(file, unreadable);
     }
   }
 
-  private Checked summary(Path file, RecordedHistory recorded, Judgement judgement, long millis) {
+  private Checked summary(
+      Path file, CheckOptions used, RecordedHistory recorded, Judgement judgement, long millis) {
     List<Entry> entries = recorded.history().entries();
     Meaning meaning = recorded.meaning();
     List<Part> parts = new ArrayList<>();
@@ -323,10 +351,11 @@ public final class CheckCommand extends Subcommand.WithJson {
         evidence,
         Optional.of(parts),
         Optional.of(recorded.history().notices()),
-        options.ofWorkload()
-            ? Optional.empty()
-            : Remarks.assumed(options.subject(), entries, meaning, options.settings(meaning)),
-        Optional.of(Remarks.hints(options.ofWorkload() ? "" : options.subject(), entries)),
+        used.assumed(
+            used.ofWorkload()
+                ? Optional.empty()
+                : Remarks.assumed(used.subject(), entries, meaning, used.settings(meaning))),
+        Optional.of(Remarks.hints(used.ofWorkload() ? "" : used.subject(), entries)),
         Keys.of(judgement));
   }
 
@@ -354,10 +383,10 @@ public final class CheckCommand extends Subcommand.WithJson {
   }
 
   /** Lists every guarantee of a workload, but only the counterexample of a model. */
-  private void print(Checked checked, Judgement judgement, List<Entry> entries) {
+  private void print(Checked checked, Judgement judgement, List<Entry> entries, CheckOptions used) {
     String verdict = Screen.OUT.coloured(judgement.verdict(), checked.verdict());
     headline(checked, verdict, shown(checked.reason()));
-    if (options.ofWorkload()) {
+    if (used.ofWorkload()) {
       boolean cutOff =
           Events.of(entries, Events.RUN).findAny().isPresent()
               && Events.of(entries, Events.END).findAny().isEmpty();
@@ -388,7 +417,8 @@ public final class CheckCommand extends Subcommand.WithJson {
         INDEX.matcher(text).replaceAll(index -> "line " + (Long.parseLong(index.group(1)) + 1)));
   }
 
-  private void writeReport(Path page, Checked checked, Judgement judgement, List<Entry> entries) {
+  private void writeReport(
+      Path page, Checked checked, Judgement judgement, List<Entry> entries, String subject) {
     Map<String, String> remarks = new LinkedHashMap<>();
     remarks.put("Assumed", shown(checked.assumed().orElse("")));
     remarks.put("Hint", shown(String.join("; ", checked.hints().orElseThrow())));
@@ -399,8 +429,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     String command = PastedCommand.of(words.toArray(String[]::new));
     String name = String.valueOf(checked.file().getFileName());
     ReportInput input =
-        RecordedInput.of(
-            name, options.subject(), entries, judgement, command, Versions.all(), remarks);
+        RecordedInput.of(name, subject, entries, judgement, command, Versions.all(), remarks);
     OutputException.unlessWritten(page, () -> ReportWriter.write(input, page));
   }
 

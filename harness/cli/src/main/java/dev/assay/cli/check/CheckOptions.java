@@ -8,6 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
+import dev.assay.checker.history.Nil;
 import dev.assay.checker.judge.IgnoredResults;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
@@ -21,10 +22,12 @@ import dev.assay.checker.stream.StreamingCheckers;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.UsageException;
 import dev.assay.workloads.Workloads;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -36,7 +39,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that say what a recorded history is judged against, and how it is read. */
-final class CheckOptions {
+final class CheckOptions implements Cloneable {
+  static final String ECHO =
+      "Maelstrom's echo workload has no state, so there is nothing to check for consistency";
+
   private static final Map<String, FailedOps> FAILED_OPS =
       Map.of(
           "constrain", FailedOps.CONSTRAIN,
@@ -50,8 +56,13 @@ final class CheckOptions {
 
   @Option(
       names = "--model",
-      description = "A model to check against: cas-register, mutex, queue, list-append, …")
+      description =
+          "A model to check against (cas-register, mutex, queue, list-append, …), or a workload of"
+              + " Maelstrom's (lin-kv, broadcast, …).")
   private @Nullable String model;
+
+  @Option(names = "--independent", description = "Values are [key, value] pairs.")
+  boolean independent;
 
   @Option(
       names = "--failed-ops",
@@ -106,6 +117,11 @@ final class CheckOptions {
   @Option(names = "--all-keys", description = "Goes on with the other keys after a violation.")
   private boolean allKeys;
 
+  /** The settings that {@link #completedBy} added, in words. */
+  private String fromFolder = "";
+
+  private @Nullable Path historyInFolder;
+
   /** Sets an option whose value is any word; false for other options. */
   boolean set(String option, String word) {
     switch (option) {
@@ -121,9 +137,101 @@ final class CheckOptions {
     return true;
   }
 
-  /** The model's or the workload's name. */
+  /** The model that checks a Maelstrom workload; null for any other name. */
+  static @Nullable String ofMaelstrom(String name) {
+    return switch (name) {
+      case "broadcast", "g-set" -> "set-full";
+      case "g-counter", "pn-counter" -> "pn-counter";
+      case "lin-kv" -> "cas-register";
+      case "txn-list-append" -> "list-append";
+      case "txn-rw-register" -> "rw-register";
+      case "kafka", "unique-ids" -> name;
+      default -> null;
+    };
+  }
+
+  /** The line that lists all workloads and models. */
+  static String choices() {
+    return "say what to check against: --workload %s or --model %s"
+        .formatted(
+            String.join("|", WorkloadCheckers.names()), String.join("|", ModelCheckers.names()));
+  }
+
+  /**
+   * A validated copy in which a folder's settings replace the options that were not given.
+   *
+   * @throws UsageException if neither says what to check against
+   */
+  CheckOptions completedBy(HistoryFolder folder) {
+    CheckOptions all = copy();
+    List<String> taken = new ArrayList<>();
+    if (!hasSubject()) {
+      all.workload = folder.workload().orElse(null);
+      all.model = all.ofWorkload() ? null : folder.model().orElse(null);
+      if (!all.hasSubject()) {
+        throw new UsageException(folder.start().advice(folder.history()));
+      }
+      taken.add(all.ofWorkload() ? "--workload " + all.workload : "--model " + all.model);
+    }
+    if (folder.independent() && !all.splitsKeys()) {
+      all.independent = true;
+      taken.add("--independent");
+    }
+    if (consistency == null
+        && !all.ofWorkload()
+        && Workloads.transactional().contains(all.subject())) {
+      all.consistency = folder.onlyConsistency().orElse(null);
+      taken.add(
+          all.consistency != null
+              ? "--consistency " + all.consistency
+              : "(strict-serializable, since the folder names no consistency model)");
+    }
+    all.fromFolder = String.join(" ", taken);
+    all.historyInFolder = folder.history();
+    all.validate();
+    return all;
+  }
+
+  private CheckOptions copy() {
+    try {
+      return (CheckOptions) clone();
+    } catch (CloneNotSupportedException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+
+  /** The other assumptions, after the settings that a folder supplied. */
+  Optional<String> assumed(Optional<String> others) {
+    return fromFolder.isEmpty()
+        ? others
+        : Optional.of("from the folder: " + fromFolder + others.map("; "::concat).orElse(""));
+  }
+
+  boolean ofFolder() {
+    return historyInFolder != null;
+  }
+
+  /** The history that a command-line argument names. */
+  Path history(Path argument) {
+    return historyInFolder == null ? argument : historyInFolder;
+  }
+
+  boolean hasSubject() {
+    return workload != null || model != null;
+  }
+
+  /** Whether values are [key, value] pairs. */
+  boolean splitsKeys() {
+    return independent || "lin-kv".equals(model);
+  }
+
+  /** The workload's name, or the model's as {@link ModelCheckers} knows it. */
   String subject() {
-    return workload != null ? workload : String.valueOf(model);
+    if (workload != null) {
+      return workload;
+    }
+    String name = String.valueOf(model);
+    return Objects.requireNonNullElse(ofMaelstrom(name), name);
   }
 
   boolean ofWorkload() {
@@ -138,12 +246,9 @@ final class CheckOptions {
   /** Refuses what cannot be meant, before a file is read. */
   void validate() {
     if ((workload == null) == (model == null)) {
-      throw new UsageException(
-          "say what to check against: --workload "
-              + String.join("|", WorkloadCheckers.names())
-              + " or --model "
-              + String.join("|", ModelCheckers.names()));
+      throw new UsageException(choices());
     }
+    UsageException.refuse("echo".equals(model), ECHO);
     if (initial != null
         && (!ModelCheckers.beginningAnywhere().contains(subject())
             || "rw-register".equals(workload)
@@ -167,7 +272,7 @@ final class CheckOptions {
     if (workload != null) {
       return ofWorkload(workload, history);
     }
-    String name = String.valueOf(model);
+    String name = subject();
     try {
       return RecordedChecks.of(name, settings(meaning), meaning)
           .map(List::of)
@@ -221,14 +326,40 @@ final class CheckOptions {
   /** The recording tool's defaults, overridden by the options. */
   ModelSettings settings(Meaning meaning) {
     String name = consistency == null ? Consistency.STRICT_SERIALIZABLE.word() : consistency;
-    String must = "--consistency must be one of " + String.join(", ", Consistency.names());
-    Consistency asked =
-        Consistency.of(name).orElseThrow(() -> new UsageException(must + ", not " + name));
+    Consistency asked = Consistency.of(name).orElseThrow(() -> unknownConsistency(name));
     ModelSettings settings = ModelSettings.of(meaning, asked);
     settings =
         word(FAILED_OPS, "--failed-ops", failedOps).map(settings::withFailedOps).orElse(settings);
     settings = word(NIL_READS, "--nil", nil).map(settings::withNilReads).orElse(settings);
-    return initial == null ? settings : settings.beginningWith(value(initial));
+    if (initial != null) {
+      return settings.beginningWith(value(initial));
+    }
+    // Maelstrom's stores start empty, so a value that no client wrote is a violation.
+    return switch (String.valueOf(model)) {
+      case "lin-kv" -> settings.beginningWith(Nil.NIL);
+      case "txn-rw-register" -> settings.beginningWith(Map.of());
+      default -> settings;
+    };
+  }
+
+  private static UsageException unknownConsistency(String name) {
+    return new UsageException(
+        switch (name) {
+          case "linearizable",
+              "sequential",
+              "PRAM",
+              "writes-follow-reads",
+              "monotonic-reads",
+              "monotonic-writes",
+              "read-your-writes" ->
+              "--consistency %s is a model of single objects, and names no anomaly of transactions;"
+                      .formatted(name)
+                  + " use strict-serializable for real-time order, or a strong-session-… model for"
+                  + " the order within a process";
+          default ->
+              "--consistency must be one of %s, not %s"
+                  .formatted(String.join(", ", Consistency.names()), name);
+        });
   }
 
   private static <E> Optional<E> word(Map<String, E> known, String option, @Nullable String word) {

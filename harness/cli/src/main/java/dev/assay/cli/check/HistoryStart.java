@@ -1,0 +1,178 @@
+package dev.assay.cli.check;
+
+import dev.assay.checker.formats.HistoryFiles;
+import dev.assay.checker.formats.HistoryFormat;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntrySource;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.judge.ModelCheckers;
+import dev.assay.checker.judge.WorkloadCheckers;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The first entries of a history, and the models that fit their operations. */
+record HistoryStart(List<Entry> entries) {
+  private static final int MOST_BYTES = 1 << 20;
+  private static final int MOST_ENTRIES = 2_000;
+
+  /** Reads as far as the file is readable. A pipe is not read, since that might block. */
+  static HistoryStart of(Path file, HistoryFormat format) {
+    List<Entry> entries = new ArrayList<>();
+    if (!Files.isRegularFile(file)) {
+      return new HistoryStart(entries);
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      EntrySource source =
+          HistoryFiles.open(new ByteArrayInputStream(in.readNBytes(MOST_BYTES)), format);
+      for (Entry entry = source.next();
+          entry != null && entries.size() < MOST_ENTRIES;
+          entry = source.next()) {
+        entries.add(entry);
+      }
+      return new HistoryStart(entries);
+    } catch (IOException | HistoryException cutOrBroken) {
+      // The byte limit may cut an entry. A broken file is reported when it is checked.
+      return new HistoryStart(entries);
+    }
+  }
+
+  /** A field of the first line of an Assay run. */
+  Optional<String> ofRun(String field) {
+    return Events.of(entries, Events.RUN)
+        .findFirst()
+        .filter(run -> Events.fields(run).containsKey(field))
+        .map(run -> String.valueOf(Events.fields(run).get(field)));
+  }
+
+  /** The line that asks for {@code --model} or {@code --workload}. */
+  String advice(Path file) {
+    Set<String> names = functions();
+    Optional<String> workload =
+        ofRun("workload")
+            .or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")))
+            .filter(WorkloadCheckers.names()::contains);
+    if (names.equals(Set.of("echo"))) {
+      return file + ": " + CheckOptions.ECHO;
+    }
+    List<String> models = models();
+    if (workload.isEmpty() && models.isEmpty()) {
+      return CheckOptions.choices();
+    }
+    String options =
+        workload
+            .map(name -> "--workload " + name)
+            .orElse("--model " + String.join("|", models) + (paired() ? " --independent" : ""));
+    return "say what to check against: the operations of %s fit %s".formatted(file, options);
+  }
+
+  /** The models that have these operations; empty if there is none. */
+  List<String> models() {
+    return candidates(functions()).stream().filter(ModelCheckers.names()::contains).toList();
+  }
+
+  private List<String> candidates(Set<String> names) {
+    Set<String> steps = steps();
+    if (any(names, "send", "poll") || any(steps, "send", "poll")) {
+      return List.of("kafka");
+    } else if (steps.contains("append")) {
+      return List.of("list-append");
+    } else if (any(steps, "r", "w", "read", "write")) {
+      return List.of("rw-register", "multi-register");
+    } else if (any(names, "create", "exists", "children")) {
+      return List.of("znodes");
+    } else if (any(names, "enqueue", "dequeue", "drain")) {
+      return List.of("queue", "unordered-queue", "total-queue");
+    } else if (any(names, "acquire", "release")) {
+      return List.of("mutex", "owned-mutex", "reentrant-mutex", "fenced-mutex");
+    } else if (any(names, "cas", "write")) {
+      return names.contains("cas") ? List.of("cas-register") : List.of("register", "cas-register");
+    } else if (any(names, "put", "append")) {
+      return List.of("kv");
+    } else if (any(names, "add", "increase")) {
+      return setsOrCounters();
+    } else if (names.contains("broadcast")) {
+      return List.of("set-full");
+    }
+    return names.contains("generate") ? List.of("unique-ids") : List.of();
+  }
+
+  /** Both have adds and reads, so the result of a read decides. */
+  private List<String> setsOrCounters() {
+    return ofClients()
+        .filter(entry -> entry.type() == EntryType.OK && entry.f().equals("read"))
+        .flatMap(entry -> present(entry.value()))
+        .findFirst()
+        .map(read -> read instanceof List<?> pair && paired() ? pair.getLast() : read)
+        .map(read ->
+            read instanceof Number ? List.of("counter", "pn-counter") : List.of("set", "set-full"))
+        .orElse(List.of("set", "set-full", "counter", "pn-counter"));
+  }
+
+  /** Whether every argument is a {@code [key value]} pair, as in Jepsen's independent tests. */
+  private boolean paired() {
+    List<Entry> invocations =
+        ofClients()
+            .filter(entry -> entry.type() == EntryType.INVOKE)
+            .filter(entry -> present(entry.value()).findAny().isPresent())
+            .toList();
+    return !invocations.isEmpty() && invocations.stream().allMatch(HistoryStart::isPair);
+  }
+
+  private static boolean isPair(Entry entry) {
+    if (entry.key() != null || !(entry.value() instanceof List<?> list) || list.size() < 2) {
+      return false;
+    }
+    // A compare-and-set without a key has two values too.
+    return entry.f().equals("cas")
+        ? list.size() == 3 || list.getLast() instanceof List<?>
+        : list.size() == 2 && !(list.getFirst() instanceof List<?>);
+  }
+
+  private Set<String> functions() {
+    return ofClients().map(Entry::f).collect(Collectors.toSet());
+  }
+
+  /** The functions within transactions: {@code r} for {@code [[r x nil]]}. */
+  private Set<String> steps() {
+    boolean paired = paired();
+    return ofClients()
+        .filter(entry -> entry.type() == EntryType.INVOKE || entry.f().equals("txn"))
+        .flatMap(entry -> elements(entry.value()))
+        .flatMap(element -> paired ? elements(element) : Stream.of(element))
+        .flatMap(step -> elements(step).limit(1))
+        .map(name -> String.valueOf(name).replace(":", ""))
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<Entry> ofClients() {
+    return entries.stream()
+        .filter(entry -> entry.type() != EntryType.EVENT)
+        .filter(entry -> !(entry.actor() instanceof Actor.Nemesis));
+  }
+
+  private static Stream<Object> present(@Nullable Object value) {
+    return value == null || value == Nil.NIL ? Stream.empty() : Stream.of(value);
+  }
+
+  private static Stream<Object> elements(@Nullable Object value) {
+    return value instanceof List<?> list ? list.stream().map(Object.class::cast) : Stream.empty();
+  }
+
+  private static boolean any(Set<String> found, String... wanted) {
+    return Stream.of(wanted).anyMatch(found::contains);
+  }
+}
