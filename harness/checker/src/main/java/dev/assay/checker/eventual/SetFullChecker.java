@@ -65,7 +65,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         () ->
             String.format(
                 Locale.ROOT,
-                "No element was lost, and %,d are stable%s.",
+                "No element was lost: %,d stable%s.",
                 tally.count("stable"),
                 tally.remarks("stale", "never-read", "unexpected", "duplicated")));
   }

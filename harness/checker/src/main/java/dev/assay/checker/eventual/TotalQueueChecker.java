@@ -59,7 +59,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
           tally.doubtIf(tally.count("delivered") == 0, "No element was enqueued and dequeued.");
           return String.format(
               Locale.ROOT,
-              "No acknowledged element was lost, and %,d were delivered%s.",
+              "No acknowledged element was lost: %,d delivered%s.",
               tally.count("delivered"),
               tally.remarks("duplicated", "recovered", "unconfirmed"));
         });

@@ -10,6 +10,7 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.play.Histories;
+import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.play.Recording;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -120,6 +121,28 @@ class EventualDifferentialTest {
         }
       }
     }
+  }
+
+  /** Too rare for the random histories: two long reads disagree, and a later one ends early. */
+  @Test
+  void aReadThatEndsBeforeAnAddDoesNotHideEarlierReads() {
+    List<Entry> history =
+        HistoryTable.of(
+            """
+            0 - invoke add - 0
+            0 - ok add - 0
+            1 - invoke read -
+            2 - invoke read -
+            3 - invoke read -
+            3 - ok read - [0]
+            0 - invoke add - 1
+            1 - ok read - [0,1]
+            2 - ok read - [0]
+            """);
+    assertThat(SlowReferences.setOutcomes(Operations.ofClients(history)))
+        .containsExactly("stable", "never-read");
+    assertThat(check(new SetFullChecker(false, false), history).details())
+        .containsEntry("never-read", 1L);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.assay.cli.check;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.bank.BankChecker;
+import dev.assay.checker.eventual.SetFullChecker;
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -97,6 +98,9 @@ final class CheckOptions implements Cloneable {
 
   @Option(names = "--negative-balances", description = "Accounts of a bank may be overdrawn.")
   private boolean negativeBalances;
+
+  @Option(names = "--fail-on-stale", description = "For set-full: a stale element is a violation.")
+  private boolean failOnStale;
 
   @Option(
       names = "--consistency",
@@ -264,6 +268,8 @@ final class CheckOptions implements Cloneable {
       throw new UsageException(
           (total != null ? "--total" : "--negative-balances") + " is for --workload bank");
     }
+    UsageException.refuse(
+        failOnStale && !subject().equals("set-full"), "--fail-on-stale is for set-full");
     checkers(List.of(), Meaning.ASSAY);
   }
 
@@ -318,6 +324,7 @@ final class CheckOptions implements Cloneable {
       case "bank" ->
           new BankChecker(
               total == null ? OptionalLong.empty() : OptionalLong.of(total), negativeBalances);
+      case "set-full" -> IgnoredResults.of(name, settings, new SetFullChecker(true, failOnStale));
       case "register" -> ModelCheckers.of(name, settings).orElseThrow();
       default -> IgnoredResults.of(name, settings, data);
     };
@@ -331,6 +338,7 @@ final class CheckOptions implements Cloneable {
     settings =
         word(FAILED_OPS, "--failed-ops", failedOps).map(settings::withFailedOps).orElse(settings);
     settings = word(NIL_READS, "--nil", nil).map(settings::withNilReads).orElse(settings);
+    settings = failOnStale ? settings.failingOnStale() : settings;
     if (initial != null) {
       return settings.beginningWith(value(initial));
     }

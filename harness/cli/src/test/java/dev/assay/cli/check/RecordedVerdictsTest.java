@@ -156,6 +156,35 @@ final class RecordedVerdictsTest {
     assertThat(check("--model queue", Files.write(file, lines)).exitCode()).isOne();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          set-full | add 1; read > []; read > [1] | valid
+          set-full --fail-on-stale | add 1; read > []; read > [1] | invalid
+          broadcast --fail-on-stale | broadcast 1; read > []; read > [1] | invalid
+          set-full | add 1; read > [1]; read > nil | invalid
+          set-full --nil unknown | add 1; read > [1]; read > nil | valid
+          total-queue | enqueue 1; dequeue > !:exhausted | invalid
+          total-queue --failed-ops drop | enqueue 1; dequeue > !:exhausted | unknown
+          g-counter | add 1; read > 0; read > 1 | valid
+          g-counter | add 1; read > 1; read > 0 | invalid
+          """)
+  void modelsThatAllowLagTakeTheOptions(String model, String operations, String verdict)
+      throws IOException {
+    assertThat(check("--model " + model, history(operations)).out())
+        .contains(": " + verdict + " (");
+  }
+
+  @Test
+  void failOnStaleAppliesToTheWorkloadTooAndToNoOtherModel() throws IOException {
+    Path file = history("add 1; read > []; read > [1]");
+    assertThat(check("--workload set-full --fail-on-stale", file).out()).contains("read stale");
+    assertThat(check("--workload set-full", file).out()).doesNotContain("read stale");
+    assertThat(check("--model set --fail-on-stale", file).exitCode()).isEqualTo(64);
+  }
+
   @Test
   void completionsAloneNeedNoFunctionName() throws IOException {
     String edn =
