@@ -9,6 +9,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.LineFields;
 import dev.assay.checker.history.LineFields.Field;
 import dev.assay.checker.history.Nil;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -190,11 +191,31 @@ final class LooseEntries {
         f,
         fields.get(Field.ASSAY_OP) instanceof Long op && op >= 0 ? op : -1,
         key != null ? key : text(fields, Field.ASSAY_KEY),
-        Boolean.TRUE.equals(fields.get(Field.ASSAY_SILENT)) ? null : fields.get(Field.VALUE),
+        Boolean.TRUE.equals(fields.get(Field.ASSAY_SILENT)) ? null : value(fields),
         text(fields, Field.ERROR),
         text(fields, Field.NODE),
         text(fields, Field.ASSAY_SESSION),
         hint(fields.get(Field.ASSAY_HINT)));
+  }
+
+  /**
+   * Jepsen's Kafka test logs rebalances beside a transaction's steps; they become one more step.
+   */
+  private static @Nullable Object value(LineFields fields) {
+    if (!(fields.get(Field.REBALANCE_LOG) instanceof List<?> log)
+        || !(fields.get(Field.VALUE) instanceof List<?> steps)
+        || !steps.stream().allMatch(List.class::isInstance)) {
+      return fields.get(Field.VALUE);
+    }
+    List<Object> keys = new ArrayList<>();
+    for (Object event : log) {
+      if (event instanceof Map<?, ?> map && map.get("keys") instanceof List<?> some) {
+        keys.addAll(some);
+      }
+    }
+    List<Object> all = new ArrayList<>(steps);
+    all.add(List.of("rebalance", keys));
+    return all;
   }
 
   private static long time(@Nullable Object value) {

@@ -34,6 +34,7 @@ public final class LineFields {
     NODE,
     SESSION,
     HINT,
+    REBALANCE_LOG,
     ASSAY_TYPE,
     ASSAY_PROCESS,
     ASSAY_OP,
@@ -42,7 +43,8 @@ public final class LineFields {
     ASSAY_SESSION,
     ASSAY_HINT;
 
-    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '/');
+    private final String word =
+        name().toLowerCase(Locale.ROOT).replace("assay_", "assay/").replace('_', '-');
 
     /** Its name in a file. */
     public String word() {

@@ -106,6 +106,15 @@ class LineScannerTest {
   }
 
   @Test
+  void aRebalanceLogBecomesAStep() throws IOException {
+    String line =
+        "{:type :invoke, :process 1, :f :poll, :value [[:poll]],"
+            + " :rebalance-log [{:type :revoked, :keys [1 2]} {:type :assigned, :keys [3]}]}\n";
+    assertThat(((Entry) read(line, true).getFirst()).value())
+        .isEqualTo(List.of(List.of("poll"), List.of("rebalance", List.of(1L, 2L, 3L))));
+  }
+
+  @Test
   void linesAreCountedWhileTheTwoTakeTurns() throws IOException {
     String usual = "{:type :invoke, :process %d, :f :read}";
     List<String> forms =
