@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges objects of which the history does not say what they held at first. Where a value is read
- * that was never written, before any write was over, it may have been there: if that explains all,
- * the verdict depends on it, and is "unknown". What has no order even so is a violation.
+ * that nothing had written, before any write was over, it may have been there: if that explains
+ * all, the verdict depends on it, and is "unknown". What has no order even so is a violation.
  */
 public final class UnknownBeginning implements Checker {
   private final Checker usual;
@@ -116,7 +116,7 @@ public final class UnknownBeginning implements Checker {
                       value.by().invoke().f(),
                       value.by().returnIndex(),
                       Remarks.brief(value.shown()))
-              + " wrote. If that was the initial value, pass %s; if not, --initial %s."
+              + " had written. If that was the initial value, pass %s; if not, --initial %s."
                   .formatted(option, nothing));
     }
     List<String> story = new ArrayList<>(invalid.story());
@@ -176,7 +176,14 @@ public final class UnknownBeginning implements Checker {
           default -> {}
         }
       }
-      return seen(touches).values().stream().findFirst().map(touch -> of(touch.value(), touch));
+      return seen(touches, repeatsValues(touches)).values().stream()
+          .findFirst()
+          .map(touch -> of(touch.value(), touch));
+    }
+
+    private static boolean repeatsValues(List<Touch> touches) {
+      Set<Object> written = new HashSet<>();
+      return touches.stream().anyMatch(touch -> touch.write() && !written.add(touch.value()));
     }
 
     /** Of several registers, on which an operation does a list of things. */
@@ -195,7 +202,7 @@ public final class UnknownBeginning implements Checker {
           }
         }
       }
-      Map<String, Touch> seen = seen(touches);
+      Map<String, Touch> seen = seen(touches, false);
       Map<String, Object> initial = new LinkedHashMap<>();
       seen.forEach((place, touch) -> initial.put(place.replaceAll("^\"|\"$", ""), touch.value()));
       return seen.values().stream().findFirst().map(touch -> of(initial, touch));
@@ -269,14 +276,18 @@ public final class UnknownBeginning implements Checker {
     /**
      * By place, the first read of a value that is never written, begun before any write completed.
      * A value that a failed write had offered by then is a dirty read, not an initial value.
+     *
+     * @param fewValues whether values are written repeatedly. A later or a failed write of the
+     *     value is then chance, and only a write that may have taken effect before the read counts
      */
-    private static Map<String, Touch> seen(List<Touch> touches) {
+    private static Map<String, Touch> seen(List<Touch> touches, boolean fewValues) {
       Map<List<Object>, Long> offered = new HashMap<>();
       Map<String, Long> changed = new HashMap<>();
       for (Touch touch : touches) {
         boolean failed = touch.by().outcome() == EntryType.FAIL;
         if (touch.write()) {
-          long since = failed ? touch.by().invoke().index() : -1;
+          long invoked = touch.by().invoke().index();
+          long since = fewValues ? (failed ? Long.MAX_VALUE : invoked) : (failed ? invoked : -1);
           offered.merge(List.of(touch.place(), touch.value()), since, Math::min);
           changed.merge(
               touch.place(), failed ? Long.MAX_VALUE : touch.by().returnIndex(), Math::min);

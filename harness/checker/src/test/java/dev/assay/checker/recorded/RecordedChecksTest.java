@@ -70,6 +70,20 @@ class RecordedChecksTest {
   }
 
   @Test
+  void whereValuesRecurALaterOrFailedWriteDoesNotRuleOutAnInitialValue() throws IOException {
+    String failed = operation(2, "cas", "[3 0]", ":type :fail, :value [3 0]");
+    String early = ok(0, "read", "nil", "0") + ok(1, "write", "0") + ok(1, "write", "1");
+    for (String start : List.of("", failed)) {
+      String history = start + early + ok(1, "write", "1");
+      assertThat(verdict("cas-register", history)).isEqualTo(Verdict.UNKNOWN);
+      assertThat(judge("cas-register", history, "0").verdict()).isEqualTo(Verdict.VALID);
+      assertThat(verdict("cas-register", history + ok(0, "read", "nil", "0")))
+          .isEqualTo(Verdict.INVALID);
+    }
+    assertThat(verdict("cas-register", early)).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
   void aRefusalSaysWhatItsRecordersToolTakesItFor() throws IOException {
     String refused =
         ok(0, "write", "1") + operation(1, "cas", "[1 2]", ":type :fail, :value [1 2]");
