@@ -131,7 +131,7 @@ class RecordedChecksTest {
     Guarantee guarantee = judge("cas-register", history, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .contains("read", "shows 0, which no client wrote", "--initial 0");
+        .contains("read", "shows 0, which no client had written", "--initial 0");
     assertThat(judge("cas-register", history, "0").verdict()).isEqualTo(Verdict.VALID);
     assertThat(judge("cas-register", history, "5").verdict()).isEqualTo(Verdict.INVALID);
     String late = ok(0, "write", "1") + ok(0, "read", "nil", "0");
