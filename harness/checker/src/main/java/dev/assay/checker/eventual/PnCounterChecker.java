@@ -6,6 +6,7 @@ import dev.assay.checker.Meter;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -27,9 +28,9 @@ import java.util.TreeMap;
  * {@code read}: each final read returns the sum of the acknowledged adds and any of those of
  * unknown outcome. Other reads may return anything.
  *
- * <p>A read is final if it is the last operation of its process and began after every add had
- * ended. If the history has times, it must also follow a pause of a second, as Maelstrom's final
- * reads do: without one, the history may have been cut off, and a wrong value proves nothing.
+ * <p>The final reads are those that are marked so. If none is, a read counts as final if it is the
+ * last operation of its process and began a second or more after every add had ended: without such
+ * a pause, the history may have been cut off, and a wrong value proves nothing.
  */
 public final class PnCounterChecker implements Checker {
   private static final long PAUSE_NANOS = 1_000_000_000;
@@ -59,8 +60,12 @@ public final class PnCounterChecker implements Checker {
       String of, List<OperationRecord> operations, Tally tally, Meter meter) {
     List<OperationRecord> adds = new ArrayList<>();
     Map<Actor, OperationRecord> last = new LinkedHashMap<>();
+    List<OperationRecord> marked = new ArrayList<>();
     for (OperationRecord operation : operations) {
       meter.step();
+      if (isMarked(operation)) {
+        marked.add(operation);
+      }
       Entry invoke = operation.invoke();
       last.put(invoke.actor(), operation);
       if (invoke.f().equals("add")) {
@@ -75,7 +80,21 @@ public final class PnCounterChecker implements Checker {
     adds.stream()
         .map(add -> Objects.requireNonNullElse(add.completion(), add.invoke()))
         .max(Comparator.comparingLong(Entry::index))
-        .ifPresent(end -> checkReads(of, adds, end, last.values(), tally, sums(adds, meter)));
+        .ifPresent(end ->
+            checkReads(
+                of,
+                adds,
+                end,
+                marked.isEmpty() ? last.values() : marked,
+                tally,
+                sums(adds, meter)));
+  }
+
+  private static boolean isMarked(OperationRecord operation) {
+    Entry done = operation.completion();
+    return operation.invoke().f().equals("read")
+        && (Hint.FINAL.equals(operation.invoke().hint())
+            || (done != null && Hint.FINAL.equals(done.hint())));
   }
 
   private static PossibleSums sums(List<OperationRecord> adds, Meter meter) {
@@ -102,11 +121,14 @@ public final class PnCounterChecker implements Checker {
       PossibleSums sums) {
     List<OperationRecord> late =
         last.stream()
-            .filter(read -> read.outcome() == EntryType.OK && read.invoke().index() > end.index())
+            .filter(read -> read.outcome() == EntryType.OK)
+            .filter(read -> isMarked(read) || read.invoke().index() > end.index())
             .toList();
     List<OperationRecord> paused =
         late.stream()
-            .filter(read -> end.time() < 0 || read.invoke().time() - end.time() >= PAUSE_NANOS)
+            .filter(read ->
+                isMarked(read)
+                    || (end.time() >= 0 && read.invoke().time() - end.time() >= PAUSE_NANOS))
             .toList();
     tally.doubtIf(late.isEmpty(), "No final read%s succeeded after the last add.".formatted(of));
     for (OperationRecord read : paused.isEmpty() ? late : paused) {
@@ -116,7 +138,7 @@ public final class PnCounterChecker implements Checker {
       if (!sums.contains(value) && paused.isEmpty()) {
         tally.doubtIf(
             true,
-            "A last read%s returned %d instead of %s, but within a second of the last add."
+            "A last read%s returned %d instead of %s, but it is not known to be final."
                 .formatted(of, value, sums));
       } else if (!sums.contains(value)) {
         tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));

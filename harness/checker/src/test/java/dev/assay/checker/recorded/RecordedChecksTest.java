@@ -84,6 +84,16 @@ class RecordedChecksTest {
   }
 
   @Test
+  void withoutTimesOnlyAMarkedReadOfACounterIsFinal() throws IOException {
+    String added = ok(0, "add", "5") + ok(1, "read", "nil", "0");
+    assertThat(verdict("pn-counter", added)).isEqualTo(Verdict.UNKNOWN);
+    assertThat(verdict("pn-counter", added + ok(2, "read", "nil", "5, :final? true")))
+        .isEqualTo(Verdict.VALID);
+    assertThat(verdict("pn-counter", added + ok(2, "read", "nil", "4, :final? true")))
+        .isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
   void aRefusalSaysWhatItsRecordersToolTakesItFor() throws IOException {
     String refused =
         ok(0, "write", "1") + operation(1, "cas", "[1 2]", ":type :fail, :value [1 2]");

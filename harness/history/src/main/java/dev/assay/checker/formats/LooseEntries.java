@@ -195,7 +195,9 @@ final class LooseEntries {
         text(fields, Field.ERROR),
         text(fields, Field.NODE),
         text(fields, Field.ASSAY_SESSION),
-        hint(fields.get(Field.ASSAY_HINT)));
+        Boolean.TRUE.equals(fields.get(Field.FINAL))
+            ? Hint.FINAL
+            : hint(fields.get(Field.ASSAY_HINT)));
   }
 
   /**

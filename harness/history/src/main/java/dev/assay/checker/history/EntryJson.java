@@ -143,7 +143,7 @@ public final class EntryJson {
     return new Entry(
         number(fields, Field.INDEX),
         number(fields, Field.TIME),
-        type(required("type", fields.get(Field.TYPE)).strip()),
+        type(required("type", fields.get(Field.TYPE))),
         actor(fields.get(Field.PROCESS)),
         required("f", fields.get(Field.F)).strip(),
         number(fields, Field.OP),
@@ -197,9 +197,9 @@ public final class EntryJson {
       }
     }
     return Arrays.stream(TYPES)
-        .filter(type -> type.word().equalsIgnoreCase(word))
+        .filter(type -> type.word().equalsIgnoreCase(word.strip()))
         .findFirst()
-        .orElseThrow(() -> new HistoryException("unknown type: " + word));
+        .orElseThrow(() -> new HistoryException("unknown type: " + word.strip()));
   }
 
   private static Actor actor(@Nullable Object process) {

@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param value the number, as text because it may have 64 bits
  */
 public record Hint(String order, String scope, String value) {
+  /**
+   * Marks a read that its recorder calls final ({@code :final? true}): it comes after all changes.
+   */
+  public static final Hint FINAL = new Hint("final", "", "");
+
   private static final String HEXADECIMAL = "0x";
 
   /** The number, which is unsigned; null if the text is none. */

@@ -1,6 +1,5 @@
 package dev.assay.checker.history;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +33,7 @@ public final class LineFields {
     NODE,
     SESSION,
     HINT,
+    FINAL,
     REBALANCE_LOG,
     ASSAY_TYPE,
     ASSAY_PROCESS,
@@ -44,7 +44,11 @@ public final class LineFields {
     ASSAY_HINT;
 
     private final String word =
-        name().toLowerCase(Locale.ROOT).replace("assay_", "assay/").replace('_', '-');
+        name()
+            .toLowerCase(Locale.ROOT)
+            .replace("assay_", "assay/")
+            .replace('_', '-')
+            .replace("final", "final?");
 
     /** Its name in a file. */
     public String word() {
@@ -78,9 +82,5 @@ public final class LineFields {
 
   public void set(Field field, @Nullable Object value) {
     values[field.ordinal()] = value;
-  }
-
-  void clear() {
-    Arrays.fill(values, null);
   }
 }

@@ -1,6 +1,9 @@
 package dev.assay.checker.history;
 
 import dev.assay.checker.history.LineFields.Field;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +27,11 @@ public final class LineScanner {
   /** Short texts recur, so each is made once, or again after another has taken its slot. */
   private static final int LONGEST_CACHED = 32;
 
-  private static final int CACHE_SLOTS = 1 << 14;
+  private static final int CACHE_BITS = 13;
+  private static final int CACHE_SLOTS = 1 << CACHE_BITS;
+  private static final long ONES = 0x0101010101010101L;
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /** By byte: whether it continues a keyword or a literal, ends an EDN token, is plain text. */
   private static final boolean[] IN_WORD = new boolean[256];
@@ -41,9 +48,11 @@ public final class LineScanner {
   }
 
   private final boolean edn;
-  private final LineFields fields = new LineFields();
+  private LineFields fields = new LineFields();
   private final List<String> unknown = new ArrayList<>();
   private final @Nullable Word[] cache = new @Nullable Word[CACHE_SLOTS];
+  private final @Nullable Word[] shortWords = new @Nullable Word[CACHE_SLOTS];
+  private final long[] shortKeys = new long[CACHE_SLOTS];
   private byte[] bytes = {};
   private int at;
 
@@ -83,11 +92,11 @@ public final class LineScanner {
     bytes = lines;
     at = from;
     top = 0;
-    fields.clear();
+    fields = new LineFields();
     unknown.clear();
     if (edn && bytes[at] == '#' && bytes[at + 1] >= 'a' && bytes[at + 1] <= 'z') {
       at++;
-      var _ = word(IN_WORD); // Jepsen prints operations as records: #jepsen.history.Op{…}.
+      var _ = longWord(IN_WORD); // Jepsen prints operations as records: #jepsen.history.Op{…}.
     }
     if (!take('{')) {
       return -1;
@@ -193,17 +202,44 @@ public final class LineScanner {
   }
 
   private @Nullable Word token() {
-    Word word = word(IN_WORD);
+    Word word = word(IN_WORD, ' ', ',');
     return word.bytes.length > 0 && ENDS_TOKEN[bytes[at] & 0xff] ? word : null;
   }
 
   private @Nullable Word text() {
-    Word word = word(IN_TEXT);
+    Word word = word(IN_TEXT, '"', '"');
     return word.bytes.length <= LONGEST_TEXT && bytes[at++] == '"' ? word : null;
   }
 
-  /** The bytes from here on that the table allows. */
-  private Word word(boolean[] allowed) {
+  /**
+   * The bytes from here on that the table allows. Most words fit into one long together with the
+   * byte that usually ends them, and are found by that long without a loop.
+   */
+  private Word word(boolean[] allowed, char usualEnd, char otherEnd) {
+    long eight = at + Long.BYTES <= bytes.length ? (long) LONGS.get(bytes, at) : 0;
+    long ends = zeroBytes(eight ^ usualEnd * ONES) | zeroBytes(eight ^ otherEnd * ONES);
+    long key = eight & (ends ^ (ends - 1));
+    int length = Long.numberOfTrailingZeros(ends) / Byte.SIZE;
+    int slot = (int) (key * 0x9E3779B97F4A7C15L >>> (Long.SIZE - CACHE_BITS));
+    Word known = shortWords[slot];
+    if (ends != 0 && known != null && shortKeys[slot] == key) {
+      at += length;
+      return known;
+    }
+    Word word = longWord(allowed);
+    if (ends != 0 && word.bytes.length == length) {
+      shortKeys[slot] = key;
+      shortWords[slot] = word;
+    }
+    return word;
+  }
+
+  /** Its lowest set bit is the highest bit of the first byte that is 0. */
+  private static long zeroBytes(long eight) {
+    return (eight - ONES) & ~eight & ONES << 7;
+  }
+
+  private Word longWord(boolean[] allowed) {
     byte[] line = bytes;
     int from = at;
     int end = from;
@@ -212,7 +248,7 @@ public final class LineScanner {
       hash = 31 * hash + line[end++];
     }
     at = end;
-    int slot = (hash ^ hash >>> 14) & (CACHE_SLOTS - 1);
+    int slot = (hash ^ hash >>> CACHE_BITS) & (CACHE_SLOTS - 1);
     Word word = cache[slot];
     if (word == null || !spells(word.bytes, from, end)) {
       word = new Word(Arrays.copyOfRange(line, from, end));

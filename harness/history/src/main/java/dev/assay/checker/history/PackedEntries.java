@@ -233,7 +233,11 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     return places.size() / 2;
   }
 
-  /** Reads a row. */
+  private List<Object> list(byte[] bytes, int from, int count) {
+    return new PlainList(() -> new Cursor(bytes, from).elements(count));
+  }
+
+  /** Reads a row. That of {@link #get} is passed nowhere, so that it need not be allocated. */
   private final class Cursor {
     private final byte[] bytes;
     private int at;
@@ -265,8 +269,8 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
         return signed(head >>> 2);
       }
       return (head & 3) == LIST
-          ? new PlainList(() -> new Cursor(bytes, at).elements((int) (head >>> 2)))
-          : other(head);
+          ? list(bytes, at, (int) (head >>> 2))
+          : new Cursor(bytes, at).other(head);
     }
 
     private Object other(long head) {
