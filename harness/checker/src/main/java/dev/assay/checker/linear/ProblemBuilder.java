@@ -268,7 +268,7 @@ final class ProblemBuilder<S, C> {
     }
 
     private int slot(T value) {
-      int slot = value.hashCode() * 0x9E3779B9 >>> Integer.numberOfLeadingZeros(table.length - 1);
+      int slot = (value.hashCode() * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(table.length - 1);
       while (table[slot] != 0 && !values.get(table[slot] - 1).equals(value)) {
         slot = (slot + 1) & (table.length - 1);
       }

@@ -165,9 +165,14 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       List<OperationRecord> operations, Collection<List<OperationRecord>> parts) {
     Set<OperationRecord> removed = new HashSet<>();
     parts.forEach(removed::addAll);
-    List<OperationRecord> rest =
-        operations.stream().filter(operation -> !removed.contains(operation)).toList();
-    return new Removal<>(model, order, rest).mayRemove(removed) ? rest : null;
+    List<OperationRecord> rest = new ArrayList<>(operations);
+    rest.removeAll(removed);
+    boolean observe = true;
+    for (OperationRecord operation : removed) {
+      C call = model.interpret(operation);
+      observe &= call == null || model.readOnly(call);
+    }
+    return observe || new Removal<>(model, order, rest).mayRemove(removed) ? rest : null;
   }
 
   /**
@@ -247,10 +252,13 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
         }
       }
       shields.sort(Comparator.comparingLong(OperationRecord::returnIndex));
-      shieldEnds = shields.stream().mapToLong(OperationRecord::returnIndex).toArray();
-      shieldStarts = shields.stream().mapToLong(operation -> operation.invoke().index()).toArray();
-      for (int at = 1; at < shieldStarts.length; at++) {
-        shieldStarts[at] = Math.max(shieldStarts[at], shieldStarts[at - 1]);
+      shieldEnds = new long[shields.size()];
+      shieldStarts = new long[shields.size()];
+      long latest = -1;
+      for (int at = 0; at < shieldEnds.length; at++) {
+        latest = Math.max(latest, shields.get(at).invoke().index());
+        shieldEnds[at] = shields.get(at).returnIndex();
+        shieldStarts[at] = latest;
       }
     }
 

@@ -35,6 +35,9 @@ final class EdnValues {
    * literal a map of tag and value.
    */
   static Object value(Object edn) {
+    if (edn instanceof Long || edn == Nil.NIL) {
+      return edn;
+    }
     return switch (edn) {
       case Edn.Keyword keyword -> keyword.toString();
       case Edn.Symbol symbol -> symbol.toString();

@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +29,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class JepsenLogReader implements EntrySource {
   private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
+  private static final int MOST_KNOWN = 1_000;
+  private static final int LONGEST_KNOWN = 40;
   private static final Pattern NAME = Pattern.compile("nemesis|:[\\w.*+!?<>=/-]+");
 
   private final BufferedReader lines;
   private final int longestLine;
   private final LooseEntries entries = new LooseEntries();
+
+  /** Most tests use few values, so what follows {@code f} is parsed once. */
+  private final Map<String, List<Object>> known = new HashMap<>();
+
   private long line;
   private long skipped;
 
@@ -126,7 +134,13 @@ final class JepsenLogReader implements EntrySource {
   private Entry entry(Logged logged) {
     try {
       String type = logged.type();
-      List<Object> said = values(logged.rest());
+      List<Object> said = known.get(logged.rest());
+      if (said == null) {
+        said = values(logged.rest());
+        if (known.size() < MOST_KNOWN && logged.rest().length() <= LONGEST_KNOWN) {
+          known.put(logged.rest(), said);
+        }
+      }
       boolean failed = type.equals("fail") || type.equals("info");
       boolean reason = failed && !said.isEmpty() && said.getFirst() instanceof Edn.Keyword;
       Object value = said.isEmpty() || reason ? null : EdnValues.value(said.getFirst());

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of one line of a text format that mean something to us, as plain values. */
+@SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 public final class LineFields {
   private static final Field[] ALL = Field.values();
   private static final Map<String, Field> NAMED = new HashMap<>();

@@ -220,7 +220,7 @@ public final class LineScanner {
     long ends = zeroBytes(eight ^ usualEnd * ONES) | zeroBytes(eight ^ otherEnd * ONES);
     long key = eight & (ends ^ (ends - 1));
     int length = Long.numberOfTrailingZeros(ends) / Byte.SIZE;
-    int slot = (int) (key * 0x9E3779B97F4A7C15L >>> (Long.SIZE - CACHE_BITS));
+    int slot = (int) ((key * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - CACHE_BITS));
     Word known = shortWords[slot];
     if (ends != 0 && known != null && shortKeys[slot] == key) {
       at += length;

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * then those fields. Rows beat columns here: a checker visits one key's operations, which lie all
  * over the history, and a row costs it one cache miss.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   private static final int FIRST_PAGE = 1 << 12;
   private static final int FULL_PAGE = 1 << 20;

@@ -1,6 +1,7 @@
 package dev.assay.checker.history;
 
 import java.util.AbstractList;
+import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,15 +11,13 @@ import org.jspecify.annotations.Nullable;
  * on first use, so that a pass over a history does not pay for values that it ignores.
  */
 final class PlainList extends AbstractList<Object> implements RandomAccess {
-  private static final Supplier<Object[]> DECODED = () -> new Object[0];
-
-  private final Supplier<Object[]> source;
+  private final @Nullable Supplier<Object[]> source;
   private final Object @Nullable [] given;
   private volatile Object @Nullable [] decoded;
 
   /** Takes the array over. */
   PlainList(Object[] elements) {
-    this.source = DECODED;
+    this.source = null;
     this.given = elements;
   }
 
@@ -30,7 +29,7 @@ final class PlainList extends AbstractList<Object> implements RandomAccess {
   private Object[] elements() {
     Object[] known = given != null ? given : decoded;
     if (known == null) {
-      known = source.get();
+      known = Objects.requireNonNull(source).get();
       decoded = known;
     }
     return known;

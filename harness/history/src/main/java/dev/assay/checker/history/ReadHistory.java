@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A history that was read from a file is packed: its entries and operations are decoded each
  * time they are asked for, so they are equal from call to call, but not identical.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 public final class ReadHistory extends AbstractList<Entry> implements RandomAccess {
   private static final int PREFETCHED = 256;
   private static final int TYPES = EntryType.values().length;
