@@ -7,4 +7,9 @@ public final class LimitReached extends RuntimeException {
   public LimitReached(String message) {
     super(message);
   }
+
+  /** The reason of the verdict unknown. */
+  public String undecided() {
+    return "Not decided: %s.".formatted(getMessage());
+  }
 }

@@ -10,11 +10,10 @@ import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,30 +76,29 @@ public final class AppendChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings =
-        new Findings(
-            NAME, List.of(LOST, INCOMPATIBLE_ORDER, DUPLICATED, PHANTOM, OUT_OF_ORDER, STALE));
+    Tally tally =
+        new Tally(NAME, LOST, INCOMPATIBLE_ORDER, DUPLICATED, PHANTOM, OUT_OF_ORDER, STALE);
     long acknowledged = 0;
     long reads = 0;
     List<OperationRecord> operations = Operations.ofClients(history);
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       Appended list = Appended.of(key.getKey(), key.getValue());
-      if (new ReadAudit(list, findings).audit()) {
-        new OrderAudit(list, findings).audit();
+      if (new ReadAudit(list, tally).audit()) {
+        new OrderAudit(list, tally).audit();
       }
       acknowledged += list.acknowledged().size();
       reads += list.reads().size();
     }
-    return findings.conclude(
+    tally.doubtIf(acknowledged == 0, "No append was acknowledged.");
+    tally.doubt(NodesAsked.gap(history, operations, "read"));
+    return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        Judging.doubt(acknowledged == 0, "No append was acknowledged.")
-            .or(() -> NodesAsked.gap(history, operations, "read")),
         "All %d reads show the same order of elements, and the %d acknowledged ones in time."
             .formatted(reads, acknowledged));
   }
 
   /** Looks at each read of a list by itself, and next to the longest one. */
-  record ReadAudit(Appended list, Findings findings) {
+  record ReadAudit(Appended list, Tally tally) {
     /** Whether all reads are prefixes of the longest one, without what cannot be explained. */
     boolean audit() {
       Appended.@Nullable Read longest = list.longest();
@@ -110,7 +108,7 @@ public final class AppendChecker implements Checker {
         if (longest != null
             && !longest.shown().subList(0, read.shown().size()).equals(read.shown())) {
           Appended.Read other = longest;
-          findings.note(AppendChecker.INCOMPATIBLE_ORDER, () -> incompatible(other, read));
+          tally.violation(INCOMPATIBLE_ORDER, () -> incompatible(other, read));
           fine = false;
         }
       }
@@ -122,31 +120,30 @@ public final class AppendChecker implements Checker {
       boolean fine = true;
       for (Object element : read.shown()) {
         if (!seen.add(element)) {
-          findings.note(AppendChecker.DUPLICATED, () -> duplicated(element, read));
+          tally.violation(DUPLICATED, () -> duplicated(element, read));
           fine = false;
         }
         @Nullable OperationRecord append = list.appends().get(element);
         if (append == null
             || append.outcome() == EntryType.FAIL
             || append.invoke().index() > read.end()) {
-          findings.note(AppendChecker.PHANTOM, () -> phantom(element, append, read));
+          tally.violation(PHANTOM, () -> phantom(element, append, read));
           fine = false;
         }
       }
       return fine;
     }
 
-    private Finding duplicated(Object element, Appended.Read read) {
+    private Story duplicated(Object element, Appended.Read read) {
       String name = Appended.name(element);
       return Story.of("%s%s comes twice in %s", name, Words.of(list.key()), read.operation())
           .then("Let %s be appended once.", name)
           .then("However, %s shows it twice.", read.operation())
           .known(list.appends().get(element), "%s is in the list once", name)
-          .broken(read.operation(), "it shows %s twice", name)
-          .finding();
+          .broken(read.operation(), "it shows %s twice", name);
     }
 
-    private Finding phantom(Object element, @Nullable OperationRecord append, Appended.Read read) {
+    private Story phantom(Object element, @Nullable OperationRecord append, Appended.Read read) {
       String name = Appended.name(element);
       String what =
           append == null
@@ -160,11 +157,10 @@ public final class AppendChecker implements Checker {
           .then("Let %s.", what)
           .then("However, %s shows it.", read.operation())
           .showing(append)
-          .broken(read.operation(), "%s cannot be there", name)
-          .finding();
+          .broken(read.operation(), "%s cannot be there", name);
     }
 
-    private Finding incompatible(Appended.Read longest, Appended.Read read) {
+    private Story incompatible(Appended.Read longest, Appended.Read read) {
       int place = 0;
       while (longest.shown().get(place).equals(read.shown().get(place))) {
         place++;
@@ -179,8 +175,7 @@ public final class AppendChecker implements Checker {
           .then(
               "However, %s shows %s there: a list grows at its end only.", read.operation(), other)
           .known(longest.operation(), "place %d: %s", place + 1, one)
-          .broken(read.operation(), "place %d: %s", place + 1, other)
-          .finding();
+          .broken(read.operation(), "place %d: %s", place + 1, other);
     }
   }
 
@@ -188,7 +183,7 @@ public final class AppendChecker implements Checker {
    * Goes along a list whose reads are all prefixes of the longest one, and asks of each element
    * whether there is a moment at which it can have been appended.
    */
-  record OrderAudit(Appended list, Findings findings) {
+  record OrderAudit(Appended list, Tally tally) {
     /**
      * Something that bounds the moment of an element.
      *
@@ -264,20 +259,20 @@ public final class AppendChecker implements Checker {
       if (after == null || after.index() < before.index()) {
         return;
       }
-      findings.note(anomaly(after, before, shown), () -> told(after, before, shown));
+      tally.violation(anomaly(after, before, shown), () -> told(after, before, shown));
     }
 
     private static String anomaly(Bound after, Bound before, boolean shown) {
       if (!shown) {
-        return AppendChecker.LOST;
+        return LOST;
       }
       if (after.ofRead()) {
-        return AppendChecker.STALE;
+        return STALE;
       }
-      return before.ofRead() ? AppendChecker.PHANTOM : AppendChecker.OUT_OF_ORDER;
+      return before.ofRead() ? PHANTOM : OUT_OF_ORDER;
     }
 
-    private Finding told(Bound after, Bound before, boolean shown) {
+    private Story told(Bound after, Bound before, boolean shown) {
       String name = Appended.name(before.element());
       String other = Appended.name(after.element());
       String element = name + Words.of(list.key());
@@ -307,8 +302,7 @@ public final class AppendChecker implements Checker {
               after.operation(),
               after.ofRead() ? "%s must be in it, and is not" : "%2$s must come after %1$s",
               name,
-              other)
-          .finding();
+              other);
     }
   }
 

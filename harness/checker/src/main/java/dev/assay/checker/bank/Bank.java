@@ -35,14 +35,21 @@ final class Bank {
    */
   record Terms(Set<String> accounts, long total, OperationRecord since) {}
 
-  private final String key;
+  final String key;
+
+  /** The successful reads. */
+  final List<OperationRecord> reads = new ArrayList<>();
+
+  /** The acknowledged transfers, doomed or not. */
+  final List<OperationRecord> transfers = new ArrayList<>();
+
+  /** Null if the accounts and the total are not known. */
+  final @Nullable Terms terms;
+
   private final long finalPhase;
   private final List<OperationRecord> opens = new ArrayList<>();
-  private final List<OperationRecord> reads = new ArrayList<>();
-  private final List<OperationRecord> transfers = new ArrayList<>();
   private final Set<String> transferAccounts = new HashSet<>();
   private final Map<String, OperationRecord> openInSession = new HashMap<>();
-  private final @Nullable Terms terms;
   private @Nullable OperationRecord openSince;
 
   /** Whether some transfer does not name its accounts as {@code from} and {@code to}. */
@@ -126,28 +133,9 @@ final class Bank {
     return new Terms(accounts, Math.multiplyExact(balance, accounts.size()), opening);
   }
 
-  String key() {
-    return key;
-  }
-
-  /** The successful reads. */
-  List<OperationRecord> reads() {
-    return reads;
-  }
-
-  /** The acknowledged transfers, doomed or not. */
-  List<OperationRecord> transfers() {
-    return transfers;
-  }
-
   /** Whether the history has an {@code open} operation. */
   boolean opened() {
     return !opens.isEmpty();
-  }
-
-  /** Null if the accounts and the total are not known. */
-  @Nullable Terms terms() {
-    return terms;
   }
 
   /** An operation after which this read must find the bank open; null if there is none. */

@@ -8,15 +8,12 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,8 +47,11 @@ import java.util.TreeSet;
  * {@link Bank} explains where the total comes from and when a bank is known to be open.
  *
  * <p>Time and memory are linear in the history; the limits are not consulted.
+ *
+ * @param total the total of a bank that has no {@code open} operation
+ * @param negativeBalances whether accounts may be overdrawn
  */
-public final class BankChecker implements Checker {
+public record BankChecker(OptionalLong total, boolean negativeBalances) implements Checker {
   static final String NAME = "atomic";
   private static final String WRONG_TOTAL = "wrong-total";
   private static final String TORN = "torn";
@@ -59,22 +59,8 @@ public final class BankChecker implements Checker {
   private static final String NEGATIVE = "negative-balance";
   private static final String NOT_REFUSED = "not-refused";
 
-  private final OptionalLong total;
-  private final boolean negativeBalances;
-
   public BankChecker() {
     this(OptionalLong.empty(), false);
-  }
-
-  /**
-   * A checker with options.
-   *
-   * @param total the total of a bank that has no {@code open} operation
-   * @param negativeBalances whether accounts may be overdrawn
-   */
-  public BankChecker(OptionalLong total, boolean negativeBalances) {
-    this.total = total;
-    this.negativeBalances = negativeBalances;
   }
 
   @Override
@@ -92,11 +78,8 @@ public final class BankChecker implements Checker {
 
   /** One pass over a history. */
   private final class Audit {
-    private final Findings findings =
-        new Findings(NAME, List.of(WRONG_TOTAL, TORN, NIL_BALANCE, NEGATIVE, NOT_REFUSED));
-
-    /** The first malformed read. It must not hide a violation in another one. */
-    private Optional<String> malformed = Optional.empty();
+    private final Tally tally =
+        new Tally(NAME, WRONG_TOTAL, TORN, NIL_BALANCE, NEGATIVE, NOT_REFUSED);
 
     private long reads;
     private long transfers;
@@ -108,28 +91,27 @@ public final class BankChecker implements Checker {
       long finalPhase = Events.finalPhase(history);
       Operations.byKey(Operations.ofClients(history))
           .forEach((key, operations) -> audit(new Bank(key, operations, total, finalPhase)));
-      return findings.conclude(
+      tally.doubtIf(reads == 0, "No bank of which the opening is known was read.");
+      tally.doubtIf(transfers == 0, "No transfer was acknowledged.");
+      tally.doubtIf(!compared, "One read cannot be compared: pass --total.");
+      return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
-          malformed
-              .or(() ->
-                  Judging.doubt(reads == 0, "No bank of which the opening is known was read."))
-              .or(() -> Judging.doubt(transfers == 0, "No transfer was acknowledged."))
-              .or(() -> Judging.doubt(!compared, "One read cannot be compared: pass --total.")),
           "All %d reads show the right total, with %d transfers.".formatted(reads, transfers));
     }
 
     private void audit(Bank bank) {
-      for (OperationRecord read : bank.reads()) {
+      for (OperationRecord read : bank.reads) {
         try {
           audit(bank, read, Balances.of(read));
         } catch (HistoryException | ArithmeticException e) {
-          malformed = malformed.or(() -> Optional.of(unreadable(e)));
+          // A malformed read must not hide a violation in another one.
+          tally.doubtIf(true, unreadable(e));
         }
       }
-      for (OperationRecord transfer : bank.transfers()) {
+      for (OperationRecord transfer : bank.transfers) {
         if (transfer.invoke().value() instanceof Map<?, ?> what
             && Boolean.TRUE.equals(what.get("doomed"))) {
-          findings.note(NOT_REFUSED, () -> notRefused(bank, transfer));
+          tally.violation(NOT_REFUSED, () -> notRefused(bank, transfer));
         } else {
           transfers++;
         }
@@ -137,15 +119,15 @@ public final class BankChecker implements Checker {
     }
 
     private void audit(Bank bank, OperationRecord read, Balances shown) {
-      Bank.Terms terms = bank.terms();
+      Bank.Terms terms = bank.terms;
       if (shown.nil() != null) {
-        findings.note(NIL_BALANCE, () -> impossible(bank, read, String.valueOf(shown.nil())));
+        tally.violation(NIL_BALANCE, () -> impossible(bank, read, String.valueOf(shown.nil())));
         return;
       }
       if (shown.amounts().isEmpty()) {
         OperationRecord proof = bank.knownOpenBefore(read);
         if (proof != null && (terms == null ? total.orElse(1) : terms.total()) != 0) {
-          findings.note(WRONG_TOTAL, () -> vanished(bank, proof, read));
+          tally.violation(WRONG_TOTAL, () -> vanished(bank, proof, read));
         }
         return;
       }
@@ -153,7 +135,7 @@ public final class BankChecker implements Checker {
           .amounts()
           .forEach((account, amount) -> {
             if (amount < 0 && !negativeBalances) {
-              findings.note(NEGATIVE, () -> overdrawn(bank, read, account, amount));
+              tally.violation(NEGATIVE, () -> overdrawn(bank, read, account, amount));
             }
           });
       if (terms != null) {
@@ -168,70 +150,65 @@ public final class BankChecker implements Checker {
       boolean wrong = shown.sum() != terms.total();
       if (!unexpected.isEmpty()) {
         String what = "accounts that were not opened: " + String.join(", ", unexpected);
-        findings.note(TORN, () -> torn(bank, terms, read, what));
+        tally.violation(TORN, () -> torn(bank, terms, read, what));
       } else if (wrong && bank.opened() && !shown.amounts().keySet().equals(terms.accounts())) {
         Set<String> missing = new TreeSet<>(terms.accounts());
         missing.removeAll(shown.amounts().keySet());
         String what = "the bank without " + String.join(", ", missing);
-        findings.note(TORN, () -> torn(bank, terms, read, what));
+        tally.violation(TORN, () -> torn(bank, terms, read, what));
       } else if (wrong) {
-        findings.note(WRONG_TOTAL, () -> wrongTotal(bank, terms, read, shown));
+        tally.violation(WRONG_TOTAL, () -> wrongTotal(bank, terms, read, shown));
       }
     }
   }
 
-  private static Finding impossible(Bank bank, OperationRecord read, String what) {
-    return Story.of("a read%s shows %s", Words.of(bank.key()), what)
+  private static Story impossible(Bank bank, OperationRecord read, String what) {
+    return Story.of("a read%s shows %s", Words.of(bank.key), what)
         .then("Every account has a name and holds a number.")
         .then("However, %s, shows %s.", read, what)
-        .broken(read, "it shows %s", what)
-        .finding();
+        .broken(read, "it shows %s", what);
   }
 
-  private static Finding overdrawn(Bank bank, OperationRecord read, String account, long amount) {
-    return Story.of("the account %s%s holds %d", account, Words.of(bank.key()), amount)
+  private static Story overdrawn(Bank bank, OperationRecord read, String account, long amount) {
+    return Story.of("the account %s%s holds %d", account, Words.of(bank.key), amount)
         .then("No transfer may overdraw an account (assay check --negative-balances allows it).")
         .then("However, %s, shows %d in the account %s.", read, amount, account)
-        .broken(read, "the account %s holds %d", account, amount)
-        .finding();
+        .broken(read, "the account %s holds %d", account, amount);
   }
 
-  private static Finding vanished(Bank bank, OperationRecord proof, OperationRecord read) {
-    return Story.of("a read%s shows no account, although the bank is open", Words.of(bank.key()))
+  private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
+    return Story.of("a read%s shows no account, although the bank is open", Words.of(bank.key))
         .then("Let %s, find or leave the bank open.", proof)
         .then("However, %s, which begins after that, shows no account and no money.", read)
         .known(proof, "the bank is open")
-        .broken(read, "it shows no account")
-        .finding();
+        .broken(read, "it shows no account");
   }
 
-  private static Finding torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
-    return Story.of("a read%s shows %s", Words.of(bank.key()), what)
+  private static Story torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
+    return Story.of("a read%s shows %s", Words.of(bank.key), what)
         .then("%s", premise(bank, terms))
         .then("However, %s, shows %s.", read, what)
         .known(terms.since(), "%d accounts are there together", terms.accounts().size())
-        .broken(read, "it shows %s", what)
-        .finding();
+        .broken(read, "it shows %s", what);
   }
 
-  private static Finding wrongTotal(
+  private static Story wrongTotal(
       Bank bank, Bank.Terms terms, OperationRecord read, Balances balances) {
     String shown = EntryJson.valueText(balances.amounts());
     long total = balances.sum();
     long right = terms.total();
-    return Story.of("the accounts%s hold %d together, not %d", Words.of(bank.key()), total, right)
+    return Story.of("the accounts%s hold %d together, not %d", Words.of(bank.key), total, right)
         .then("%s", premise(bank, terms))
         .then(
             "Then every transfer takes from one account what it gives to another, or does nothing.")
         .then("However, %s, shows %s: that is %d and not %d.", read, shown, total, right)
         .known(terms.since(), "the sum is %d for good", right)
-        .broken(read, "the sum is %d, not %d", total, right)
-        .finding();
+        .broken(read, "the sum is %d, not %d", total, right);
   }
 
   private static String premise(Bank bank, Bank.Terms terms) {
     OperationRecord since = terms.since();
-    String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key());
+    String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key);
     return bank.opened()
         ? "Let %s open the accounts %s at once, %s, with %d each."
             .formatted(
@@ -243,15 +220,14 @@ public final class BankChecker implements Checker {
             .formatted(accounts, Words.operation(since), terms.total());
   }
 
-  private static Finding notRefused(Bank bank, OperationRecord transfer) {
+  private static Story notRefused(Bank bank, OperationRecord transfer) {
     return Story.of(
             "a transfer%s with a condition that cannot be fulfilled was acknowledged",
-            Words.of(bank.key()))
+            Words.of(bank.key))
         .then(
             "Let %s ask at %s for a transfer with a condition that cannot be fulfilled.",
             Words.who(transfer), Words.begin(transfer))
         .then("However, it is acknowledged at %s.", Words.end(transfer))
-        .broken(transfer, "it must be refused")
-        .finding();
+        .broken(transfer, "it must be refused");
   }
 }

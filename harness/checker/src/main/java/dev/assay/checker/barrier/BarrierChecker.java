@@ -8,11 +8,10 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,7 +63,7 @@ public final class BarrierChecker implements Checker {
 
   /** One check. */
   private static final class Audit {
-    private final Findings findings = new Findings(NAME, List.of(ENTERED_EARLY, LEFT_EARLY));
+    private final Tally tally = new Tally(NAME, ENTERED_EARLY, LEFT_EARLY);
     private final List<OperationRecord> operations;
 
     /** By session: the acknowledged operation that was invoked last. */
@@ -96,9 +95,9 @@ public final class BarrierChecker implements Checker {
           round.parties().forEach(party -> lookForLeaving(round, party, exit));
         }
       }
-      return findings.conclude(
+      tally.doubtIf(passed == 0 || proven == 0, "No round was entered and left by all.");
+      return tally.conclude(
           Map.of("passed", passed, "exited", exited, "hadBegunToLeave", proven),
-          Judging.doubt(passed == 0 || proven == 0, "No round was entered and left by all."),
           "Of %d parties that passed and %d that exited none was early.".formatted(passed, exited));
     }
 
@@ -110,19 +109,18 @@ public final class BarrierChecker implements Checker {
         }
       }
       if (begun.size() < round.size()) {
-        findings.note(ENTERED_EARLY, () -> enteredEarly(round, pass, begun));
+        tally.violation(ENTERED_EARLY, () -> enteredEarly(round, pass, begun));
       }
     }
 
-    private static Finding enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
+    private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
               "%s passed the barrier%s, of %d parties, when only %s had begun to enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
           .then(
               "Let the parties %s begin to enter before %s, and no others.", begun, Words.end(pass))
           .then("However, %s is acknowledged, and there are %d parties.", pass, round.size())
-          .broken(pass, "%d of %d parties had begun to enter", begun.size(), round.size())
-          .finding();
+          .broken(pass, "%d of %d parties had begun to enter", begun.size(), round.size());
     }
 
     private void lookForLeaving(Round round, Round.Party party, OperationRecord exit) {
@@ -137,7 +135,7 @@ public final class BarrierChecker implements Checker {
       }
       OperationRecord proof = proof(enter, leave, exit.returnIndex());
       if (proof != null) {
-        findings.note(LEFT_EARLY, () -> leftEarly(round, party.number(), enter, exit, proof));
+        tally.violation(LEFT_EARLY, () -> leftEarly(round, party.number(), enter, exit, proof));
       }
     }
 
@@ -153,7 +151,7 @@ public final class BarrierChecker implements Checker {
       return sign != null && sign.invoke().index() > exited ? sign : null;
     }
 
-    private static Finding leftEarly(
+    private static Story leftEarly(
         Round round,
         long party,
         OperationRecord enter,
@@ -169,8 +167,7 @@ public final class BarrierChecker implements Checker {
           .then("However, %s finds nobody, before party %d begins to leave.", exit, party)
           .known(enter, "party %d is inside", party)
           .known(proof, "party %d is inside still", party)
-          .broken(exit, "it must wait for party %d", party)
-          .finding();
+          .broken(exit, "it must wait for party %d", party);
     }
   }
 

@@ -12,11 +12,10 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,27 +72,26 @@ public final class ConfigChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings =
-        new Findings(NAME, List.of(PHANTOM, FORKED, OUT_OF_ORDER, WENT_BACK, STALE));
+    Tally tally = new Tally(NAME, PHANTOM, FORKED, OUT_OF_ORDER, WENT_BACK, STALE);
     List<OperationRecord> operations = Operations.ofClients(history);
     long changes = 0;
     long looks = 0;
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       Configured configured = Configured.of(key.getKey(), key.getValue());
-      new ConfigAudit(configured, findings).audit();
+      new ConfigAudit(configured, tally).audit();
       changes += configured.acknowledged().size();
       looks += configured.looks().size();
     }
-    return findings.conclude(
+    tally.doubtIf(changes == 0, "No change was acknowledged.");
+    tally.doubt(NodesAsked.gap(history, operations, "observe"));
+    return tally.conclude(
         Map.of("changes", changes, "looks", looks),
-        Judging.doubt(changes == 0, "No change was acknowledged.")
-            .or(() -> NodesAsked.gap(history, operations, "observe")),
         "All %d looks show the %d changes in one order, and none goes back."
             .formatted(looks, changes));
   }
 
   /** Compares what the operations on one key say. */
-  record ConfigAudit(Configured key, Findings findings) {
+  record ConfigAudit(Configured key, Tally tally) {
     void audit() {
       Map<Long, Sight> values = new HashMap<>();
       Map<Object, Sight> versions = new HashMap<>();
@@ -118,15 +116,15 @@ public final class ConfigChecker implements Checker {
       if (write == null
           || write.outcome() == EntryType.FAIL
           || write.invoke().index() > look.operation().returnIndex()) {
-        findings.note(ConfigChecker.PHANTOM, () -> phantom(write, look));
+        tally.violation(PHANTOM, () -> phantom(write, look));
       }
     }
 
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        findings.note(
-            ConfigChecker.FORKED,
+        tally.violation(
+            FORKED,
             () ->
                 told(
                     before,
@@ -145,8 +143,8 @@ public final class ConfigChecker implements Checker {
         sessions.put(session, sight);
       } else if (sight.isLook()
           && before.operation().returnIndex() < sight.operation().invoke().index()) {
-        findings.note(
-            ConfigChecker.WENT_BACK,
+        tally.violation(
+            WENT_BACK,
             () -> told(before, sight, "in session %s time does not go back".formatted(session)));
       }
     }
@@ -167,18 +165,18 @@ public final class ConfigChecker implements Checker {
               return;
             }
             if (!sight.isLook() && sight.version() <= before.version()) {
-              findings.note(
-                  ConfigChecker.OUT_OF_ORDER,
+              tally.violation(
+                  OUT_OF_ORDER,
                   () -> told(before, sight, "a change has a version above all before it"));
             } else if (sight.synced() && sight.version() < before.version()) {
-              findings.note(
-                  ConfigChecker.STALE,
+              tally.violation(
+                  STALE,
                   () -> told(before, sight, "it began after that, and was brought up to date"));
             }
           });
     }
 
-    private Finding phantom(@Nullable OperationRecord write, Sight look) {
+    private Story phantom(@Nullable OperationRecord write, Sight look) {
       String value = EntryJson.valueText(look.value());
       String what =
           write == null
@@ -192,11 +190,10 @@ public final class ConfigChecker implements Checker {
           .then("Let %s.", what)
           .then("However, %s shows it.", look.operation())
           .showing(write)
-          .broken(look.operation(), "it shows %s, which cannot be there", value)
-          .finding();
+          .broken(look.operation(), "it shows %s, which cannot be there", value);
     }
 
-    private Finding told(Sight before, Sight sight, String why) {
+    private Story told(Sight before, Sight sight, String why) {
       OperationRecord first = before.operation();
       OperationRecord then = sight.operation();
       return Story.of(
@@ -205,8 +202,7 @@ public final class ConfigChecker implements Checker {
           .then("Let %s have %s.", first, state(before))
           .then("However, %s has %s: %s.", then, state(sight), why)
           .known(first, "%s", state(before))
-          .broken(then, "%s, after that", state(sight))
-          .finding();
+          .broken(then, "%s, after that", state(sight));
     }
 
     private static String state(Sight sight) {

@@ -10,11 +10,10 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.linear.UniqueCounter;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ public final class CounterChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings = new Findings(NAME, List.of(LOST_INCREMENT, PHANTOM_INCREMENT, WENT_BACK));
+    Tally tally = new Tally(NAME, LOST_INCREMENT, PHANTOM_INCREMENT, WENT_BACK);
     long acknowledged = 0;
     long reads = 0;
     List<OperationRecord> operations = Operations.ofClients(history);
@@ -81,13 +80,13 @@ public final class CounterChecker implements Checker {
       }
       UniqueCounter.Conflict conflict = UniqueCounter.conflict(key.getValue());
       if (conflict != null) {
-        note(Words.of(key.getKey()), conflict, key.getValue(), findings);
+        note(Words.of(key.getKey()), conflict, key.getValue(), tally);
       }
     }
-    return findings.conclude(
+    tally.doubtIf(acknowledged == 0, "No increment was acknowledged.");
+    tally.doubt(NodesAsked.gap(history, operations, "read"));
+    return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        Judging.doubt(acknowledged == 0, "No increment was acknowledged.")
-            .or(() -> NodesAsked.gap(history, operations, "read")),
         "All %d reads show a possible count, with %d acknowledged increments."
             .formatted(reads, acknowledged));
   }
@@ -111,7 +110,7 @@ public final class CounterChecker implements Checker {
   }
 
   private static void note(
-      String of, UniqueCounter.Conflict conflict, List<OperationRecord> all, Findings findings) {
+      String of, UniqueCounter.Conflict conflict, List<OperationRecord> all, Tally tally) {
     OperationRecord from = conflict.from();
     OperationRecord read = conflict.to();
     boolean few = conflict.tooFew();
@@ -122,12 +121,12 @@ public final class CounterChecker implements Checker {
             .filter(each -> few ? isBetween(from, each, read) : mayBe(from, each, read))
             .toList();
     boolean back = from != null && count(read) < before;
-    findings.note(
+    tally.violation(
         !few ? PHANTOM_INCREMENT : back ? WENT_BACK : LOST_INCREMENT,
         () -> told(of, conflict, before, between));
   }
 
-  private static Finding told(
+  private static Story told(
       String of, UniqueCounter.Conflict conflict, long before, List<OperationRecord> between) {
     OperationRecord from = conflict.from();
     OperationRecord read = conflict.to();
@@ -157,8 +156,7 @@ public final class CounterChecker implements Checker {
             "However, %s%s shows %d and not %s.",
             read, few ? ", which begins after that," : "", count, bound)
         .known(from, "the counter is %d", before)
-        .broken(read, "%d, not %s by then", count, bound)
-        .finding();
+        .broken(read, "%d, not %s by then", count, bound);
   }
 
   /** Whether an increment was begun and acknowledged after one read and before another. */

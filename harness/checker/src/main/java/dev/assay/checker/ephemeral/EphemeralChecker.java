@@ -12,6 +12,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,9 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,8 @@ public final class EphemeralChecker implements Checker {
     private final List<Entry> history;
     private final Meter meter;
     private final Terms terms;
-    private final EphemeralFindings findings;
+    private final Tally tally;
+    private final EphemeralFindings explain;
     private final SessionLives lives;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final List<OperationRecord> lists = new ArrayList<>();
@@ -83,7 +84,8 @@ public final class EphemeralChecker implements Checker {
     private Walk(List<Entry> history, Terms terms, Limits limits) {
       this.history = history;
       this.terms = terms;
-      this.findings = new EphemeralFindings(terms);
+      this.tally = new Tally(terms.guarantee(), "vanished", "survives", "expired-early");
+      this.explain = new EphemeralFindings(terms);
       this.lives = new SessionLives(terms);
       this.meter = Meter.start(limits, history.stream().filter(this::isList).count(), "lists");
       this.end = FinalPhase.of(history, lives);
@@ -94,25 +96,28 @@ public final class EphemeralChecker implements Checker {
     }
 
     private Guarantee judge() {
-      Optional<String> undecided =
-          Judging.within(() -> {
+      boolean decided =
+          tally.within(() -> {
             List<OperationRecord> operations = Operations.ofClients(history);
             history.forEach(lives::line);
             operations.forEach(this::collect);
             watchExpiries(operations);
             lookThroughLists();
           });
-      if (undecided.isEmpty() && findings.all().none()) {
+      if (decided && !tally.violated()) {
         gone = nodes.values().stream().filter(this::lookedForAfterItsEnd).count();
       }
-      return findings
-          .all()
-          .conclude(
-              details(),
-              undecided.or(() -> Judging.doubt(held == 0 || gone == 0, vacuous())),
-              ("Each of the %d lists shows the nodes of living sessions, and none of those that had"
-                      + " ended (%d nodes of %d sessions).")
-                  .formatted(lists.size(), nodes.size(), lives.count()));
+      tally.doubtIf(held == 0 || gone == 0, vacuous());
+      tally.add("nodes", nodes.size());
+      tally.add("lists", lists.size());
+      tally.add("sessions", lives.count());
+      tally.add("sessionsLeft", lives.left());
+      tally.add("expiriesTimed", expiries);
+      return tally.conclude(
+          Map.of("hadToBeThere", held, "hadToBeGone", gone),
+          ("Each of the %d lists shows the nodes of living sessions, and none of those that had"
+                  + " ended (%d nodes of %d sessions).")
+              .formatted(lists.size(), nodes.size(), lives.count()));
     }
 
     private String vacuous() {
@@ -192,7 +197,7 @@ public final class EphemeralChecker implements Checker {
       if (life.timeoutMillis >= 0) {
         expiries++;
         if (passedMillis < EARLY * life.timeoutMillis) {
-          findings.expiredEarly(life, own, event);
+          tally.violation("expired-early", () -> explain.expiredEarly(life, own, event));
         }
       }
     }
@@ -231,18 +236,14 @@ public final class EphemeralChecker implements Checker {
             && node.untouchedAt(list.returnIndex())) {
           held++;
           if (!shown.contains(node.id())) {
-            findings.vanished(node, list, sign);
+            tally.violation("vanished", () -> explain.vanished(node, list, sign));
           }
         }
       }
     }
 
     private SessionLife life(Node node) {
-      String session = node.session();
-      if (session == null) {
-        throw new IllegalArgumentException("nobody knows the session of node " + node.id());
-      }
-      return lives.of(session);
+      return lives.of(Objects.requireNonNull(node.session(), node.id()));
     }
 
     private static Set<String> shown(OperationRecord list) {
@@ -266,13 +267,13 @@ public final class EphemeralChecker implements Checker {
         OperationRecord left = leftBefore(node, list);
         Entry expired = expiredBefore(node, list);
         if (drop != null) {
-          findings.survivesDropping(node, drop, list);
+          tally.violation("survives", () -> explain.survivesDropping(node, drop, list));
         } else if (left != null) {
-          findings.survivesLeaving(node, left, list);
+          tally.violation("survives", () -> explain.survivesLeaving(node, left, list));
         } else if (expired != null) {
-          findings.survivesExpiry(node, expired, list);
+          tally.violation("survives", () -> explain.survivesExpiry(node, expired, list));
         } else {
-          end.judge(node, list, findings);
+          end.check(node, list, tally, explain);
         }
       }
     }
@@ -306,18 +307,6 @@ public final class EphemeralChecker implements Checker {
       OperationRecord last = lists.getLast();
       return node.acknowledged() && (leftBefore(node, last) != null || end.reached(node, last));
     }
-
-    private Map<String, Object> details() {
-      Map<String, Object> details = new TreeMap<>();
-      details.put("nodes", (long) nodes.size());
-      details.put("lists", (long) lists.size());
-      details.put("sessions", (long) lives.count());
-      details.put("sessionsLeft", lives.left());
-      details.put("expiriesTimed", expiries);
-      details.put("hadToBeThere", held);
-      details.put("hadToBeGone", gone);
-      return details;
-    }
   }
 
   /**
@@ -338,11 +327,12 @@ public final class EphemeralChecker implements Checker {
     }
 
     /** Notes a node that is still shown by a list when its session must have ended. */
-    void judge(Node node, OperationRecord list, EphemeralFindings findings) {
+    void check(Node node, OperationRecord list, Tally tally, EphemeralFindings explain) {
       Entry gone = gone(node);
       Entry since = serving;
       if (gone != null && since != null && reached(node, list)) {
-        findings.survivesTheEnd(node, gone, since, allowedMillis(node), list);
+        tally.violation(
+            "survives", () -> explain.survivesTheEnd(node, gone, since, allowedMillis(node), list));
       }
     }
 

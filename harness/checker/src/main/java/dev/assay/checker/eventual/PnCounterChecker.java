@@ -13,6 +13,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -14,6 +14,7 @@ import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,12 +57,11 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     Meter meter = Meter.start(limits, history.size(), "lines");
     FinalPhase phase = FinalPhase.of(history);
     if (ofRun) {
-      NodesAsked.gap(history, Operations.ofClients(history), "read")
-          .ifPresent(gap -> tally.doubtIf(true, gap));
+      tally.doubt(NodesAsked.gap(history, Operations.ofClients(history), "read"));
     }
     return tally.check(
         history,
-        (of, operations) -> new OneSet(this, of, phase, tally, meter).check(operations),
+        (of, operations) -> new OneSet(of, phase, tally, meter).check(operations),
         () ->
             String.format(
                 Locale.ROOT,
@@ -102,8 +102,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     }
   }
 
-  private static final class OneSet {
-    private final SetFullChecker rules;
+  private final class OneSet {
     private final String of;
     private final FinalPhase phase;
     private final Tally tally;
@@ -114,8 +113,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private final Set<Object> duplicated = new HashSet<>();
     private int scan;
 
-    OneSet(SetFullChecker rules, String of, FinalPhase phase, Tally tally, Meter meter) {
-      this.rules = rules;
+    OneSet(String of, FinalPhase phase, Tally tally, Meter meter) {
       this.of = of;
       this.phase = phase;
       this.tally = tally;
@@ -126,7 +124,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       operations.forEach(this::collect);
       reads.forEach(this::notePresent);
       noteAbsent();
-      Map<Element, OperationRecord> missed = rules.ofRun ? missedAtTheEnd() : Map.of();
+      Map<Element, OperationRecord> missed = ofRun ? missedAtTheEnd() : Map.of();
       long before = tally.count("stable");
       for (Element element : elements.values()) {
         classify(element, missed.get(element));
@@ -144,10 +142,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       Entry invoke = operation.invoke();
       switch (invoke.f()) {
         case "add", "broadcast" -> {
-          Object value = invoke.value();
-          if (value == null) {
-            throw HistoryException.at(invoke, "an add has no value");
-          }
+          Object value = SetModel.element(invoke);
           meter.hold(elements.containsKey(value) ? 0 : ELEMENT_BYTES);
           Element element =
               elements.computeIfAbsent(value, _ -> new Element(value, invoke.index()));
@@ -189,7 +184,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
 
     /** Jepsen's checker accepts these, so the model only counts them. */
     private void oddity(String anomaly, Object value, OperationRecord read, String how) {
-      if (!rules.ofRun) {
+      if (!ofRun) {
         tally.add(anomaly, 1);
         return;
       }
@@ -261,7 +256,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       OperationRecord absent = element.lastAbsent;
       boolean missed = absent != null && element.knownAt < begin(absent);
       // In a run, a node that has not converged is read again, so an earlier miss is only stale.
-      boolean stable = begin(element.lastPresent) > begin(absent) || (rules.ofRun && missed);
+      boolean stable = begin(element.lastPresent) > begin(absent) || (ofRun && missed);
       if (finalMiss != null && phase.converged(finalMiss)) {
         tally.violation("lost", () -> missing(element, finalMiss, true));
       } else if (finalMiss != null) {
@@ -287,7 +282,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       if (known >= 0) {
         tally.max("longestStaleMillis", (absent.invoke().time() - known) / 1_000_000);
       }
-      if (rules.failOnStale) {
+      if (failOnStale) {
         tally.violation("stale", () -> missing(element, absent, false));
       }
     }
@@ -295,7 +290,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private Story missing(Element element, OperationRecord read, boolean lost) {
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
-      String last = rules.ofRun ? "that node's last, after the time to converge" : "the last one";
+      String last = ofRun ? "that node's last, after the time to converge" : "the last one";
       return Story.of("the element %s%s %s", name, of, lost ? "is lost" : "was read stale")
           .then("The element %s is in the set after %s.", name, element.proof)
           .then("However, %s, began later and did not return it.", read)

@@ -14,6 +14,7 @@ import dev.assay.checker.history.Operations;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,12 +50,11 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     Meter meter = Meter.start(limits, history.size(), "lines");
     FinalPhase phase = FinalPhase.of(history);
     if (ofRun) {
-      NodesAsked.gap(history, Operations.ofClients(history), "dequeue")
-          .ifPresent(gap -> tally.doubtIf(true, gap));
+      tally.doubt(NodesAsked.gap(history, Operations.ofClients(history), "dequeue"));
     }
     return tally.check(
         history,
-        (of, operations) -> new OneQueue(ofRun, of, phase, tally, meter).check(operations),
+        (of, operations) -> new OneQueue(of, phase, tally, meter).check(operations),
         () -> {
           tally.doubtIf(tally.count("delivered") == 0, "No element was enqueued and dequeued.");
           return String.format(
@@ -80,8 +80,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     @Nullable OperationRecord dequeue;
   }
 
-  private static final class OneQueue {
-    private final boolean ofRun;
+  private final class OneQueue {
     private final String of;
     private final FinalPhase phase;
     private final Tally tally;
@@ -99,8 +98,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     /** How many elements of any value may have left through polls of unknown outcome. */
     private long unknownTakes;
 
-    OneQueue(boolean ofRun, String of, FinalPhase phase, Tally tally, Meter meter) {
-      this.ofRun = ofRun;
+    OneQueue(String of, FinalPhase phase, Tally tally, Meter meter) {
       this.of = of;
       this.phase = phase;
       this.tally = tally;

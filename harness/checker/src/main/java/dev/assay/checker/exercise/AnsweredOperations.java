@@ -8,12 +8,14 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.model.FailedOps;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,17 +88,13 @@ record AnsweredOperations(
   }
 
   private Stream<OperationRecord> since(Entry line) {
-    int low = 0;
-    int high = operations.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (operations.get(middle).invoke().index() < line.index()) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return operations.subList(low, operations.size()).stream();
+    int first = prefix(operations, each -> each.invoke().index() < line.index());
+    return operations.subList(first, operations.size()).stream();
+  }
+
+  /** How many elements match, in a list where those that match come first. */
+  static <T> int prefix(List<T> sorted, Predicate<T> early) {
+    return ~Collections.binarySearch(sorted, null, (each, _) -> early.test(each) ? -1 : 1);
   }
 
   /**

@@ -129,8 +129,8 @@ public record FaultStrike(
   private static @Nullable Entry last(
       List<Entry> lines, long felt, List<String> nodes, Set<Long> telling) {
     List<Entry> near = new ArrayList<>();
-    for (int i = firstAfter(lines, felt + TOLD_LATE_NANOS) - 1; i >= 0; i--) {
-      Entry line = lines.get(i);
+    int end = AnsweredOperations.prefix(lines, line -> line.time() <= felt + TOLD_LATE_NANOS);
+    for (Entry line : lines.subList(0, end).reversed()) {
       if (line.time() < felt - NEAR_NANOS) {
         break;
       }
@@ -146,20 +146,6 @@ public record FaultStrike(
                 .filter(line -> line.time() <= felt))
         .findFirst()
         .orElse(null);
-  }
-
-  private static int firstAfter(List<Entry> lines, long nanos) {
-    int low = 0;
-    int high = lines.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (lines.get(middle).time() <= nanos) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
   }
 
   /** When the first of its nodes died of it; or when it was done to those that live on. */

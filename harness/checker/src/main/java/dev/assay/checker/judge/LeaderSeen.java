@@ -2,11 +2,10 @@ package dev.assay.checker.judge;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * A leadership that was seen for the first time.
@@ -16,20 +15,13 @@ import java.util.Set;
  * @param epoch its epoch or term, as text; empty if the system names none
  */
 public record LeaderSeen(long timeNanos, String node, String epoch) {
-  private record Leadership(String node, String epoch) {}
-
   static List<LeaderSeen> of(List<Entry> history) {
-    Set<Leadership> known = new HashSet<>();
-    List<LeaderSeen> leaders = new ArrayList<>();
+    Map<List<String>, LeaderSeen> first = new LinkedHashMap<>();
     for (Entry entry : Events.of(history, Events.LEADER).toList()) {
-      Map<?, ?> fields = Events.fields(entry);
-      Object named = fields.get("node");
-      String node = named == null ? entry.actor().toString() : named.toString();
-      Leadership leadership = new Leadership(node, Events.epoch(entry));
-      if (known.add(leadership)) {
-        leaders.add(new LeaderSeen(entry.time(), node, leadership.epoch));
-      }
+      String node = Objects.toString(Events.fields(entry).get("node"), entry.actor().toString());
+      String epoch = Events.epoch(entry);
+      first.putIfAbsent(List.of(node, epoch), new LeaderSeen(entry.time(), node, epoch));
     }
-    return List.copyOf(leaders);
+    return List.copyOf(first.values());
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.checker.kafka;
 
 import dev.assay.checker.Checker;
+import dev.assay.checker.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
@@ -8,12 +9,34 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Tally;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Guarantee {@code ordered-log}, in n log n time for n sent and polled messages. */
 public final class KafkaChecker implements Checker {
   static final String NAME = "ordered-log";
   private static final long PASSES = 5;
+
+  /** Jepsen's names, in the order in which they are reported. */
+  private static final List<String> ERRORS =
+      List.of(
+          "inconsistent-offsets",
+          "duplicate",
+          "phantom",
+          "G1a",
+          "lost-write",
+          "precommitted-read",
+          "int-nonmonotonic-poll",
+          "int-poll-skip",
+          "int-nonmonotonic-send",
+          "nonmonotonic-poll",
+          "poll-skip",
+          "nonmonotonic-send",
+          "unseen",
+          "G1c",
+          "G1c-realtime");
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
@@ -22,16 +45,30 @@ public final class KafkaChecker implements Checker {
 
   private static Guarantee decide(List<OperationRecord> operations, Limits limits) {
     LogHistory history = new LogHistory(Meter.start(limits, PASSES * operations.size(), "steps"));
-    LogFindings findings = new LogFindings();
-    Judging.within(
-            () -> {
-              history.read(operations);
-              new MessageRules(history, findings).check();
-              new OrderRules("poll", history, findings).check();
-              new OrderRules("send", history, findings).check();
-              new ReadCycles(history, findings).check();
-            })
-        .ifPresent(findings::undecided);
-    return findings.conclude(history.messages.stream().filter(each -> each.delivered).count());
+    Tally tally = new Tally(NAME, ERRORS.toArray(String[]::new));
+    Map<String, Long> allowed = new TreeMap<>();
+    try {
+      history.read(operations);
+      new MessageRules(history, tally).check();
+      new OrderRules("poll", history, tally, allowed).check();
+      new OrderRules("send", history, tally, allowed).check();
+      new ReadCycles(history, tally).check();
+    } catch (LimitReached e) {
+      tally.doubtIf(true, e.undecided());
+    }
+    long polled = history.messages.stream().filter(each -> each.delivered).count();
+    tally.doubtIf(
+        polled == 0, "No successful poll returned a message, so no violation could be detected.");
+    String valid =
+        "Every acknowledged message was polled (%d polled), with no anomaly%s."
+            .formatted(polled, allowed.isEmpty() ? "" : " but the allowed " + allowed.keySet());
+    Guarantee result = tally.conclude(Map.of("polled", polled, "allowed", allowed), valid);
+    List<String> found =
+        ERRORS.stream()
+            .filter(result.details()::containsKey)
+            .map(anomaly -> "%s (%s)".formatted(anomaly, result.details().get(anomaly)))
+            .toList();
+    return result.followedBy(
+        found.isEmpty() ? List.of() : List.of("Anomalies: " + String.join(", ", found) + "."));
   }
 }

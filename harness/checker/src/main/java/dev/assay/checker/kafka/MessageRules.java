@@ -3,12 +3,13 @@ package dev.assay.checker.kafka;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
 /** Checks that each message has one offset of its own, and is polled if and only if committed. */
-record MessageRules(LogHistory history, LogFindings findings) {
+record MessageRules(LogHistory history, Tally tally) {
   /** For a key, the highest offset that an ok transaction polled. */
   private record Reach(long offset, Transaction poller) {}
 
@@ -38,11 +39,11 @@ record MessageRules(LogHistory history, LogFindings findings) {
     for (long offset : message.offsets.keySet()) {
       Message other = history.log(message.key).getOrDefault(offset, message);
       if (!other.equals(message)) {
-        findings.error("inconsistent-offsets", () -> conflict(other, offset, message, offset));
+        tally.violation("inconsistent-offsets", () -> conflict(other, offset, message, offset));
       }
       long first = message.offsets.firstKey();
       if (offset != first) {
-        findings.error("duplicate", () -> conflict(message, first, message, offset));
+        tally.violation("duplicate", () -> conflict(message, first, message, offset));
       }
     }
   }
@@ -61,12 +62,12 @@ record MessageRules(LogHistory history, LogFindings findings) {
   private void checkRead(Transaction poller, Message message) {
     Transaction sender = message.sender;
     if (sender == null) {
-      findings.error("phantom", () -> badRead(poller, message, "no operation sent it"));
+      tally.violation("phantom", () -> badRead(poller, message, "no operation sent it"));
     } else if (sender.id == poller.id) {
       String flaw = "the same transaction sent it and had not committed";
-      findings.error("precommitted-read", () -> badRead(poller, message, flaw));
+      tally.violation("precommitted-read", () -> badRead(poller, message, flaw));
     } else if (poller.ok() && sender.outcome == EntryType.FAIL) {
-      findings.error("G1a", () -> badRead(poller, message, "its send failed"));
+      tally.violation("G1a", () -> badRead(poller, message, "its send failed"));
     }
   }
 
@@ -82,7 +83,8 @@ record MessageRules(LogHistory history, LogFindings findings) {
 
   private void checkUndelivered(Transaction sender, Message message, Map<String, Reach> reached) {
     if (history.hasBlindPolls) {
-      findings.undecided(
+      tally.doubtIf(
+          true,
           "No anomaly was found, but no recorded poll returned %s, and some polls"
                   .formatted(message)
               + " ended ok without a recorded result, so they may have returned it.");
@@ -93,13 +95,14 @@ record MessageRules(LogHistory history, LogFindings findings) {
       String proof =
           "has reached offset %d, and the message is at offset %d"
               .formatted(reach.offset, message.offsets.lastKey());
-      findings.error("lost-write", () -> missing(sender, message, reach.poller, proof));
+      tally.violation("lost-write", () -> missing(sender, message, reach.poller, proof));
     }
     Transaction last = history.lastPoll;
     if (last != null && sender.precedes(last)) {
-      findings.error("unseen", () -> missing(sender, message, last, "makes the test's last poll"));
+      tally.violation("unseen", () -> missing(sender, message, last, "makes the test's last poll"));
     } else if (sender.ok()) {
-      findings.undecided(
+      tally.doubtIf(
+          true,
           "No successful poll began after %s was sent. End with polls of every key."
               .formatted(message));
     }

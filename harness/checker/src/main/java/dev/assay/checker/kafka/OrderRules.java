@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -13,8 +14,9 @@ import java.util.Set;
  * Checks that each process polls, or sends, in the order of each log.
  *
  * @param f {@code poll} or {@code send}
+ * @param allowed counts the anomalies that are no violations
  */
-record OrderRules(String f, LogHistory history, LogFindings findings) {
+record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> allowed) {
   private static final Set<String> REASSIGNING = Set.of("assign", "subscribe", "crash");
 
   /** A message, and the transaction that polled or sent it. */
@@ -65,13 +67,14 @@ record OrderRules(String f, LogHistory history, LogFindings findings) {
     String anomaly = (internal ? "int-" : "") + (forward ? f + "-skip" : "nonmonotonic-" + f);
     // Concurrent producers interleave, and a consumer group moves the positions of its members.
     if (polls ? !internal && history.subscribes : forward) {
-      findings.allowed(anomaly);
+      allowed.merge(anomaly, 1L, Long::sum);
     } else if (polls && history.subscribes && !history.recordsRebalances) {
-      findings.undecided(
+      tally.doubtIf(
+          true,
           "A rebalance would explain the %s at %s, but the history has no rebalance steps."
               .formatted(anomaly, to.message));
     } else if (!(polls && internal && to.by.keys.contains(to.message.key))) {
-      findings.error(anomaly, () -> explain(from, to, expected));
+      tally.violation(anomaly, () -> explain(from, to, expected));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.assay.checker.kafka;
 
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import java.util.Objects;
  * cycle with real-time edges has a shortcut with only one, and it suffices to know the last
  * transaction to begin that each one depends on. One depth-first search computes that.
  */
-record ReadCycles(LogHistory history, LogFindings findings) {
+record ReadCycles(LogHistory history, Tally tally) {
   private static final int MOST_EDGES_SHOWN = 20;
 
   /** The search's state for one transaction. Edges are positions in its polled messages. */
@@ -47,7 +48,7 @@ record ReadCycles(LogHistory history, LogFindings findings) {
       }
       Transaction latest = visits[root.id].latest;
       if (root.precedes(latest)) {
-        findings.error("G1c-realtime", () -> explain(root, latest, visits));
+        tally.violation("G1c-realtime", () -> explain(root, latest, visits));
       }
     }
   }
@@ -65,7 +66,7 @@ record ReadCycles(LogHistory history, LogFindings findings) {
         return;
       }
       if (!visits[sender.id].finished()) {
-        findings.error("G1c", () -> explain(sender, sender, visits));
+        tally.violation("G1c", () -> explain(sender, sender, visits));
       } else if (visits[sender.id].latest.id > visit.latest.id) {
         visit.latest = visits[sender.id].latest;
         visit.edgeToLatest = visit.edge;

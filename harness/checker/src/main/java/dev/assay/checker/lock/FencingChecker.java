@@ -8,11 +8,10 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class FencingChecker implements Checker {
   }
 
   private Guarantee judge(List<Entry> history) {
-    Findings findings = new Findings(NAME, List.of(terms.staleHolder()));
+    Tally tally = new Tally(NAME, terms.staleHolder());
     long done = 0;
     boolean compared = false;
     for (Map.Entry<String, List<OperationRecord>> key :
@@ -73,18 +72,18 @@ public final class FencingChecker implements Checker {
           work,
           (before, later) -> {
             if (later.number() < before.number()) {
-              findings.note(terms.staleHolder(), () -> staleHolder(key.getKey(), before, later));
+              tally.violation(terms.staleHolder(), () -> staleHolder(key.getKey(), before, later));
             }
           });
       done += work.size();
       compared |= work.stream().mapToLong(Numbered::number).distinct().count() > 1;
     }
-    return findings.conclude(
+    tally.doubtIf(
+        !compared,
+        "No resource accepted work under a second %s, so there was nothing to compare."
+            .formatted(terms.number()));
+    return tally.conclude(
         Map.of("accepted", done),
-        Judging.doubt(
-            !compared,
-            "No resource accepted work under a second %s, so there was nothing to compare."
-                .formatted(terms.number())),
         "Of %d pieces of work none was accepted after work under a higher %s."
             .formatted(done, terms.number()));
   }
@@ -102,7 +101,7 @@ public final class FencingChecker implements Checker {
     return work;
   }
 
-  private Finding staleHolder(String key, Numbered before, Numbered later) {
+  private Story staleHolder(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String first = "under %s %d".formatted(terms.number(), before.number());
@@ -119,7 +118,6 @@ public final class FencingChecker implements Checker {
             "However, it is accepted, though the %s is lower: somebody else came after its holder.",
             terms.number())
         .known(early, "no %s below %d is accepted any more", terms.number(), before.number())
-        .broken(late, "%s %d must be refused", terms.number(), later.number())
-        .finding();
+        .broken(late, "%s %d must be refused", terms.number(), later.number());
   }
 }

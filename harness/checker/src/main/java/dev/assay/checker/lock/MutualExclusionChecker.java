@@ -10,11 +10,10 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -87,27 +87,23 @@ public final class MutualExclusionChecker implements Checker {
   private Guarantee judge(List<Entry> history) {
     List<OperationRecord> operations = terms.operations(history);
     Holds holds = new Holds(operations, terms);
-    Findings findings =
-        new Findings(terms.guarantee(), List.of(terms.twoHolders(), terms.numberOrder()));
+    Tally tally = new Tally(terms.guarantee(), terms.twoHolders(), terms.numberOrder());
     long acquired = 0;
     long certain = 0;
     boolean contended = false;
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       List<Hold> held = holds.of(key.getValue());
-      auditHolders(key.getKey(), held, findings);
-      auditTokens(key.getKey(), held, findings);
+      auditHolders(key.getKey(), held, tally);
+      auditTokens(key.getKey(), held, tally);
       acquired += held.size();
       certain += held.stream().filter(Hold::certain).count();
       contended |= held.size() > 1;
     }
-    boolean alive = certain > 0;
-    return findings.conclude(
+    tally.doubtIf(!contended, terms.once());
+    tally.doubtIf(
+        certain == 0, "Of no holder it is known that its session was alive after it was told so.");
+    return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
-        Judging.doubt(!contended, terms.once())
-            .or(() ->
-                Judging.doubt(
-                    !alive,
-                    "Of no holder it is known that its session was alive after it was told so.")),
         "Of %d holders none became one while another one surely was it.".formatted(acquired));
   }
 
@@ -115,13 +111,13 @@ public final class MutualExclusionChecker implements Checker {
    * If no two of those who surely hold do so at one moment, then at any moment at most one surely
    * holds, and it is the one that may hold longest of those that began before.
    */
-  private void auditHolders(String key, List<Hold> holds, Findings findings) {
+  private void auditHolders(String key, List<Hold> holds, Tally tally) {
     @Nullable Hold longest = null;
     for (Hold hold : holds) {
       if (longest != null && longest.until() > hold.from()) {
         Hold first = longest;
         if (first.from() < hold.earliestEnd()) {
-          findings.note(terms.twoHolders(), () -> twoHolders(key, first, hold));
+          tally.violation(terms.twoHolders(), () -> twoHolders(key, first, hold));
         }
       }
       if (hold.certain() && (longest == null || hold.until() > longest.until())) {
@@ -130,7 +126,7 @@ public final class MutualExclusionChecker implements Checker {
     }
   }
 
-  private void auditTokens(String key, List<Hold> holds, Findings findings) {
+  private void auditTokens(String key, List<Hold> holds, Tally tally) {
     List<Numbered> tokens = new ArrayList<>();
     holds.forEach(
         hold -> hold.token().ifPresent(token -> tokens.add(new Numbered(hold.acquire(), token))));
@@ -138,19 +134,19 @@ public final class MutualExclusionChecker implements Checker {
     for (Numbered token : tokens) {
       Numbered before = first.putIfAbsent(token.number(), token);
       if (before != null) {
-        findings.note(terms.numberOrder(), () -> numberOrder(key, before, token));
+        tally.violation(terms.numberOrder(), () -> numberOrder(key, before, token));
       }
     }
     Numbered.inRealTime(
         tokens,
         (before, later) -> {
           if (later.number() < before.number()) {
-            findings.note(terms.numberOrder(), () -> numberOrder(key, before, later));
+            tally.violation(terms.numberOrder(), () -> numberOrder(key, before, later));
           }
         });
   }
 
-  private Finding twoHolders(String key, Hold first, Hold second) {
+  private Story twoHolders(String key, Hold first, Hold second) {
     OperationRecord sign = first.signAfter(second.from());
     OperationRecord late = second.acquire();
     boolean within = first.from() < late.invoke().index();
@@ -177,8 +173,7 @@ public final class MutualExclusionChecker implements Checker {
         .known(first.acquire(), "%s", holder(first))
         .known(sign, "%s still", holder(first))
         .broken(late, "%s, and %s too", holder(first), who(second))
-        .known(other, "%s is alive too", who(second))
-        .finding();
+        .known(other, "%s is alive too", who(second));
   }
 
   /** "holder: process 3 (token 5)". */
@@ -218,7 +213,7 @@ public final class MutualExclusionChecker implements Checker {
             hold.acquire().session());
   }
 
-  private Finding numberOrder(String key, Numbered before, Numbered later) {
+  private Story numberOrder(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String number = terms.number();
@@ -237,8 +232,7 @@ public final class MutualExclusionChecker implements Checker {
             "However, %s %s, %s, with %s %d: it grows from holder to holder.",
             Words.who(late), terms.becomes(), Words.when(late), number, later.number())
         .known(early, "every later %s is above %d", number, before.number())
-        .broken(late, "%s %d is not above %d", number, later.number(), before.number())
-        .finding();
+        .broken(late, "%s %d is not above %d", number, later.number(), before.number());
   }
 
   /**
@@ -392,11 +386,7 @@ public final class MutualExclusionChecker implements Checker {
 
     /** The first operation that shows that the session was alive after an index below the last. */
     OperationRecord signAfter(long index) {
-      Map.Entry<Long, OperationRecord> sign = signsOfLife.higherEntry(index);
-      if (sign == null) {
-        throw new IllegalStateException("no sign of life after index " + index);
-      }
-      return sign.getValue();
+      return Objects.requireNonNull(signsOfLife.higherEntry(index), "no sign of life").getValue();
     }
   }
 }

@@ -141,7 +141,6 @@ final class NodeViews {
    */
   record NodeView(String path, boolean byVersions, Map<String, Long> seenWith)
       implements RegisterLike<NodeView.State, NodeView.Glimpse> {
-    private static final ZnodeModel TREE = new ZnodeModel();
     private static final long UNSAID = -1;
 
     /** What is there, if something is. */

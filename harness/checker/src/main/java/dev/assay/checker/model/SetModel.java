@@ -44,12 +44,18 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     };
   }
 
-  private static @Nullable Call add(OperationRecord operation) {
-    Object element = operation.invoke().value();
+  /** The element of an add. */
+  public static Object element(Entry add) {
+    Object element = add.value();
     if (element == null) {
-      throw HistoryException.at(operation.invoke(), "an add has no value");
+      throw HistoryException.at(add, "an add has no value");
     }
-    return operation.outcome() == EntryType.FAIL ? null : new Call.Add(element);
+    return element;
+  }
+
+  private static @Nullable Call add(OperationRecord operation) {
+    Call add = new Call.Add(element(operation.invoke()));
+    return operation.outcome() == EntryType.FAIL ? null : add;
   }
 
   private static @Nullable Call read(OperationRecord operation) {

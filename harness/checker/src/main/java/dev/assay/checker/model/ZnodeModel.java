@@ -63,7 +63,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     Map<?, ?> seen = answer != null && answer.value() != null ? fields(answer) : Map.of();
     String error = answer != null && answer.type() == EntryType.FAIL ? answer.error() : "";
     String f = invoke.f();
-    if (!known(f)) {
+    if (!reads(f) && !ZnodeTree.changes(f)) {
       throw HistoryException.at(invoke, "a tree of znodes does not know %s", f);
     }
     if (error == null
@@ -81,13 +81,6 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
         f.equals("children") ? children(seen) : List.of(),
         error,
         answer != null);
-  }
-
-  private static boolean known(String f) {
-    return switch (f) {
-      case "create", "set", "delete" -> true;
-      default -> reads(f);
-    };
   }
 
   /** Asked for millions of times: a switch is faster than a set. */

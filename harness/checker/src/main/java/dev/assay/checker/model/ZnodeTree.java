@@ -74,7 +74,7 @@ final class ZnodeTree implements Model.Walk<Call> {
     return BYTES_PER_NODE * nodes.size();
   }
 
-  private static boolean changes(String f) {
+  static boolean changes(String f) {
     return switch (f) {
       case "create", "set", "delete" -> true;
       default -> false;

@@ -28,18 +28,11 @@ import org.jspecify.annotations.Nullable;
  *   process 1   enqueue b
  *   process 2   drain -> b, a       out-of-order
  * </pre>
+ *
+ * @param name the guarantee, which {@code rest} checks too
  */
-public final class DrainOrderChecker implements Checker {
+public record DrainOrderChecker(String name, Checker rest) implements Checker {
   private static final String DRAIN = "drain";
-
-  private final String name;
-  private final Checker rest;
-
-  /** One that judges the same promise as {@code rest} does. */
-  public DrainOrderChecker(String name, Checker rest) {
-    this.name = name;
-    this.rest = rest;
-  }
 
   @Override
   public Checker withWitness() {

@@ -16,11 +16,10 @@ import dev.assay.checker.linear.UniqueQueue.Conflict;
 import dev.assay.checker.linear.UniqueQueue.Stay;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.QueueModel.Call;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -74,8 +73,9 @@ public final class QueueChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings =
-        new Findings(NAME, Arrays.stream(Anomaly.values()).map(QueueChecker::word).toList());
+    Tally tally =
+        new Tally(
+            NAME, Arrays.stream(Anomaly.values()).map(QueueChecker::word).toArray(String[]::new));
     long acknowledged = 0;
     long taken = 0;
     List<OperationRecord> operations = Operations.ofClients(history);
@@ -86,7 +86,7 @@ public final class QueueChecker implements Checker {
           own,
           QueueChecker::meaning,
           (anomaly, conflict) ->
-              findings.note(word(anomaly), () -> stories.tell(anomaly, conflict.get())));
+              tally.violation(word(anomaly), () -> stories.tell(anomaly, conflict.get())));
       for (OperationRecord operation : own) {
         if (operation.outcome() == EntryType.OK) {
           acknowledged += meaning(operation) instanceof Call.Enqueue ? 1 : 0;
@@ -94,10 +94,10 @@ public final class QueueChecker implements Checker {
         }
       }
     }
-    return findings.conclude(
+    tally.doubtIf(acknowledged == 0 || taken == 0, "No element was put in and taken.");
+    tally.doubt(NodesAsked.gap(history, operations, "dequeue"));
+    return tally.conclude(
         Map.of("acknowledged", acknowledged, "taken", taken),
-        Judging.doubt(acknowledged == 0 || taken == 0, "No element was put in and taken.")
-            .or(() -> NodesAsked.gap(history, operations, "dequeue")),
         "%d elements were put in, and %d taken, each once and in order."
             .formatted(acknowledged, taken));
   }
@@ -151,7 +151,7 @@ public final class QueueChecker implements Checker {
    * @param of the queue, as it stands behind an element
    */
   private record Stories(String of, Map<Object, OperationRecord> enqueues) {
-    Finding tell(Anomaly anomaly, Conflict conflict) {
+    Story tell(Anomaly anomaly, Conflict conflict) {
       Stay first = conflict.elements().getFirst();
       OperationRecord dequeue = conflict.dequeue();
       return switch (anomaly) {
@@ -186,27 +186,25 @@ public final class QueueChecker implements Checker {
           .formatted(Words.who(put), name(stay), of, Words.when(put), end);
     }
 
-    private Finding phantom(Stay item, OperationRecord take) {
+    private Story phantom(Stay item, OperationRecord take) {
       return Story.of("the element %s%s was taken, and nobody had put it in", name(item), of)
           .then("Let %s.", enqueued(item))
           .then("However, %s is given it.", take)
           .showing(put(item))
-          .broken(take, "%s cannot be in the queue", name(item))
-          .finding();
+          .broken(take, "%s cannot be in the queue", name(item));
     }
 
-    private Finding duplicated(Stay item, OperationRecord again) {
+    private Story duplicated(Stay item, OperationRecord again) {
       return Story.of("the element %s%s was taken twice", name(item), of)
           .then("Let %s.", enqueued(item))
           .then("Then let %s be given it.", item.take())
           .then("However, %s is given it too.", again)
           .known(put(item), "%s is in the queue, once", name(item))
           .known(item.take(), "%s is out of the queue", name(item))
-          .broken(again, "%s was taken out before", name(item))
-          .finding();
+          .broken(again, "%s was taken out before", name(item));
     }
 
-    private Finding outOfOrder(Stay item, Stay overtook, OperationRecord early) {
+    private Story outOfOrder(Stay item, Stay overtook, OperationRecord early) {
       OperationRecord late = item.take();
       return Story.of(
               "the element %s%s was taken before %s, which had been put in earlier",
@@ -219,11 +217,10 @@ public final class QueueChecker implements Checker {
           .known(put(item), "%s is in the queue", name(item))
           .known(put(overtook), "%s is behind %s", name(overtook), name(item))
           .broken(early, "%s must come out before %s", name(item), name(overtook))
-          .known(late, "%s comes out too late", name(item))
-          .finding();
+          .known(late, "%s comes out too late", name(item));
     }
 
-    private Finding missed(OperationRecord empty, List<Stay> there) {
+    private Story missed(OperationRecord empty, List<Stay> there) {
       Story story =
           Story.of(
               "the queue%s was found empty by %s, though something was there all the time",
@@ -237,11 +234,10 @@ public final class QueueChecker implements Checker {
       }
       return story
           .then("However, %s finds nothing in between.", empty)
-          .broken(empty, "something must be in the queue")
-          .finding();
+          .broken(empty, "something must be in the queue");
     }
 
-    private Finding lost(Stay item, OperationRecord empty, int others) {
+    private Story lost(Stay item, OperationRecord empty, int others) {
       return Story.of("the element %s%s was acknowledged and is lost", name(item), of)
           .then("Let %s.", enqueued(item))
           .thenIf(others == 0, "Nobody is given it.")
@@ -252,8 +248,7 @@ public final class QueueChecker implements Checker {
               others)
           .then("However, %s, which begins after that, finds nothing.", empty)
           .known(put(item), "%s is in the queue until it is taken", name(item))
-          .broken(empty, "%s must be in the queue", name(item))
-          .finding();
+          .broken(empty, "%s must be in the queue", name(item));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.recorded.UnknownBeginning.FirstValue;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The checks of models for histories of any recorder. */
 public final class RecordedChecks {
@@ -28,30 +29,20 @@ public final class RecordedChecks {
 
   private static Checker beginningAnywhere(
       String model, ModelSettings settings, Meaning meaning, Checker usual) {
+    BiFunction<FirstValue.Reader, String, Checker> doubtful =
+        (reader, nothing) ->
+            new UnknownBeginning(
+                usual,
+                value -> ModelCheckers.of(model, settings.beginningWith(value)).orElseThrow(),
+                reader,
+                nothing,
+                meaning == Meaning.ASSAY);
     return switch (model) {
-      case "register", "cas-register" ->
-          doubtful(model, settings, meaning, usual, FirstValue::ofRegister, "null");
-      case "rw-register" ->
-          doubtful(model, settings, meaning, usual, FirstValue::ofTransactions, "{}");
-      case "multi-register" ->
-          doubtful(model, settings, meaning, usual, FirstValue::ofRegisters, "{}");
-      case "counter" -> doubtful(model, settings, meaning, usual, FirstValue::ofCounter, "0");
+      case "register", "cas-register" -> doubtful.apply(FirstValue::ofRegister, "null");
+      case "rw-register" -> doubtful.apply(FirstValue::ofTransactions, "{}");
+      case "multi-register" -> doubtful.apply(FirstValue::ofRegisters, "{}");
+      case "counter" -> doubtful.apply(FirstValue::ofCounter, "0");
       default -> usual;
     };
-  }
-
-  private static Checker doubtful(
-      String model,
-      ModelSettings settings,
-      Meaning meaning,
-      Checker usual,
-      FirstValue.Reader reader,
-      String nothing) {
-    return new UnknownBeginning(
-        usual,
-        value -> ModelCheckers.of(model, settings.beginningWith(value)).orElseThrow(),
-        reader,
-        nothing,
-        meaning == Meaning.ASSAY);
   }
 }

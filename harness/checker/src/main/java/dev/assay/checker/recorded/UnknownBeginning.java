@@ -29,36 +29,20 @@ import org.jspecify.annotations.Nullable;
  * Judges objects of which the history does not say what they held at first. Where a value is read
  * that nothing had written, before any write was over, it may have been there: if that explains
  * all, the verdict depends on it, and is "unknown". What has no order even so is a violation.
+ *
+ * @param usual checks an object with the default initial value
+ * @param beginning checks one with this initial value
+ * @param reader infers the initial value
+ * @param nothing the default, as {@code --initial} takes it
+ * @param strict whether the default is known to be true: then the violation only names the option
  */
-public final class UnknownBeginning implements Checker {
-  private final Checker usual;
-  private final Function<Object, Checker> beginning;
-  private final FirstValue.Reader reader;
-  private final String nothing;
-  private final boolean strict;
-
-  /**
-   * Of one kind of object.
-   *
-   * @param usual judges it as it begins by default
-   * @param beginning judges one that begins with this value
-   * @param reader sees what it held at first
-   * @param nothing the default, as {@code --initial} takes it
-   * @param strict whether the default is known to be true: then the violation only names the option
-   */
-  public UnknownBeginning(
-      Checker usual,
-      Function<Object, Checker> beginning,
-      FirstValue.Reader reader,
-      String nothing,
-      boolean strict) {
-    this.usual = usual;
-    this.beginning = beginning;
-    this.reader = reader;
-    this.nothing = nothing;
-    this.strict = strict;
-  }
-
+public record UnknownBeginning(
+    Checker usual,
+    Function<Object, Checker> beginning,
+    FirstValue.Reader reader,
+    String nothing,
+    boolean strict)
+    implements Checker {
   @Override
   public Checker withWitness() {
     return new UnknownBeginning(
@@ -119,18 +103,7 @@ public final class UnknownBeginning implements Checker {
               + " had written. If that was the initial value, pass %s; if not, --initial %s."
                   .formatted(option, nothing));
     }
-    List<String> story = new ArrayList<>(invalid.story());
-    story.add("If that was the initial value, pass %s.".formatted(option));
-    return new Guarantee(
-        invalid.name(),
-        invalid.verdict(),
-        invalid.anomaly(),
-        invalid.reason(),
-        story,
-        invalid.evidence(),
-        invalid.details(),
-        invalid.graph(),
-        invalid.known());
+    return invalid.followedBy(List.of("If that was the initial value, pass %s.".formatted(option)));
   }
 
   private static List<Entry> entries(List<OperationRecord> operations) {

@@ -12,11 +12,10 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,8 +78,8 @@ public final class ReplicaChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings = new Findings(NAME, List.of(DIVERGED, MISSING));
-    Comparison comparison = new Comparison(findings);
+    Tally tally = new Tally(NAME, DIVERGED, MISSING);
+    Comparison comparison = new Comparison(tally);
     Deletions deletions = new Deletions();
     Map<OperationRecord, List<ShownNode>> inspections = new LinkedHashMap<>();
     List<OperationRecord> operations = Operations.ofClients(history);
@@ -89,9 +88,8 @@ public final class ReplicaChecker implements Checker {
       switch (operation.invoke().f()) {
         case "change" -> deletions.add(operation);
         case "look" -> {
-          ShownNode shown = ok ? ShownNode.ofLook(operation) : null;
-          if (shown != null) {
-            comparison.look(shown);
+          if (ok) {
+            ShownNode.ofLook(operation).ifPresent(comparison::look);
           }
         }
         case "inspect" -> {
@@ -107,27 +105,22 @@ public final class ReplicaChecker implements Checker {
       }
     }
     comparison.compareInRealTime();
-    auditInspections(inspections, deletions, findings);
-    return findings.conclude(
+    auditInspections(inspections, deletions, tally);
+    Set<String> nodes = NodesAsked.nodes(history, operations);
+    nodes.removeAll(NodesAsked.nodes(List.of(), inspections.keySet()));
+    tally.doubtIf(inspections.isEmpty(), "No server was inspected.");
+    tally.doubtIf(
+        !nodes.isEmpty(), "Not inspected were the servers %s.".formatted(String.join(", ", nodes)));
+    tally.doubtIf(comparison.repeats == 0, "No node was shown twice.");
+    return tally.conclude(
         Map.of("inspections", (long) inspections.size(), "shownAgain", comparison.repeats),
-        uninspected(NodesAsked.nodes(history, operations), inspections.keySet())
-            .or(() -> Judging.doubt(comparison.repeats == 0, "No node was shown twice.")),
         "All that was shown of each node agrees, in %d inspections and all looks."
             .formatted(inspections.size()));
   }
 
-  private static Optional<String> uninspected(Set<String> nodes, Set<OperationRecord> inspections) {
-    nodes.removeAll(NodesAsked.nodes(List.of(), inspections));
-    return Judging.doubt(inspections.isEmpty(), "No server was inspected.")
-        .or(() ->
-            Judging.doubt(
-                !nodes.isEmpty(),
-                "Not inspected were the servers %s.".formatted(String.join(", ", nodes))));
-  }
-
   /** Goes through the inspections as they began, with all nodes known to be there by then. */
   private static void auditInspections(
-      Map<OperationRecord, List<ShownNode>> inspections, Deletions deletions, Findings findings) {
+      Map<OperationRecord, List<ShownNode>> inspections, Deletions deletions, Tally tally) {
     List<OperationRecord> byReturn = new ArrayList<>(inspections.keySet());
     byReturn.sort(Comparator.comparingLong(OperationRecord::returnIndex));
     Queue<OperationRecord> waiting = new ArrayDeque<>(byReturn);
@@ -142,7 +135,7 @@ public final class ReplicaChecker implements Checker {
         }
         earlier = waiting.peek();
       }
-      expect(known, inspection.getValue(), inspection.getKey(), deletions, findings);
+      expect(known, inspection.getValue(), inspection.getKey(), deletions, tally);
     }
   }
 
@@ -155,7 +148,7 @@ public final class ReplicaChecker implements Checker {
       List<ShownNode> shown,
       OperationRecord inspection,
       Deletions deletions,
-      Findings findings) {
+      Tally tally) {
     Set<ShownNode.Life> there = new HashSet<>();
     shown.forEach(each -> there.add(each.life()));
     Iterator<ShownNode> expected = known.values().iterator();
@@ -165,7 +158,7 @@ public final class ReplicaChecker implements Checker {
         long from = before.by().invoke().index();
         boolean excused = deletions.possible(before.path(), from, inspection.returnIndex());
         if (!excused) {
-          findings.note(MISSING, () -> missing(before, inspection));
+          tally.violation(MISSING, () -> missing(before, inspection));
         }
         // Told once. What excuses this one from its beginning on excuses all that begin later.
         if (!excused || deletions.possible(before.path(), from, inspection.invoke().index())) {
@@ -175,7 +168,7 @@ public final class ReplicaChecker implements Checker {
     }
   }
 
-  private static Finding missing(ShownNode before, OperationRecord inspection) {
+  private static Story missing(ShownNode before, OperationRecord inspection) {
     long created = before.number("czxid");
     return Story.of(
             "%s, created at position %d, is not shown by %s", before.path(), created, inspection)
@@ -185,8 +178,7 @@ public final class ReplicaChecker implements Checker {
         .then("Then nobody deletes it.")
         .then("However, %s, which began later, does not show it.", inspection)
         .known(before.by(), "%s is there, and stays", before.path())
-        .broken(inspection, "%s must be shown, and is not", before.path())
-        .finding();
+        .broken(inspection, "%s must be shown, and is not", before.path());
   }
 
   /** When nodes may have been deleted. */
@@ -256,15 +248,15 @@ public final class ReplicaChecker implements Checker {
 
     private record Identity(Rule rule, String path, List<Long> positions) {}
 
-    private final Findings findings;
+    private final Tally tally;
     private final Map<Identity, ShownNode> first = new HashMap<>();
     private final Map<ShownNode.Life, List<ShownNode>> inspected = new LinkedHashMap<>();
 
     /** How often a node was shown that had been shown before. */
     long repeats;
 
-    Comparison(Findings findings) {
-      this.findings = findings;
+    Comparison(Tally tally) {
+      this.tally = tally;
     }
 
     void look(ShownNode shown) {
@@ -288,7 +280,7 @@ public final class ReplicaChecker implements Checker {
     private void compare(Rule rule, ShownNode before, ShownNode shown) {
       for (String field : rule.equal) {
         if (!value(before, field).equals(value(shown, field))) {
-          findings.note(ReplicaChecker.DIVERGED, () -> diverged(rule, field, before, shown));
+          tally.violation(DIVERGED, () -> diverged(rule, field, before, shown));
           return;
         }
       }
@@ -310,15 +302,14 @@ public final class ReplicaChecker implements Checker {
               positions,
               (before, later) -> {
                 if (later.number() < before.number()) {
-                  findings.note(
-                      ReplicaChecker.DIVERGED, () -> older(path, position, before, later));
+                  tally.violation(DIVERGED, () -> older(path, position, before, later));
                 }
               });
         }
       }
     }
 
-    private static Finding diverged(Rule rule, String field, ShownNode before, ShownNode shown) {
+    private static Story diverged(Rule rule, String field, ShownNode before, ShownNode shown) {
       String position = rule.positions.getFirst();
       String state = rule.words + POSITION + before.number(position);
       String one = EntryJson.valueText(value(before, field));
@@ -331,11 +322,10 @@ public final class ReplicaChecker implements Checker {
               "However, %s, shows it, %s too, with %s %s: one position stands for one state.",
               shown.by(), rule.words + POSITION + shown.number(position), field, other)
           .known(before.by(), "%s is %s there", field, one)
-          .broken(shown.by(), "%s is %s, not %s", field, other, one)
-          .finding();
+          .broken(shown.by(), "%s is %s, not %s", field, other, one);
     }
 
-    private static Finding older(String path, String position, Numbered before, Numbered later) {
+    private static Story older(String path, String position, Numbered before, Numbered later) {
       long first = before.number();
       return Story.of(
               "an inspection shows %s with %s %d after another one showed %d",
@@ -345,8 +335,7 @@ public final class ReplicaChecker implements Checker {
               "However, %s, which began later, shows it with %d: an older state.",
               later.operation(), later.number())
           .known(before.operation(), "%s is %d or more", position, first)
-          .broken(later.operation(), "%s is %d again", position, later.number())
-          .finding();
+          .broken(later.operation(), "%s is %d again", position, later.number());
     }
   }
 
@@ -359,11 +348,11 @@ public final class ReplicaChecker implements Checker {
     /** One life of a node: it may be deleted, and created again under the same path. */
     record Life(String path, long czxid) {}
 
-    /** What a look shows; null when there was no such node. */
-    static @Nullable ShownNode ofLook(OperationRecord look) {
+    /** What a look shows; empty if there was no such node. */
+    static Optional<ShownNode> ofLook(OperationRecord look) {
       Entry completion = Values.completion(look);
       ShownNode shown = of(completion, Values.map(completion), look);
-      return shown.fields.containsKey("czxid") ? shown : null;
+      return shown.fields.containsKey("czxid") ? Optional.of(shown) : Optional.empty();
     }
 
     /** What an inspection shows. */

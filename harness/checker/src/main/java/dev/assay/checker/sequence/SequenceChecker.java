@@ -9,11 +9,10 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,17 +56,17 @@ public final class SequenceChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    Findings findings = new Findings(NAME, List.of(DUPLICATED, OUT_OF_ORDER));
+    Tally tally = new Tally(NAME, DUPLICATED, OUT_OF_ORDER);
     long names = 0;
     for (Map.Entry<String, List<OperationRecord>> key :
         Operations.byKey(Operations.ofClients(history)).entrySet()) {
       Sequence sequence = Sequence.of(key.getKey(), key.getValue());
-      sequence.audit(findings);
+      sequence.audit(tally);
       names += sequence.given.size();
     }
-    return findings.conclude(
+    tally.doubtIf(names == 0, "No next was acknowledged, so there is nothing to compare.");
+    return tally.conclude(
         Map.of("names", names),
-        Judging.doubt(names == 0, "No next was acknowledged, so there is nothing to compare."),
         "All %d numbers were given once, and grow along real time.".formatted(names));
   }
 
@@ -102,24 +101,24 @@ public final class SequenceChecker implements Checker {
       return new Sequence(key, given, drops);
     }
 
-    void audit(Findings findings) {
+    void audit(Tally tally) {
       Map<Long, Numbered> first = new HashMap<>();
       for (Numbered next : given) {
         Numbered before = first.putIfAbsent(next.number(), next);
         if (before != null) {
-          findings.note(DUPLICATED, () -> duplicated(before, next));
+          tally.violation(DUPLICATED, () -> duplicated(before, next));
         }
       }
       Numbered.inRealTime(
           given,
           (before, next) -> {
             if (next.number() < before.number()) {
-              findings.note(OUT_OF_ORDER, () -> outOfOrder(before, next));
+              tally.violation(OUT_OF_ORDER, () -> outOfOrder(before, next));
             }
           });
     }
 
-    private Finding duplicated(Numbered before, Numbered again) {
+    private Story duplicated(Numbered before, Numbered again) {
       OperationRecord first = before.operation();
       OperationRecord second = again.operation();
       long number = before.number();
@@ -142,11 +141,10 @@ public final class SequenceChecker implements Checker {
       }
       return story
           .then("However, %s: a number is given once.", given(again, "is"))
-          .broken(second, "%d was given before", number)
-          .finding();
+          .broken(second, "%d was given before", number);
     }
 
-    private Finding outOfOrder(Numbered before, Numbered next) {
+    private Story outOfOrder(Numbered before, Numbered next) {
       OperationRecord late = next.operation();
       return Story.of(
               "the number %d%s was given after %d had been",
@@ -157,8 +155,7 @@ public final class SequenceChecker implements Checker {
               Words.who(late), Words.begin(late))
           .then("However, it is given %d, which is smaller.", next.number())
           .known(before.operation(), "every later number is above %d", before.number())
-          .broken(late, "%d is below %d", next.number(), before.number())
-          .finding();
+          .broken(late, "%d is below %d", next.number(), before.number());
     }
 
     private String given(Numbered next, String verb) {

@@ -5,7 +5,6 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.session.SessionOrderChecker.SessionTrack.Known;
 import dev.assay.checker.session.SessionOrderChecker.Step;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ final class SessionFindings {
 
   private SessionFindings() {}
 
-  static Finding diverged(Step one, Step other) {
+  static Story diverged(Step one, Step other) {
     return Story.of(
             "version %d of key %s is %s for one and %s for another",
             one.version(), one.key(), text(one), text(other))
@@ -27,11 +26,11 @@ final class SessionFindings {
         .then("Then let %s.", did(other))
         .then("However, a version of a key has one value: there are two truths.")
         .known(one.operation(), "%sversion %d is %s", which(one), one.version(), text(one))
-        .broken(other.operation(), "%sversion %d is %s", which(other), other.version(), text(other))
-        .finding();
+        .broken(
+            other.operation(), "%sversion %d is %s", which(other), other.version(), text(other));
   }
 
-  static Finding repeated(Step one, Step other, @Nullable Step write) {
+  static Story repeated(Step one, Step other, @Nullable Step write) {
     return Story.of(
             "%s was written to key %s once, and is there as version %d and as version %d",
             text(one), one.key(), one.version(), other.version())
@@ -40,15 +39,14 @@ final class SessionFindings {
         .then("However, the value was written once: the write took effect twice.")
         .known(one.operation(), "%s%s is there as %s", which(one), text(one), version(one))
         .broken(other.operation(), "%s%s again, as %s", which(other), text(other), version(other))
-        .showing(write == null ? null : write.operation())
-        .finding();
+        .showing(write == null ? null : write.operation());
   }
 
   private static String version(Step step) {
     return "version " + step.version();
   }
 
-  static Finding reordered(Known earlier, Known later) {
+  static Story reordered(Known earlier, Known later) {
     Step first = earlier.write();
     Step second = later.write();
     return Story.of(
@@ -67,11 +65,10 @@ final class SessionFindings {
             which(second),
             later.version(),
             earlier.version())
-        .showing(earlier.sighting().operation(), later.sighting().operation())
-        .finding();
+        .showing(earlier.sighting().operation(), later.sighting().operation());
   }
 
-  static Finding readAhead(Step read, Step write) {
+  static Story readAhead(Step read, Step write) {
     return Story.of(
             "a read of key %s shows %s, which its session submitted only later",
             read.key(), text(read))
@@ -79,11 +76,10 @@ final class SessionFindings {
         .then("Then let %s.", did(write))
         .then("However, the read already shows what was written behind it.")
         .broken(read.operation(), "%s%s is not yet written", which(read), text(read))
-        .known(write.operation(), "%s%s is written", which(write), text(write))
-        .finding();
+        .known(write.operation(), "%s%s is written", which(write), text(write));
   }
 
-  static Finding wentBack(Step newer, Step older) {
+  static Story wentBack(Step newer, Step older) {
     return Story.of(
             "session %s saw version %d of key %s, and then %s",
             session(older), newer.version(), newer.key(), state(older))
@@ -91,11 +87,10 @@ final class SessionFindings {
         .then("Then let %s.", did(older))
         .then("However, that is older than what the session had seen: it went back in time.")
         .known(newer.operation(), FROM_HERE, which(newer), newer.version())
-        .broken(older.operation(), "%sshows %s", which(older), state(older))
-        .finding();
+        .broken(older.operation(), "%sshows %s", which(older), state(older));
   }
 
-  static Finding tookEffectInThePast(Step read, Known late) {
+  static Story tookEffectInThePast(Step read, Known late) {
     Step write = late.write();
     return Story.of(
             "session %s saw version %d of key %s, and what it wrote then became version %d",
@@ -106,11 +101,10 @@ final class SessionFindings {
         .then("However, the write became older than what the session had seen before it.")
         .known(read.operation(), "%swrites get a version above %d", which(read), read.version())
         .broken(write.operation(), "%sis version %d", which(write), late.version())
-        .showing(late.sighting().operation())
-        .finding();
+        .showing(late.sighting().operation());
   }
 
-  static Finding lostOwnWrite(Known known, Step read) {
+  static Story lostOwnWrite(Known known, Step read) {
     Step write = known.write();
     return Story.of(
             "session %s wrote %s to key %s, acknowledged as version %d, and then read %s",
@@ -119,11 +113,10 @@ final class SessionFindings {
         .then("Then let %s.", did(read))
         .then("However, that is older than the session's own write: the read missed it.")
         .known(write.operation(), FROM_HERE, which(write), known.version())
-        .broken(read.operation(), "%sshows %s", which(read), state(read))
-        .finding();
+        .broken(read.operation(), "%sshows %s", which(read), state(read));
   }
 
-  static Finding phantom(Step read, @Nullable Step write) {
+  static Story phantom(Step read, @Nullable Step write) {
     String why =
         write == null
             ? "nobody wrote it"
@@ -135,8 +128,7 @@ final class SessionFindings {
         .thenIf(write != null, "Then let %s.", write == null ? "" : did(write))
         .then("However, the value cannot be there: %s.", why)
         .showing(write == null ? null : write.operation())
-        .broken(read.operation(), "%s%s cannot be there", which(read), text(read))
-        .finding();
+        .broken(read.operation(), "%s%s cannot be there", which(read), text(read));
   }
 
   /** Which of the requests of its operation it is. */

@@ -9,18 +9,16 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,10 +42,9 @@ public final class SessionOrderChecker implements Checker {
   private static final class Walk {
     private final List<OperationRecord> operations;
     private final Meter meter;
-    private final Findings findings =
-        new Findings(
-            NAME,
-            List.of("diverged", "repeated", "reordered", "went-back", "lost-own-write", "phantom"));
+    private final Tally tally =
+        new Tally(
+            NAME, "diverged", "repeated", "reordered", "went-back", "lost-own-write", "phantom");
     private final Map<String, KeyLedger> keys = new HashMap<>();
     private final List<Step> steps = new ArrayList<>();
     private final Set<String> sessions = new HashSet<>();
@@ -65,20 +62,28 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private Guarantee judge() {
-      Optional<String> undecided =
-          Judging.within(() -> {
-            operations.forEach(this::collect);
-            steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
-            steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, findings));
-            steps.forEach(this::follow);
-          });
-      return findings.conclude(
-          details(),
-          undecided.or(() ->
-              Judging.doubt(
-                  compared == 0,
-                  "No session had two requests on one key answered, so there was no order to"
-                      + " look at (%d bursts were answered).".formatted(bursts))),
+      tally.within(() -> {
+        operations.forEach(this::collect);
+        steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
+        steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, tally));
+        steps.forEach(this::follow);
+      });
+      tally.doubtIf(
+          compared == 0,
+          "No session had two requests on one key answered, so there was no order to"
+              + " look at (%d bursts were answered).".formatted(bursts));
+      tally.add("bursts", bursts);
+      tally.add("sessions", sessions.size());
+      tally.add("keys", keys.size());
+      tally.add("moves", moves);
+      tally.add("compared", compared);
+      tally.add("reads", steps.stream().filter(step -> !step.write() && step.ok()).count());
+      tally.add("writes", steps.stream().filter(step -> step.write() && step.ok()).count());
+      tally.add(
+          "indeterminateWrites",
+          steps.stream().filter(step -> step.write() && step.outcome() == EntryType.INFO).count());
+      return tally.conclude(
+          Map.of(),
           "The requests of each of the %d sessions took effect in its order (%d were compared)."
               .formatted(sessions.size(), compared));
     }
@@ -104,7 +109,7 @@ public final class SessionOrderChecker implements Checker {
     private void follow(Step step) {
       KeyLedger key = ledger(step);
       if (!step.write() && step.sighting()) {
-        key.looksForPhantom(step, findings);
+        key.looksForPhantom(step, tally);
       }
       String session = Bursts.session(step.operation());
       if (session == null) {
@@ -115,26 +120,11 @@ public final class SessionOrderChecker implements Checker {
           tracks.computeIfAbsent(new Place(session, step.key()), _ -> new SessionTrack());
       boolean comparable = false;
       if (step.write()) {
-        comparable = track.write(step, key, findings);
+        comparable = track.write(step, key, tally);
       } else if (step.ok()) {
-        comparable = track.read(step, key, findings);
+        comparable = track.read(step, key, tally);
       }
       compared += comparable ? 1 : 0;
-    }
-
-    private Map<String, Object> details() {
-      Map<String, Object> details = new TreeMap<>();
-      details.put("bursts", bursts);
-      details.put("sessions", (long) sessions.size());
-      details.put("keys", (long) keys.size());
-      details.put("moves", moves);
-      details.put("compared", compared);
-      details.put("reads", steps.stream().filter(step -> !step.write() && step.ok()).count());
-      details.put("writes", steps.stream().filter(step -> step.write() && step.ok()).count());
-      details.put(
-          "indeterminateWrites",
-          steps.stream().filter(step -> step.write() && step.outcome() == EntryType.INFO).count());
-      return details;
     }
   }
 
@@ -170,17 +160,17 @@ public final class SessionOrderChecker implements Checker {
     }
 
     /** Told of all sightings once all writes are known. */
-    void saw(Step sighting, Findings findings) {
+    void saw(Step sighting, Tally tally) {
       Step sameVersion = versions.putIfAbsent(sighting.version(), sighting);
       if (sameVersion != null && !sameVersion.value().equals(sighting.value())) {
-        findings.note("diverged", () -> SessionFindings.diverged(sameVersion, sighting));
+        tally.violation("diverged", () -> SessionFindings.diverged(sameVersion, sighting));
       }
       Step sameValue = seen.putIfAbsent(sighting.value(), sighting);
       Writing writing = writings.get(sighting.value());
       if (sameValue != null
           && sameValue.version() != sighting.version()
           && (writing == null || !writing.several())) {
-        findings.note(
+        tally.violation(
             "repeated",
             () ->
                 SessionFindings.repeated(
@@ -192,15 +182,15 @@ public final class SessionOrderChecker implements Checker {
      * Whether a read shows what cannot be there. What it finds as version 0 may have been put there
      * before the history began.
      */
-    void looksForPhantom(Step read, Findings findings) {
+    void looksForPhantom(Step read, Tally tally) {
       Writing writing = writings.get(read.value());
       if (writing == null) {
         if (read.version() > 0) {
-          findings.note("phantom", () -> SessionFindings.phantom(read, null));
+          tally.violation("phantom", () -> SessionFindings.phantom(read, null));
         }
       } else if (writing.failed()
           || writing.first().operation().invoke().index() > read.operation().returnIndex()) {
-        findings.note("phantom", () -> SessionFindings.phantom(read, writing.first()));
+        tally.violation("phantom", () -> SessionFindings.phantom(read, writing.first()));
       }
     }
 
@@ -241,20 +231,20 @@ public final class SessionOrderChecker implements Checker {
     }
 
     /** The next read that was answered; true if there was something to compare it with. */
-    boolean read(Step read, KeyLedger key, Findings findings) {
+    boolean read(Step read, KeyLedger key, Tally tally) {
       if (read.version() == Step.UNKNOWN) {
         return false;
       }
       Step older = newestRead;
       Known own = newestAcknowledged;
       if (own != null && read.version() < own.version()) {
-        findings.note("lost-own-write", () -> SessionFindings.lostOwnWrite(own, read));
+        tally.violation("lost-own-write", () -> SessionFindings.lostOwnWrite(own, read));
       } else if (older != null && read.version() < older.version()) {
-        findings.note("went-back", () -> SessionFindings.wentBack(older, read));
+        tally.violation("went-back", () -> SessionFindings.wentBack(older, read));
       }
       Step writer = read.sighting() ? key.writer(read) : null;
       if (writer != null && read.before(writer) && sameSession(read, writer)) {
-        findings.note("reordered", () -> SessionFindings.readAhead(read, writer));
+        tally.violation("reordered", () -> SessionFindings.readAhead(read, writer));
       }
       if (older == null || read.version() > older.version()) {
         newestRead = read;
@@ -268,7 +258,7 @@ public final class SessionOrderChecker implements Checker {
     }
 
     /** The next write, whatever became of it; true if there was something to compare it with. */
-    boolean write(Step write, KeyLedger key, Findings findings) {
+    boolean write(Step write, KeyLedger key, Tally tally) {
       Step sighting = key.sighting(write);
       if (sighting == null) {
         return false;
@@ -277,9 +267,9 @@ public final class SessionOrderChecker implements Checker {
       Known before = newestWrite;
       Step read = newestRead;
       if (before != null && known.version() < before.version()) {
-        findings.note("reordered", () -> SessionFindings.reordered(before, known));
+        tally.violation("reordered", () -> SessionFindings.reordered(before, known));
       } else if (read != null && known.version() < read.version()) {
-        findings.note("went-back", () -> SessionFindings.tookEffectInThePast(read, known));
+        tally.violation("went-back", () -> SessionFindings.tookEffectInThePast(read, known));
       }
       if (before == null || known.version() > before.version()) {
         newestWrite = known;

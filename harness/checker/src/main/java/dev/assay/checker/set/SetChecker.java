@@ -15,6 +15,7 @@ import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -60,15 +61,26 @@ public final class SetChecker implements Checker {
     }
     long reads = ledgers.values().stream().mapToLong(ElementLedger::reads).sum();
     Meter meter = Meter.start(limits, reads, "reads");
-    SetFindings findings = new SetFindings();
+    Tally tally =
+        new Tally(
+            NAME,
+            List.of("lost", "resurrected", "phantom", "duplicated", "stale"),
+            "acknowledged reads");
+    List<String> gaps = new ArrayList<>();
     try {
       for (Map.Entry<String, ElementLedger> ledger : ledgers.entrySet()) {
-        ledger.getValue().audit(ledger.getKey(), nodes, findings, meter);
+        gaps.addAll(Judging.unread(nodes, ledger.getValue().audit(ledger.getKey(), tally, meter)));
       }
     } catch (LimitReached e) {
-      findings.gap("not all reads were compared: " + e.getMessage());
+      gaps.add("not all reads were compared: " + e.getMessage());
     }
-    return findings.conclude(!NodesAsked.followLeader(history));
+    tally.doubt(Judging.missing(gaps));
+    return tally.conclude(
+        Map.of(),
+        "All %d acknowledged elements are in the final reads%s."
+            .formatted(
+                tally.count("acknowledged"),
+                NodesAsked.followLeader(history) ? "" : " of every node"));
   }
 
   /** All that a history says of one set. */
@@ -88,10 +100,7 @@ public final class SetChecker implements Checker {
     }
 
     void add(OperationRecord operation) {
-      Object value = operation.invoke().value();
-      if (value == null) {
-        throw HistoryException.at(operation.invoke(), "an add has no value");
-      }
+      Object value = SetModel.element(operation.invoke());
       elements.computeIfAbsent(value, Element::new).addedBy(operation);
     }
 
@@ -109,10 +118,11 @@ public final class SetChecker implements Checker {
     /**
      * Compares every read with what it had to show.
      *
+     * @return the nodes that were read in the final phase
      * @throws dev.assay.checker.LimitReached when the limits are used up; what was found until then
      *     stays found
      */
-    void audit(String key, Set<String> nodes, SetFindings findings, Meter meter) {
+    Set<String> audit(String key, Tally tally, Meter meter) {
       meter.hold(elements.size() * ELEMENT_BYTES + reads.size() * READ_BYTES);
       reads.sort(Comparator.comparingLong(OperationRecord::returnIndex));
       Map<String, Set<Object>> finals = new TreeMap<>();
@@ -120,7 +130,7 @@ public final class SetChecker implements Checker {
       for (OperationRecord read : reads) {
         long bytes = listOf(read).size() * SHOWN_BYTES;
         meter.hold(bytes);
-        Set<Object> shown = shown(key, read, findings);
+        Set<Object> shown = shown(key, read, tally);
         compare(read, shown);
         String node = read.node();
         if (read.invoke().index() > finalPhase && node != null) {
@@ -134,20 +144,20 @@ public final class SetChecker implements Checker {
         meter.look();
         meter.step();
       }
-      findings.count(
-          elements.values().stream().filter(Element::acknowledged).count(), reads.size());
-      Judging.unread(nodes, finals.keySet()).forEach(findings::gap);
+      tally.add("acknowledged", elements.values().stream().filter(Element::acknowledged).count());
+      tally.add("reads", reads.size());
       for (Element element : elements.values()) {
-        conclude(key, element, finals, lastFinal, findings);
+        conclude(key, element, finals, lastFinal, tally);
       }
+      return finals.keySet();
     }
 
     /** The elements of a read; reports those that come twice and those that were never added. */
-    private Set<Object> shown(String key, OperationRecord read, SetFindings findings) {
+    private Set<Object> shown(String key, OperationRecord read, Tally tally) {
       Set<Object> shown = new HashSet<>();
       for (Object value : listOf(read)) {
         if (!shown.add(value)) {
-          findings.all.note(SetFindings.DUPLICATED, () -> SetFindings.duplicated(key, value, read));
+          tally.violation("duplicated", () -> SetFindings.duplicated(key, value, read));
         }
         Element element = elements.get(value);
         long end = read.returnIndex();
@@ -157,10 +167,9 @@ public final class SetChecker implements Checker {
         }
         OperationRecord failed = element == null ? null : element.failedBefore(end);
         if (element == null || failed == null) {
-          findings.all.note(SetFindings.PHANTOM, () -> SetFindings.phantom(key, value, read));
+          tally.violation("phantom", () -> SetFindings.phantom(key, value, read));
         } else {
-          findings.all.note(
-              SetFindings.RESURRECTED, () -> SetFindings.resurrected(key, value, failed, read));
+          tally.violation("resurrected", () -> SetFindings.resurrected(key, value, failed, read));
           element.seenIn(read);
         }
       }
@@ -184,14 +193,13 @@ public final class SetChecker implements Checker {
         Element element,
         Map<String, Set<Object>> finals,
         Map<String, OperationRecord> lastFinal,
-        SetFindings findings) {
+        Tally tally) {
       OperationRecord missed = element.missedIn;
       for (Map.Entry<String, OperationRecord> node : lastFinal.entrySet()) {
         boolean had = element.knownAt(node.getValue().invoke().index());
         Set<Object> shown = finals.getOrDefault(node.getKey(), Set.of());
         if (had && !shown.contains(element.value())) {
-          findings.all.note(
-              SetFindings.LOST, () -> SetFindings.lost(key, element, node.getValue()));
+          tally.violation("lost", () -> SetFindings.lost(key, element, node.getValue()));
           return;
         }
       }
@@ -200,9 +208,9 @@ public final class SetChecker implements Checker {
       }
       OperationRecord last = element.lastWith;
       if (last != null && last.returnIndex() > missed.returnIndex()) {
-        findings.all.note(SetFindings.STALE, () -> SetFindings.stale(key, element, missed, last));
+        tally.violation("stale", () -> SetFindings.stale(key, element, missed, last));
       } else {
-        findings.all.note(SetFindings.LOST, () -> SetFindings.lost(key, element, missed));
+        tally.violation("lost", () -> SetFindings.lost(key, element, missed));
       }
     }
   }

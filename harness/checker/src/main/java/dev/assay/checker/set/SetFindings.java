@@ -3,41 +3,17 @@ package dev.assay.checker.set;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.set.SetChecker.Element;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
-import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
-/** Collects what was found about sets, and turns it into one result. */
+/** Builds the explanations of violations in sets. */
 final class SetFindings {
-  static final String LOST = "lost";
-  static final String RESURRECTED = "resurrected";
-  static final String PHANTOM = "phantom";
-  static final String DUPLICATED = "duplicated";
-  static final String STALE = "stale";
 
-  final Findings all =
-      new Findings(SetChecker.NAME, List.of(LOST, RESURRECTED, PHANTOM, DUPLICATED, STALE));
+  private SetFindings() {}
 
-  private final List<String> gaps = new ArrayList<>();
-  private long acknowledged;
-  private long reads;
-
-  void count(long acknowledgedElements, long comparedReads) {
-    acknowledged += acknowledgedElements;
-    reads += comparedReads;
-  }
-
-  void gap(String gap) {
-    gaps.add(gap);
-  }
-
-  static Finding lost(String key, Element element, OperationRecord read) {
+  static Story lost(String key, Element element, OperationRecord read) {
     OperationRecord last = element.lastWith;
     boolean shown = last != null && last.returnIndex() < read.returnIndex();
     return added(
@@ -49,36 +25,32 @@ final class SetFindings {
         .thenIf(shown, "Then %s still showed it, for the last time.", last)
         .then("However, %s does not show it: it is lost.", read)
         .known(last, "%s is still there", text(element.value()))
-        .broken(read, "%s must be in it, and is not", text(element.value()))
-        .finding();
+        .broken(read, "%s must be in it, and is not", text(element.value()));
   }
 
-  static Finding stale(String key, Element element, OperationRecord missed, OperationRecord again) {
+  static Story stale(String key, Element element, OperationRecord missed, OperationRecord again) {
     return added(key, element, "%s was known and is missing from %s, and comes back", missed)
         .then("However, %s, which began later, does not show it.", missed)
         .then("Then %s shows it again: the read between was stale.", again)
         .broken(missed, "%s must be in it, and is not", text(element.value()))
-        .known(again, "%s is there again", text(element.value()))
-        .finding();
+        .known(again, "%s is there again", text(element.value()));
   }
 
-  static Finding duplicated(String key, Object value, OperationRecord read) {
+  static Story duplicated(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s comes twice in %s", element, read)
         .then("%s comes twice in %s.", element, read)
-        .broken(read, "it shows %s twice", text(value))
-        .finding();
+        .broken(read, "it shows %s twice", text(value));
   }
 
-  static Finding phantom(String key, Object value, OperationRecord read) {
+  static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s is shown by %s, and nobody had added it", element, read)
         .then("%s is shown by %s, and nobody had added it.", element, read)
-        .broken(read, "it shows %s, which nobody added", text(value))
-        .finding();
+        .broken(read, "it shows %s, which nobody added", text(value));
   }
 
-  static Finding resurrected(String key, Object value, OperationRecord add, OperationRecord read) {
+  static Story resurrected(String key, Object value, OperationRecord add, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s, whose add had failed, is shown by %s", element, read)
         .then(
@@ -86,8 +58,7 @@ final class SetFindings {
             Words.who(add), Words.end(add), element)
         .then("However, %s shows it.", read)
         .known(add, "%s is not in the set", text(value))
-        .broken(read, "it shows %s", text(value))
-        .finding();
+        .broken(read, "it shows %s", text(value));
   }
 
   /** Begins with the add, and what follows from it: that it took effect, or may have. */
@@ -114,15 +85,6 @@ final class SetFindings {
   }
 
   private static String name(String key, Object value) {
-    String element = "element " + EntryJson.valueText(value);
-    return key.isEmpty() ? element : element + " of " + key;
-  }
-
-  Guarantee conclude(boolean everyNode) {
-    return all.conclude(
-        Map.of("acknowledged", acknowledged, "reads", reads),
-        Judging.missing(gaps),
-        "All %d acknowledged elements are in the final reads%s."
-            .formatted(acknowledged, everyNode ? " of every node" : ""));
+    return "element " + text(value) + Words.of(key);
   }
 }

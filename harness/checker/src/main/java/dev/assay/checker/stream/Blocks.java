@@ -47,15 +47,8 @@ final class Blocks {
 
   /** A block that has to come before this one and after it; null if there is none. */
   @Nullable Block contradicting(Block block) {
-    for (Block other = tail; other != null; other = other.before) {
-      if (other != block && other.precedes(block) && block.precedes(other)) {
-        return other;
-      }
-      if (other.lastBeginBefore <= block.firstEnd) {
-        return null;
-      }
-    }
-    return null;
+    return lastSince(
+        block.firstEnd, other -> other != block && other.precedes(block) && block.precedes(other));
   }
 
   /**
@@ -68,18 +61,9 @@ final class Blocks {
 
   /** Whether a block has to come after this one and was there before this moment. */
   boolean over(Block block, long moment) {
-    if (block.firstEnd < forgottenBegin) {
-      return true;
-    }
-    for (Block other = tail; other != null; other = other.before) {
-      if (other != block && other.firstEnd < moment && block.precedes(other)) {
-        return true;
-      }
-      if (other.lastBeginBefore <= block.firstEnd) {
-        return false;
-      }
-    }
-    return false;
+    Predicate<Block> replaces =
+        other -> other != block && other.firstEnd < moment && block.precedes(other);
+    return block.firstEnd < forgottenBegin || lastSince(block.firstEnd, replaces) != null;
   }
 
   /** All of them, the first end first. */
@@ -96,17 +80,17 @@ final class Blocks {
     return head == null ? Long.MAX_VALUE : head.firstEnd;
   }
 
-  /** Whether this holds of a block in which an operation began after this moment. */
-  boolean anySince(long moment, Predicate<Block> condition) {
+  /** The last matching block, searching back while earlier ones have a begin after the moment. */
+  @Nullable Block lastSince(long moment, Predicate<Block> condition) {
     for (Block block = tail; block != null; block = block.before) {
       if (condition.test(block)) {
-        return true;
+        return block;
       }
       if (block.lastBeginBefore <= moment) {
-        return false;
+        break;
       }
     }
-    return false;
+    return null;
   }
 
   /**

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A set in which whole numbers that follow one another take the place of one. */
 final class ElementSet {
@@ -78,17 +80,12 @@ final class ElementSet {
 
   /** One of which this holds. */
   Optional<Object> first(Predicate<Object> condition) {
-    for (Map.Entry<Long, Long> range : ranges.entrySet()) {
-      long last = range.getValue();
-      for (long number = range.getKey(); ; number++) {
-        if (condition.test(number)) {
-          return Optional.of(number);
-        }
-        if (number == last) {
-          break;
-        }
-      }
-    }
-    return others.stream().filter(condition).findFirst();
+    Stream<Object> whole =
+        ranges.entrySet().stream()
+            .flatMap(range -> LongStream.rangeClosed(range.getKey(), range.getValue()).boxed());
+    return whole
+        .filter(condition)
+        .findFirst()
+        .or(() -> others.stream().filter(condition).findFirst());
   }
 }

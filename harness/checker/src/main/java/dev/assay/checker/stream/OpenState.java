@@ -9,8 +9,6 @@ package dev.assay.checker.stream;
  * @param bytes about how much memory all of it takes
  */
 public record OpenState(long open, long values, long adrift, long bytes) {
-  static final OpenState NOTHING = new OpenState(0, 0, 0, 0);
-
   OpenState plus(OpenState other) {
     return new OpenState(
         open + other.open, values + other.values, adrift + other.adrift, bytes + other.bytes);

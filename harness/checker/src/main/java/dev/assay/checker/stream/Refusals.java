@@ -51,7 +51,7 @@ final class Refusals {
           Math.max(block.firstEnd, block.lastBegin),
           block.made,
           block.firstEnd,
-          stage.value(),
+          stage.value,
           stage.refusedUntil,
           followedSoon(block) ? -1 : block.refusedFrom,
           alone ? block.refusedUntil : -1);
@@ -85,9 +85,9 @@ final class Refusals {
       return known instanceof Possible possible
           && !possible.used
           && possible.refusedUntil == Long.MAX_VALUE
-          && (possible.expected() == null || value.equals(possible.expected()))
-          && possible.made() < laterEnd
-          && fitsBefore(possible.made());
+          && (possible.expected == null || value.equals(possible.expected))
+          && possible.made < laterEnd
+          && fitsBefore(possible.made);
     }
   }
 
@@ -104,7 +104,7 @@ final class Refusals {
     }
     Iterator<Stage> stages = block.stages.iterator();
     long begin = Math.max(block.firstEnd, stages.next().lastBegin);
-    return Math.max(begin, stages.next().made()) <= block.refusedUntil;
+    return Math.max(begin, stages.next().made) <= block.refusedUntil;
   }
 
   /** The first stage of a block, which has others, will not be seen again. */
@@ -118,8 +118,7 @@ final class Refusals {
   /** No value of the block will be seen again. */
   void forgotten(Block block) {
     if (!isPlaced(block)) {
-      undecided += misfits(block, List.copyOf(block.stages));
-      undecided += block.stages.stream().filter(stage -> stage.used).count();
+      undecided += misfits(block);
       waiting.add(Remains.of(block));
     }
   }
@@ -154,7 +153,7 @@ final class Refusals {
         values.stream()
             .filter(known -> before.fitsBefore(known, end))
             .findFirst()
-            .ifPresentOrElse(known -> ((Possible) known).used = true, this::undo);
+            .ifPresentOrElse(known -> known.used = true, this::undo);
       }
       last = placed;
     }
@@ -166,8 +165,7 @@ final class Refusals {
     long misfits = undecided;
     for (Block block : blocks) {
       if (!isPlaced(block)) {
-        misfits += misfits(block, List.copyOf(block.stages));
-        misfits += block.stages.stream().filter(stage -> stage.used).count();
+        misfits += misfits(block);
         rest.add(Remains.of(block));
       }
     }
@@ -211,13 +209,18 @@ final class Refusals {
         .orElse(false);
   }
 
+  private static long misfits(Block block) {
+    return misfits(block, List.copyOf(block.stages))
+        + block.stages.stream().filter(stage -> stage.used).count();
+  }
+
   /** Of stages that follow one another, how many are not over when they were refused. */
   private static long misfits(Block block, List<Stage> stages) {
     long misfits = 0;
     long begin = Math.max(block.firstEnd, block.droppedBegin);
     for (int at = 0; at + 1 < stages.size(); at++) {
       begin = Math.max(begin, stages.get(at).lastBegin);
-      boolean fits = Math.max(begin, stages.get(at + 1).made()) <= stages.get(at).refusedUntil;
+      boolean fits = Math.max(begin, stages.get(at + 1).made) <= stages.get(at).refusedUntil;
       misfits += fits ? 0 : 1;
     }
     return misfits;

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One register, as far as it matters for what is still to come. */
@@ -101,7 +102,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   void made(OperationRecord operation, Object value) {
     long index = operation.invoke().index();
     RegisterValue known = values.get(value);
-    boolean own = known != null && known.made() == index;
+    boolean own = known != null && known.made == index;
     seers.remove(index);
     switch (operation.outcome()) {
       case OK -> {
@@ -129,7 +130,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   void refused(OperationRecord operation, Object expected) {
     long begin = operation.invoke().index();
     RegisterValue known = values.get(expected);
-    if (known == null || known.made() > begin || seenWithin(operation, known)) {
+    if (known == null || known.made > begin || seenWithin(operation, known)) {
       return;
     }
     long end = operation.returnIndex();
@@ -154,10 +155,8 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   /** Whether an operation on another value began and ended within this one. */
   private boolean seenWithin(OperationRecord operation, RegisterValue but) {
     long begin = operation.invoke().index();
-    return blocks.anySince(
-        begin,
-        block ->
-            block.stages.stream().anyMatch(stage -> stage != but && stage.lastBeginOfDone > begin));
+    Predicate<Stage> within = stage -> stage != but && stage.lastBeginOfDone > begin;
+    return blocks.lastSince(begin, block -> block.stages.stream().anyMatch(within)) != null;
   }
 
   /** A later stage of its block that was there before this moment; null if there is none. */
@@ -205,7 +204,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
         case Stage there -> stage = there;
         case Possible tried -> {
           chain.addFirst(tried);
-          Object expected = tried.expected();
+          Object expected = tried.expected;
           if (expected == null) {
             stage = beginning(chain.removeFirst(), operation);
           } else if (!met.add(expected)) {
@@ -228,13 +227,13 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   }
 
   private Stage beginning(Possible made, OperationRecord operation) {
-    Block block = new Block(operation.returnIndex(), operation, made.made());
+    Block block = new Block(operation.returnIndex(), operation, made.made);
     blocks.add(block);
     return follow(block, made, operation);
   }
 
   private Stage follow(Block block, Possible made, OperationRecord operation) {
-    Stage stage = new Stage(made.value(), made.made(), block);
+    Stage stage = new Stage(made.value, made.made, block);
     if (block.stages.isEmpty() && block.droppedBegin < 0) {
       block.refusedFrom = made.refusedFrom;
       block.refusedUntil = made.refusedUntil;
@@ -243,8 +242,8 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     }
     stage.used = made.used;
     block.stages.add(stage);
-    blocks.begun(block, made.made(), operation);
-    values.put(made.value(), stage);
+    blocks.begun(block, made.made, operation);
+    values.put(made.value, stage);
     possible--;
     return stage;
   }
@@ -288,7 +287,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   private void forgotten(Block block) {
     refusals.forgotten(block);
-    block.stages.forEach(stage -> values.remove(stage.value(), stage));
+    block.stages.forEach(stage -> values.remove(stage.value, stage));
   }
 
   private void forgetStages(Block block, long oldest) {
@@ -299,7 +298,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
       }
       refusals.dropped(block);
       block.stages.removeFirst();
-      values.remove(first.value(), first);
+      values.remove(first.value, first);
     }
   }
 
@@ -326,14 +325,14 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
     /** A compare-and-set took place although the value that it demands was not there. */
     Violation without(OperationRecord operation, Possible change) {
-      String expected = change.expected() == null ? "nothing" : text(change.expected());
+      String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
               "%s shows that %s%s was made from %s, which nobody could see any more",
-              operation, text(change.value()), of, expected)
-          .then("Let %s show that the value %s was there.", operation, text(change.value()))
+              operation, text(change.value), of, expected)
+          .then("Let %s show that the value %s was there.", operation, text(change.value))
           .then(
               "Only a compare-and-set from %s makes it, begun at line %d.",
-              expected, change.made() + 1)
+              expected, change.made + 1)
           .then(
               "However, that value was overwritten for good before, or nobody had tried to write"
                   + " it.")
@@ -343,24 +342,24 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
     /** Two compare-and-sets replaced a value that was there once. */
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
-      String value = text(stage.value());
+      String value = text(stage.value);
       return Story.of(
               "two compare-and-sets replaced the value %s%s, which was there only once", value, of)
           .then("Let a compare-and-set replace %s, and be seen to have done so.", value)
           .then(
               "However, %s shows that another one replaced it by %s, and nobody wrote it again.",
-              operation, text(second.value()))
+              operation, text(second.value))
           .showing(operation)
           .violation("double-cas");
     }
 
     /** A value was seen after another one had replaced it. */
     Violation replaced(OperationRecord operation, Stage stage, Stage later) {
-      String value = text(stage.value());
+      String value = text(stage.value);
       return Story.of("%s saw %s%s, which had been replaced before", operation, value, of)
           .then(
               "Let compare-and-sets lead from %s to %s, which was seen by line %d.",
-              value, text(later.value()), later.firstEnd + 1)
+              value, text(later.value), later.firstEnd + 1)
           .then("However, %s, which began later, saw %s.", operation, value)
           .showing(operation)
           .violation(anomaly(operation));
@@ -400,7 +399,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     }
 
     private Story contradicted(OperationRecord operation, Stage stage) {
-      String value = text(stage.value());
+      String value = text(stage.value);
       return Story.of("%s saw %s%s, which another value had replaced before", operation, value, of)
           .then("Let %s see or make the value %s.", operation, value)
           .showing(operation);
@@ -408,7 +407,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
     /** A compare-and-set was refused while its expected value was there. */
     Violation refused(OperationRecord operation, Stage stage) {
-      String value = text(stage.value());
+      String value = text(stage.value);
       return Story.of("a compare-and-set from %s%s was refused while that was the value", value, of)
           .then(
               "Let the value be %s, and a compare-and-set that expects it be refused, by line %d.",

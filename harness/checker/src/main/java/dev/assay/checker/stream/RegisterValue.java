@@ -6,50 +6,39 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of a value of a register. */
-sealed interface RegisterValue {
-  /** The index of the invocation that makes it; -1 for the value at the beginning. */
-  long made();
+abstract sealed class RegisterValue {
+  final Object value;
 
-  /** An operation tries to make it, and none has seen it. */
-  final class Possible implements RegisterValue {
-    private final long made;
-    private final Object value;
-    private final @Nullable Object expected;
+  /** The index of the invocation that writes it; -1 for the initial value. */
+  final long made;
 
-    /** As that of a stage. */
-    long refusedUntil = Long.MAX_VALUE;
+  /** The first end of the refused compare-and-sets that may find it there for good. */
+  long refusedUntil = Long.MAX_VALUE;
 
-    /** The last begin of the compare-and-sets that were refused then. */
+  /** Whether it was put into the order before any client saw it, so that a refusal fits. */
+  boolean used;
+
+  private RegisterValue(Object value, long made) {
+    this.value = value;
+    this.made = made;
+  }
+
+  /** An operation tries to write it, and none has seen it. */
+  static final class Possible extends RegisterValue {
+    /** The value before it, for a compare-and-set. */
+    final @Nullable Object expected;
+
+    /** The last begin of the compare-and-sets that were refused. */
     long refusedFrom = -1;
 
-    /** Whether it was put into the order so that a refusal fits. */
-    boolean used;
-
     Possible(long made, Object value, @Nullable Object expected) {
-      this.made = made;
-      this.value = value;
+      super(value, made);
       this.expected = expected;
-    }
-
-    @Override
-    public long made() {
-      return made;
-    }
-
-    Object value() {
-      return value;
-    }
-
-    /** The value before it, for a compare-and-set. */
-    @Nullable Object expected() {
-      return expected;
     }
   }
 
-  /** It was there. */
-  final class Stage implements RegisterValue {
-    private final Object value;
-    private final long made;
+  /** The register has held it. */
+  static final class Stage extends RegisterValue {
     final Block block;
 
     /** The first completion of an operation on it; {@link Long#MAX_VALUE} if there is none. */
@@ -60,34 +49,18 @@ sealed interface RegisterValue {
 
     long lastBeginOfDone = -1;
 
-    /** The first end of the refused compare-and-sets that may find it there for good. */
-    long refusedUntil = Long.MAX_VALUE;
-
-    /** Whether it was put into the order before anybody had seen it. */
-    boolean used;
-
-    /** The first end of those that began when it had been seen. */
+    /** The first end of the refused compare-and-sets that began after it had been seen. */
     long heldUntil = Long.MAX_VALUE;
 
     Stage(Object value, long made, Block block) {
-      this.value = value;
-      this.made = made;
+      super(value, made);
       this.block = block;
       this.lastBegin = made;
-    }
-
-    Object value() {
-      return value;
-    }
-
-    @Override
-    public long made() {
-      return made;
     }
   }
 
   /** Stages that follow one another at once; blocks are linked by the order of their first end. */
-  final class Block {
+  static final class Block {
     final Deque<Stage> stages = new ArrayDeque<>();
     final long firstEnd;
 

@@ -2,9 +2,11 @@ package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Story.Violation;
 import dev.assay.checker.verdict.Words;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class SetStream implements StreamingObjects.ObjectStream {
   private static final long ELEMENT_BYTES = 150;
   private static final long OWN_BYTES = 1000;
+  private static final String PHANTOM =
+      "%2$s is shown by %1$s, and nobody had added it, or its add had failed";
 
   /** Begun before everything. */
   private static final long EVER = -1;
@@ -72,19 +76,10 @@ final class SetStream implements StreamingObjects.ObjectStream {
   private long acknowledged;
   private @Nullable Violation violation;
 
-  private SetStream(String key, @Nullable ReadChain chain) {
+  /** Unless it is {@code linearizable}, a read may show a later element without an earlier one. */
+  SetStream(String key, boolean linearizable) {
     this.key = key;
-    this.chain = chain;
-  }
-
-  /** For {@link StreamingSet}: reads may show an element that began later, and not an early one. */
-  static SetStream durable(String key) {
-    return new SetStream(key, null);
-  }
-
-  /** For {@link StreamingLinearSet}. */
-  static SetStream linearizable(String key) {
-    return new SetStream(key, new ReadChain());
+    this.chain = linearizable ? new ReadChain() : null;
   }
 
   @Override
@@ -122,21 +117,12 @@ final class SetStream implements StreamingObjects.ObjectStream {
         yield null;
       }
       case "add" ->
-          beginAdd(invoke.index(), element(invoke))
+          beginAdd(invoke.index(), SetModel.element(invoke))
               ? null
               : "The %s is added a second time at index %d: streaming needs unique elements."
-                  .formatted(name(element(invoke)), invoke.index());
+                  .formatted(name(SetModel.element(invoke)), invoke.index());
       default -> throw HistoryException.unknown(invoke, "a set knows add and read");
     };
-  }
-
-  /** What an operation adds. */
-  static Object element(Entry add) {
-    Object element = add.value();
-    if (element == null) {
-      throw HistoryException.at(add, "an add has no value");
-    }
-    return element;
   }
 
   private boolean beginAdd(long index, Object element) {
@@ -149,7 +135,19 @@ final class SetStream implements StreamingObjects.ObjectStream {
     return trying.putIfAbsent(element, index) == null;
   }
 
-  void added(OperationRecord add, Object element) {
+  /** An operation has ended; {@code last} is whether it began in the final phase. */
+  void end(OperationRecord done, boolean last) {
+    if (done.invoke().f().equals("add")) {
+      added(done, SetModel.element(done.invoke()));
+    } else if (done.outcome() == EntryType.OK) {
+      read(done, SetModel.elements(Values.completion(done)), last);
+    } else {
+      reads.remove(done.invoke().index());
+      settle();
+    }
+  }
+
+  private void added(OperationRecord add, Object element) {
     boolean unseen = trying.remove(element) != null;
     long begin = add.invoke().index();
     switch (add.outcome()) {
@@ -161,7 +159,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
       }
       case FAIL -> {
         if (!unseen) {
-          violation = resurrected(add, element);
+          violation = of("resurrected", "%2$s was shown by a read, and %1$s failed", add, element);
         }
       }
       case INFO, INVOKE, EVENT -> {
@@ -173,25 +171,20 @@ final class SetStream implements StreamingObjects.ObjectStream {
     settle();
   }
 
-  void failedRead(OperationRecord read) {
-    reads.remove(read.invoke().index());
-    settle();
-  }
-
   /** A read showed these. */
-  void read(OperationRecord read, List<?> elements, boolean last) {
+  private void read(OperationRecord read, List<?> elements, boolean last) {
     reads.remove(read.invoke().index());
     Set<Object> shown = new HashSet<>();
     Map<Object, Span> open = new LinkedHashMap<>();
     for (Object element : elements) {
       if (!shown.add(element)) {
-        violation = duplicated(read, element);
+        violation = of("duplicated", "%2$s comes twice in %1$s", read, element);
         return;
       }
       if (!settled.contains(element)) {
         Span span = known(read, element);
         if (span == null) {
-          violation = phantom(read, element);
+          violation = of("phantom", PHANTOM, read, element);
           return;
         }
         open.put(element, span);
@@ -331,22 +324,6 @@ final class SetStream implements StreamingObjects.ObjectStream {
             read, one, other)
         .showing(read)
         .violation("apart");
-  }
-
-  private Violation duplicated(OperationRecord read, Object element) {
-    return of("duplicated", "%2$s comes twice in %1$s", read, element);
-  }
-
-  private Violation phantom(OperationRecord read, Object element) {
-    return of(
-        "phantom",
-        "%2$s is shown by %1$s, and nobody had added it, or its add had failed",
-        read,
-        element);
-  }
-
-  private Violation resurrected(OperationRecord add, Object element) {
-    return of("resurrected", "%2$s was shown by a read, and %1$s failed", add, element);
   }
 
   private Violation of(String anomaly, String sentence, OperationRecord operation, Object element) {

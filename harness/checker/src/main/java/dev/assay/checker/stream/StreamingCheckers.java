@@ -1,12 +1,10 @@
 package dev.assay.checker.stream;
 
 import dev.assay.checker.formats.Meaning;
-import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.model.ZnodeModel;
 import dev.assay.checker.txn.Consistency;
-import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,35 +57,8 @@ public final class StreamingCheckers {
         workload, ModelSettings.of(Meaning.ASSAY, Consistency.STRICT_SERIALIZABLE), mostBytes);
   }
 
-  private static StreamingChecker ofSets(StreamingChecker checker, ModelSettings settings) {
-    return settings.nilIsEmpty() ? checker : new IgnoringNil(checker);
-  }
-
-  /** Checks sets as if every read of nil had failed. */
-  private record IgnoringNil(StreamingChecker checker) implements StreamingChecker {
-    @Override
-    public void accept(Entry entry) {
-      checker.accept(SetModel.ignoringNil(entry));
-    }
-
-    @Override
-    public Optional<Guarantee> violation() {
-      return checker.violation();
-    }
-
-    @Override
-    public Optional<String> stuck() {
-      return checker.stuck();
-    }
-
-    @Override
-    public Guarantee finish() {
-      return checker.finish();
-    }
-
-    @Override
-    public OpenState openState() {
-      return checker.openState();
-    }
+  private static StreamingChecker ofSets(StreamingObjects<?> checker, ModelSettings settings) {
+    checker.hide = settings.nilIsEmpty() ? checker.hide : SetModel::ignoringNil;
+    return checker;
   }
 }

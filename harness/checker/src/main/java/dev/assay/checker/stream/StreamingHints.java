@@ -6,7 +6,6 @@ import dev.assay.checker.linear.HintedItem;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -77,19 +76,19 @@ public final class StreamingHints<S, C>
   public Guarantee finish() {
     endOpenOperations();
     for (HintedStream<S, C> object : List.copyOf(objects())) {
-      object.finish();
+      object.advance(/* complete= */ true);
       look(object);
     }
     return super.finish();
   }
 
   private long placed() {
-    return objects().stream().mapToLong(HintedStream::placed).sum();
+    return objects().stream().mapToLong(object -> object.placed).sum();
   }
 
   @Override
   Optional<String> gap() {
-    return operations().operations() == 0
+    return invoked() == 0
         ? Optional.of("The history holds no operation of a client.")
         : placed() == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : Optional.empty();
   }
@@ -141,6 +140,8 @@ public final class StreamingHints<S, C>
     private final NavigableSet<HintedItem<C>> adrift = byStart();
 
     private long lastBegin = -1;
+
+    /** How many operations have their place. */
     private long placed;
 
     /** The index of the operation that the order does not reach; -1 if there is none. */
@@ -177,22 +178,6 @@ public final class StreamingHints<S, C>
       }
       ended.add(done);
       (!done.hinted() ? loose : hinted).add(done);
-    }
-
-    /** Nothing more comes. */
-    void finish() {
-      advance(true);
-    }
-
-    /** How many operations have their place. */
-    long placed() {
-      return placed;
-    }
-
-    /** Where the order fails, only a search could tell whether there is another one. */
-    @Override
-    public @Nullable Violation violation() {
-      return null;
     }
 
     @Override

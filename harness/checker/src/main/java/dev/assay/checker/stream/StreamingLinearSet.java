@@ -3,9 +3,7 @@ package dev.assay.checker.stream;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.Values;
 import dev.assay.checker.linear.OrderChecker;
-import dev.assay.checker.model.SetModel;
 import dev.assay.checker.model.UnreadSets;
 import dev.assay.checker.stream.SetStream.ReadChain;
 import java.util.List;
@@ -71,7 +69,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   SetStream object(String key) {
-    return SetStream.linearizable(key);
+    return new SetStream(key, /* linearizable= */ true);
   }
 
   @Override
@@ -82,17 +80,9 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   void end(SetStream set, OperationRecord done) {
-    boolean ok = done.outcome() == EntryType.OK;
-    boolean add = done.invoke().f().equals("add");
-    known += ok ? 1 : 0;
+    known += done.outcome() == EntryType.OK ? 1 : 0;
     unread.accept(done);
-    if (add) {
-      set.added(done, SetStream.element(done.invoke()));
-    } else if (ok) {
-      set.read(done, SetModel.elements(Values.completion(done)), /* last */ false);
-    } else {
-      set.failedRead(done);
-    }
+    set.end(done, /* last */ false);
   }
 
   @Override

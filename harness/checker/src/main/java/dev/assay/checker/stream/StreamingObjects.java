@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,9 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   /** One object, as far as it matters for what is still to come. */
   interface ObjectStream {
     /** What was found; null for nothing. */
-    @Nullable Violation violation();
+    default @Nullable Violation violation() {
+      return null;
+    }
 
     /** What is remembered of it. */
     OpenState openState();
@@ -49,6 +52,9 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   private @Nullable String stopped;
   private boolean full;
   private long bytes;
+
+  /** Applied to each entry first, to hide results that the user chose to ignore. */
+  UnaryOperator<Entry> hide = UnaryOperator.identity();
 
   /**
    * Begins.
@@ -87,16 +93,18 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     return objects.values();
   }
 
+  /** How many operations were invoked. */
+  final long invoked() {
+    return operations.invoked;
+  }
+
   final long keys() {
     return (long) objects.size() + ambiguous.size();
   }
 
-  final OpenOperations operations() {
-    return operations;
-  }
-
   @Override
-  public void accept(Entry entry) {
+  public void accept(Entry recorded) {
+    Entry entry = hide.apply(recorded);
     OperationRecord done = operations.accept(entry);
     if (entry.type() == EntryType.EVENT) {
       event(entry);
@@ -193,30 +201,18 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   public OpenState openState() {
     return objects.values().stream()
         .map(ObjectStream::openState)
-        .reduce(new OpenState(operations.open(), 0, 0, 0), OpenState::plus);
+        .reduce(new OpenState(operations.open.size(), 0, 0, 0), OpenState::plus);
   }
 
   /** Puts clients' invocations and completions together, and remembers what is open. */
   static final class OpenOperations {
     private final Map<Object, Entry> open = new HashMap<>();
     private long lastIndex = -1;
-    private long operations;
-
-    /** How many of them were completed as of unknown outcome. */
-    long indeterminate;
-
-    /** How many operations were invoked. */
-    long operations() {
-      return operations;
-    }
+    private long invoked;
 
     /** Those that are open. */
     List<Entry> left() {
       return List.copyOf(open.values());
-    }
-
-    int open() {
-      return open.size();
     }
 
     /**
@@ -232,18 +228,10 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
       if (!(entry.actor() instanceof Actor.Client)) {
         return null;
       }
-      return switch (entry.type()) {
-        case INVOKE -> {
-          invoke(entry);
-          yield null;
-        }
-        case OK, FAIL -> complete(entry);
-        case INFO -> {
-          indeterminate++;
-          yield complete(entry);
-        }
-        case EVENT -> null;
-      };
+      if (entry.type() == EntryType.INVOKE) {
+        invoke(entry);
+      }
+      return entry.type().completes() ? complete(entry) : null;
     }
 
     private static Object identity(Entry entry) {
@@ -251,7 +239,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     }
 
     private void invoke(Entry entry) {
-      operations++;
+      invoked++;
       Entry before = open.put(identity(entry), entry);
       if (before != null) {
         throw HistoryException.at(

@@ -92,7 +92,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
 
   @Override
   Optional<String> gap() {
-    if (operations().operations() == 0) {
+    if (invoked() == 0) {
       return Optional.of("The history holds no operation of a client.");
     }
     if (!said) {
@@ -108,11 +108,11 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
 
   @Override
   String kept() {
-    return OrderChecker.explained(keys(), operations().operations());
+    return OrderChecker.explained(keys(), invoked());
   }
 
   @Override
   Map<String, Object> details() {
-    return Map.of("keys", keys(), "operations", operations().operations());
+    return Map.of("keys", keys(), "operations", invoked());
   }
 }

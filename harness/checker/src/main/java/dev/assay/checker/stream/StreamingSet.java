@@ -4,8 +4,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.Values;
-import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Judging;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +44,7 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
 
   @Override
   SetStream object(String key) {
-    return SetStream.durable(key);
+    return new SetStream(key, /* linearizable= */ false);
   }
 
   @Override
@@ -62,15 +60,8 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
     if (done.node() != null) {
       nodes.add(done.node());
     }
-    if (done.invoke().f().equals("add")) {
-      set.added(done, SetStream.element(done.invoke()));
-    } else if (done.outcome() == EntryType.OK) {
-      reads++;
-      boolean last = done.invoke().index() > finalPhaseIndex;
-      set.read(done, SetModel.elements(Values.completion(done)), last);
-    } else {
-      set.failedRead(done);
-    }
+    reads += done.outcome() == EntryType.OK && !done.invoke().f().equals("add") ? 1 : 0;
+    set.end(done, done.invoke().index() > finalPhaseIndex);
   }
 
   @Override

@@ -26,6 +26,11 @@ final class Anomalies {
     }
   }
 
+  /** Adds one that needs no explanation beyond its sentence. */
+  void add(AnomalyKind kind, String sentence, Integer... transactions) {
+    add(kind, () -> new Anomaly(kind, sentence, List.of(), List.of(transactions)));
+  }
+
   Set<AnomalyKind> kinds() {
     return counts.keySet();
   }

@@ -25,12 +25,13 @@ import static dev.assay.checker.txn.AnomalyKind.INTERNAL;
 import static dev.assay.checker.txn.AnomalyKind.LOST_UPDATE;
 import static dev.assay.checker.txn.AnomalyKind.PHANTOM_READ;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Consistency models of transactions. Each prohibits its own anomalies and those of the weaker
@@ -40,82 +41,57 @@ import java.util.Set;
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists and sets are filled once and never changed.
 public enum Consistency {
-  READ_UNCOMMITTED("read-uncommitted", List.of(), EnumSet.of(G0, PHANTOM_READ, DUPLICATE_ELEMENTS)),
-  READ_COMMITTED(
-      "read-committed",
-      List.of(READ_UNCOMMITTED),
-      EnumSet.of(INCOMPATIBLE_ORDER, G1A, G1B, FUTURE_READ, G1C)),
-  CURSOR_STABILITY("cursor-stability", List.of(READ_COMMITTED), Set.of(LOST_UPDATE)),
-  MONOTONIC_VIEW("monotonic-view", List.of(READ_COMMITTED), Set.of()),
-  MONOTONIC_SNAPSHOT_READ("monotonic-snapshot-read", List.of(READ_COMMITTED), Set.of()),
-  MONOTONIC_ATOMIC_VIEW("monotonic-atomic-view", List.of(READ_COMMITTED), Set.of()),
-  READ_ATOMIC("read-atomic", List.of(MONOTONIC_ATOMIC_VIEW), EnumSet.of(INTERNAL, FRACTURED_READ)),
-  UPDATE_ATOMIC("update-atomic", List.of(READ_ATOMIC), Set.of(LOST_UPDATE)),
-  CAUSAL_CERONE("causal-cerone", List.of(READ_ATOMIC), Set.of()),
-  PREFIX("prefix", List.of(CAUSAL_CERONE), Set.of()),
-  PARALLEL_SNAPSHOT_ISOLATION(
-      "parallel-snapshot-isolation", List.of(CAUSAL_CERONE, UPDATE_ATOMIC), Set.of()),
-  CONSISTENT_VIEW(
-      "consistent-view",
-      List.of(READ_ATOMIC, CURSOR_STABILITY, MONOTONIC_VIEW),
-      EnumSet.of(G_SINGLE)),
-  FORWARD_CONSISTENT_VIEW("forward-consistent-view", List.of(CONSISTENT_VIEW), Set.of()),
-  UPDATE_SERIALIZABLE("update-serializable", List.of(FORWARD_CONSISTENT_VIEW), Set.of()),
+  READ_UNCOMMITTED(List.of(), G0, PHANTOM_READ, DUPLICATE_ELEMENTS),
+  READ_COMMITTED(List.of(READ_UNCOMMITTED), INCOMPATIBLE_ORDER, G1A, G1B, FUTURE_READ, G1C),
+  CURSOR_STABILITY(List.of(READ_COMMITTED), LOST_UPDATE),
+  MONOTONIC_VIEW(List.of(READ_COMMITTED)),
+  MONOTONIC_SNAPSHOT_READ(List.of(READ_COMMITTED)),
+  MONOTONIC_ATOMIC_VIEW(List.of(READ_COMMITTED)),
+  READ_ATOMIC(List.of(MONOTONIC_ATOMIC_VIEW), INTERNAL, FRACTURED_READ),
+  UPDATE_ATOMIC(List.of(READ_ATOMIC), LOST_UPDATE),
+  CAUSAL_CERONE(List.of(READ_ATOMIC)),
+  PREFIX(List.of(CAUSAL_CERONE)),
+  PARALLEL_SNAPSHOT_ISOLATION(List.of(CAUSAL_CERONE, UPDATE_ATOMIC)),
+  CONSISTENT_VIEW(List.of(READ_ATOMIC, CURSOR_STABILITY, MONOTONIC_VIEW), G_SINGLE),
+  FORWARD_CONSISTENT_VIEW(List.of(CONSISTENT_VIEW)),
+  UPDATE_SERIALIZABLE(List.of(FORWARD_CONSISTENT_VIEW)),
   SNAPSHOT_ISOLATION(
-      "snapshot-isolation",
       List.of(
           FORWARD_CONSISTENT_VIEW, MONOTONIC_SNAPSHOT_READ, PARALLEL_SNAPSHOT_ISOLATION, PREFIX),
-      EnumSet.of(G_NONADJACENT)),
+      G_NONADJACENT),
   REPEATABLE_READ(
-      "repeatable-read",
       List.of(CURSOR_STABILITY, MONOTONIC_ATOMIC_VIEW),
-      EnumSet.of(FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM)),
-  SERIALIZABLE(
-      "serializable",
-      List.of(SNAPSHOT_ISOLATION, REPEATABLE_READ, UPDATE_SERIALIZABLE),
-      EnumSet.of(G2_ITEM)),
-  STRONG_SESSION_READ_UNCOMMITTED(
-      "strong-session-read-uncommitted", List.of(READ_UNCOMMITTED), EnumSet.of(G0_PROCESS)),
+      FRACTURED_READ,
+      G_SINGLE,
+      G_NONADJACENT,
+      G2_ITEM),
+  SERIALIZABLE(List.of(SNAPSHOT_ISOLATION, REPEATABLE_READ, UPDATE_SERIALIZABLE), G2_ITEM),
+  STRONG_SESSION_READ_UNCOMMITTED(List.of(READ_UNCOMMITTED), G0_PROCESS),
   STRONG_SESSION_READ_COMMITTED(
-      "strong-session-read-committed",
-      List.of(READ_COMMITTED, STRONG_SESSION_READ_UNCOMMITTED),
-      EnumSet.of(G1C_PROCESS)),
+      List.of(READ_COMMITTED, STRONG_SESSION_READ_UNCOMMITTED), G1C_PROCESS),
   STRONG_SESSION_CONSISTENT_VIEW(
-      "strong-session-consistent-view",
-      List.of(CONSISTENT_VIEW, STRONG_SESSION_READ_COMMITTED),
-      EnumSet.of(G_SINGLE_PROCESS)),
+      List.of(CONSISTENT_VIEW, STRONG_SESSION_READ_COMMITTED), G_SINGLE_PROCESS),
   STRONG_SESSION_SNAPSHOT_ISOLATION(
-      "strong-session-snapshot-isolation",
-      List.of(SNAPSHOT_ISOLATION, STRONG_SESSION_CONSISTENT_VIEW),
-      EnumSet.of(G_NONADJACENT_PROCESS)),
+      List.of(SNAPSHOT_ISOLATION, STRONG_SESSION_CONSISTENT_VIEW), G_NONADJACENT_PROCESS),
   STRONG_SESSION_SERIALIZABLE(
-      "strong-session-serializable",
-      List.of(SERIALIZABLE, STRONG_SESSION_SNAPSHOT_ISOLATION),
-      EnumSet.of(G2_ITEM_PROCESS)),
-  STRONG_READ_UNCOMMITTED(
-      "strong-read-uncommitted", List.of(STRONG_SESSION_READ_UNCOMMITTED), EnumSet.of(G0_REALTIME)),
+      List.of(SERIALIZABLE, STRONG_SESSION_SNAPSHOT_ISOLATION), G2_ITEM_PROCESS),
+  STRONG_READ_UNCOMMITTED(List.of(STRONG_SESSION_READ_UNCOMMITTED), G0_REALTIME),
   STRONG_READ_COMMITTED(
-      "strong-read-committed",
-      List.of(STRONG_SESSION_READ_COMMITTED, STRONG_READ_UNCOMMITTED),
-      EnumSet.of(G1C_REALTIME)),
+      List.of(STRONG_SESSION_READ_COMMITTED, STRONG_READ_UNCOMMITTED), G1C_REALTIME),
   STRONG_SNAPSHOT_ISOLATION(
-      "strong-snapshot-isolation",
       List.of(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED),
-      EnumSet.of(G_SINGLE_REALTIME, G_NONADJACENT_REALTIME)),
+      G_SINGLE_REALTIME,
+      G_NONADJACENT_REALTIME),
   STRICT_SERIALIZABLE(
-      "strict-serializable",
-      List.of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION),
-      EnumSet.of(G2_ITEM_REALTIME));
+      List.of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION), G2_ITEM_REALTIME);
 
-  private final String word;
+  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final List<Consistency> weaker;
-  private final Set<AnomalyKind> forbidden;
+  private final Set<AnomalyKind> forbidden = EnumSet.noneOf(AnomalyKind.class);
 
-  Consistency(String word, List<Consistency> weaker, Set<AnomalyKind> own) {
-    this.word = word;
+  Consistency(List<Consistency> weaker, AnomalyKind... own) {
     this.weaker = weaker;
-    this.forbidden = EnumSet.noneOf(AnomalyKind.class);
-    forbidden.addAll(own);
+    forbidden.addAll(List.of(own));
     for (Consistency each : weaker) {
       forbidden.addAll(each.forbidden);
     }
@@ -150,17 +126,12 @@ public enum Consistency {
           case "strong-PL-2" -> "strong-read-committed";
           default -> name;
         };
-    for (Consistency each : values()) {
-      if (each.word.equals(canonical)) {
-        return Optional.of(each);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(each -> each.word.equals(canonical)).findFirst();
   }
 
   /** All names, for messages. */
   public static List<String> names() {
-    return List.of(values()).stream().map(Consistency::word).toList();
+    return Stream.of(values()).map(Consistency::word).toList();
   }
 
   /**
@@ -187,8 +158,7 @@ public enum Consistency {
 
   /** Whether whatever model rules out the second rules out the first, too. */
   static boolean implies(AnomalyKind found, AnomalyKind other) {
-    return List.of(values()).stream()
-        .allMatch(model -> !model.forbids(other) || model.forbids(found));
+    return Stream.of(values()).allMatch(model -> !model.forbids(other) || model.forbids(found));
   }
 
   /** The strongest order that a cycle may count. */
@@ -228,19 +198,13 @@ public enum Consistency {
 
   /** The weakest of these models: none of them includes another. */
   static List<Consistency> weakest(List<Consistency> models) {
-    List<Consistency> weakest = new ArrayList<>();
-    for (Consistency each : models) {
-      if (models.stream().noneMatch(other -> other != each && each.includes(other))) {
-        weakest.add(each);
-      }
-    }
-    return weakest;
+    return models.stream()
+        .filter(each -> models.stream().noneMatch(other -> other != each && each.includes(other)))
+        .toList();
   }
 
   /** All models that one of these anomalies breaks. */
   static List<Consistency> broken(Collection<AnomalyKind> anomalies) {
-    return List.of(values()).stream()
-        .filter(each -> anomalies.stream().anyMatch(each::forbids))
-        .toList();
+    return Stream.of(values()).filter(each -> anomalies.stream().anyMatch(each::forbids)).toList();
   }
 }

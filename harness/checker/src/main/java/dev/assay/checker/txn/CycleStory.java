@@ -2,25 +2,15 @@ package dev.assay.checker.txn;
 
 import dev.assay.checker.verdict.FailureGraph;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Tells a cycle as Elle does: "Let … Then: T1 &lt; T2, because …; however T2 &lt; T1, because …: a
  * contradiction".
  */
-final class CycleStory {
+record CycleStory(TxnHistory history, boolean lists) {
   private static final int MOST_OPERATIONS = 8;
-
-  private final TxnHistory history;
-  private final String write;
-  private final CycleReasons reasons;
-
-  CycleStory(TxnHistory history, boolean lists) {
-    this.history = history;
-    this.write = lists ? "append" : "write";
-    this.reasons = new CycleReasons(history, lists);
-  }
 
   /** One that is there in one order of the versions; in each other order there is another one. */
   Anomaly tellOneOfMany(Cycles.Cycle cycle) {
@@ -49,6 +39,7 @@ final class CycleStory {
       transactions.add(nodes[at]);
     }
     List<FailureGraph.Edge> edges = new ArrayList<>();
+    CycleReasons reasons = new CycleReasons(history, lists);
     for (int at = 0; at < nodes.length; at++) {
       int next = (at + 1) % nodes.length;
       boolean last = at + 1 == nodes.length;
@@ -139,7 +130,8 @@ final class CycleStory {
     String key = history.key(history.opKey[op]);
     return switch (history.opKind[op]) {
       case TxnHistory.WRITE ->
-          "%s %s to %s".formatted(write, history.value(history.opElement[op]), key);
+          "%s %s to %s"
+              .formatted(lists ? "append" : "write", history.value(history.opElement[op]), key);
       case TxnHistory.READ ->
           "read %s as %s"
               .formatted(key, history.listText(history.opElement[op], history.opLength[op]));
@@ -309,21 +301,17 @@ final class CycleStory {
 
     private String onlyKey(int from, byte kind, int to) {
       int[] keys =
-          Arrays.stream(keys(from, kind))
-              .filter(key -> Arrays.stream(keys(to, TxnHistory.WRITE)).anyMatch(own -> own == key))
+          keys(from, kind)
+              .filter(key -> keys(to, TxnHistory.WRITE).anyMatch(own -> own == key))
               .toArray();
       return keys.length == 1 ? history.key(keys[0]) : "";
     }
 
-    private int[] keys(int txn, byte kind) {
-      int[] keys = new int[history.opStart[txn + 1] - history.opStart[txn]];
-      int count = 0;
-      for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
-        if (history.opKind[op] == kind) {
-          keys[count++] = history.opKey[op];
-        }
-      }
-      return Arrays.stream(keys, 0, count).distinct().toArray();
+    private IntStream keys(int txn, byte kind) {
+      return IntStream.range(history.opStart[txn], history.opStart[txn + 1])
+          .filter(op -> history.opKind[op] == kind)
+          .map(op -> history.opKey[op])
+          .distinct();
     }
   }
 }

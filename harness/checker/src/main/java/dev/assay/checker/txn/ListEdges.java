@@ -20,6 +20,8 @@ final class ListEdges implements TxnAnalysis.Data {
   private final ListVersions versions;
   private final boolean[] part;
   private final Meter meter;
+
+  /** For each key, the transactions that appended elements that no read shows. */
   private final List<IntStack> unread = new ArrayList<>();
 
   ListEdges(TxnHistory history, ListVersions versions, boolean[] part, Meter meter) {
@@ -45,7 +47,7 @@ final class ListEdges implements TxnAnalysis.Data {
   /** Not only of neighbouring versions. */
   @Override
   public void addPairsTo(DependencyGraph.Builder graph, boolean[] among) {
-    new ListPairs(history, versions, unread, among).addTo(graph);
+    new ListPairs(among).addTo(graph);
   }
 
   /** Who appended to each key what no read shows. */
@@ -76,9 +78,9 @@ final class ListEdges implements TxnAnalysis.Data {
     }
   }
 
-  private int writer(int key, int place) {
+  private int writer(boolean[] among, int key, int place) {
     int writer = history.writer[versions.element(key, place)];
-    return writer != TxnHistory.NONE && part[writer] ? writer : TxnHistory.NONE;
+    return writer != TxnHistory.NONE && among[writer] ? writer : TxnHistory.NONE;
   }
 
   /** Adds all edges to one graph. */
@@ -94,7 +96,7 @@ final class ListEdges implements TxnAnalysis.Data {
       for (int key = 0; key < history.keyCount(); key++) {
         int before = TxnHistory.NONE;
         for (int place = 0; place < versions.length[key]; place++) {
-          int writer = writer(key, place);
+          int writer = writer(part, key, place);
           if (before != TxnHistory.NONE && writer != TxnHistory.NONE) {
             graph.add(before, writer, DependencyGraph.WW);
           }
@@ -132,13 +134,13 @@ final class ListEdges implements TxnAnalysis.Data {
       if (seen == TxnHistory.NONE || seen > versions.length[key]) {
         return;
       }
-      if (seen > 0 && writer(key, seen - 1) != TxnHistory.NONE) {
-        graph.add(writer(key, seen - 1), txn, DependencyGraph.WR);
+      if (seen > 0 && writer(part, key, seen - 1) != TxnHistory.NONE) {
+        graph.add(writer(part, key, seen - 1), txn, DependencyGraph.WR);
       }
       if (seen == versions.length[key]) {
         toUnread(key, txn, DependencyGraph.RW);
-      } else if (writer(key, seen) != TxnHistory.NONE) {
-        graph.add(txn, writer(key, seen), DependencyGraph.RW);
+      } else if (writer(part, key, seen) != TxnHistory.NONE) {
+        graph.add(txn, writer(part, key, seen), DependencyGraph.RW);
       }
     }
   }
@@ -149,24 +151,14 @@ final class ListEdges implements TxnAnalysis.Data {
    * earlier is before those that appended later, before those that read what it appended, and after
    * those that did not. So a cycle is told without those that only connect others.
    */
-  static final class ListPairs {
-    private final TxnHistory history;
-    private final ListVersions versions;
-    private final List<IntStack> unread;
+  private final class ListPairs {
     private final boolean[] among;
 
     /** By key: of each read how many elements it shows, and its transaction, in one number. */
     private final List<List<Long>> reads = new ArrayList<>();
 
-    /**
-     * The pairs among some transactions.
-     *
-     * @param unread who appended to each key what no read shows
-     */
-    ListPairs(TxnHistory history, ListVersions versions, List<IntStack> unread, boolean[] among) {
-      this.history = history;
-      this.versions = versions;
-      this.unread = unread;
+    /** The pairs among some transactions. */
+    ListPairs(boolean[] among) {
       this.among = among;
       for (int key = 0; key < history.keyCount(); key++) {
         reads.add(new ArrayList<>(0));
@@ -204,7 +196,7 @@ final class ListEdges implements TxnAnalysis.Data {
         int read = 0;
         int last = TxnHistory.NONE;
         for (int place = 0; place <= versions.length[key]; place++) {
-          int writer = place < versions.length[key] ? writer(key, place) : TxnHistory.NONE;
+          int writer = place < versions.length[key] ? writer(among, key, place) : TxnHistory.NONE;
           for (; read < sorted.length && sorted[read] >> Integer.SIZE == place; read++) {
             read((int) sorted[read], writer);
           }
@@ -216,11 +208,6 @@ final class ListEdges implements TxnAnalysis.Data {
           }
         }
         Arrays.stream(unread.get(key).toArray()).filter(txn -> among[txn]).forEach(this::write);
-      }
-
-      private int writer(int key, int place) {
-        int writer = history.writer[versions.element(key, place)];
-        return writer != TxnHistory.NONE && among[writer] ? writer : TxnHistory.NONE;
       }
 
       /** One that wrote the next version itself is before later ones by that. */

@@ -91,13 +91,13 @@ final class ListVersions {
     int writer = history.writer[element];
     int who = reader[key];
     if (writer == TxnHistory.NONE) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.PHANTOM_READ,
           "the list %s was read with %s, which nobody appended"
               .formatted(history.key(key), history.value(element)),
           who);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.G1A,
           "the list %s was read with %s, which only a failed transaction appended"
               .formatted(history.key(key), history.value(element)),
@@ -115,7 +115,7 @@ final class ListVersions {
       }
       if (before >= history.opStart[txn] && !inOrder(before, op)) {
         int key = history.opKey[op];
-        anomaly(
+        anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
             "the list %s was read with %s, but not with %s before it, which its transaction"
                     .formatted(
@@ -169,7 +169,7 @@ final class ListVersions {
       }
       seen.set(pool[at]);
     }
-    anomaly(
+    anomalies.add(
         AnomalyKind.INCOMPATIBLE_ORDER,
         "the list %s was read as %s and as %s, neither of which continues the other"
             .formatted(
@@ -182,7 +182,7 @@ final class ListVersions {
   }
 
   private void duplicate(int txn, int key, int element) {
-    anomaly(
+    anomalies.add(
         AnomalyKind.DUPLICATE_ELEMENTS,
         "a read of the list %s shows %s twice".formatted(history.key(key), history.value(element)),
         txn);
@@ -197,7 +197,7 @@ final class ListVersions {
     if (writer != TxnHistory.NONE
         && writer != txn
         && !history.lastWriteOfKey(writer, history.writerOp[last])) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.G1B,
           "a read of the list %s ends with %s, after which its transaction appended more"
               .formatted(history.key(history.opKey[op]), history.value(last)),
@@ -211,7 +211,7 @@ final class ListVersions {
       if (history.opKind[write] == TxnHistory.WRITE
           && history.opKey[write] == history.opKey[op]
           && shows(op, history.opElement[write], prefix)) {
-        anomaly(
+        anomalies.add(
             AnomalyKind.FUTURE_READ,
             "a transaction read the list %s with %s, which it appended only later"
                 .formatted(history.key(history.opKey[op]), history.value(history.opElement[write])),
@@ -255,16 +255,12 @@ final class ListVersions {
       agrees = history.pool[history.opElement[op] + surplus + at] == expected.get(at);
     }
     if (!agrees) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.INTERNAL,
           "a transaction read the list %s as %s, which does not agree with what it did"
               .formatted(
                   history.key(key), history.listText(history.opElement[op], history.opLength[op])),
           txn);
     }
-  }
-
-  private void anomaly(AnomalyKind kind, String sentence, Integer... transactions) {
-    anomalies.add(kind, () -> new Anomaly(kind, sentence, List.of(), List.of(transactions)));
   }
 }

@@ -1,7 +1,5 @@
 package dev.assay.checker.txn;
 
-import java.util.List;
-
 /** Finds what is wrong with single reads of registers, without any cycle. */
 record RegisterReads(TxnHistory history, Anomalies anomalies) {
 
@@ -42,20 +40,20 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
     }
     int writer = history.writer[shown];
     if (writer == TxnHistory.NONE) {
-      anomaly(AnomalyKind.PHANTOM_READ, what(op, shown) + ", which nobody wrote", txn);
+      anomalies.add(AnomalyKind.PHANTOM_READ, what(op, shown) + ", which nobody wrote", txn);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.G1A,
           what(op, shown) + ", which only a failed transaction wrote",
           writer,
           txn);
     } else if (writer == txn && history.writerOp[shown] > op) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.FUTURE_READ,
           what(op, shown) + ", which its transaction wrote only later",
           txn);
     } else if (writer != txn && !history.lastWriteOfKey(writer, history.writerOp[shown])) {
-      anomaly(
+      anomalies.add(
           AnomalyKind.G1B,
           what(op, shown) + ", which its transaction itself overwrote",
           writer,
@@ -78,7 +76,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
               ? history.opElement[before]
               : shown(history, before);
       if (expected != shown) {
-        anomaly(
+        anomalies.add(
             AnomalyKind.INTERNAL,
             "a transaction read the register %s as %s, where it had left or seen %s"
                 .formatted(
@@ -87,9 +85,5 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
       }
       return;
     }
-  }
-
-  private void anomaly(AnomalyKind kind, String sentence, Integer... transactions) {
-    anomalies.add(kind, () -> new Anomaly(kind, sentence, List.of(), List.of(transactions)));
   }
 }

@@ -86,7 +86,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       boolean[] part = part();
       Data data = data(part, strict);
       new LostUpdates(history, anomalies).find();
-      DependencyGraph graph = graph(data, part, !strict);
+      DependencyGraph graph = builder(data, part, !strict).build();
       Components components = Components.of(graph, DependencyGraph.ALL);
       if (components.cyclic || !graph.complete) {
         FracturedReads.find(history, lists, data, anomalies);
@@ -152,10 +152,6 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
           part[writer] = true;
         }
       }
-    }
-
-    private DependencyGraph graph(Data data, boolean[] part, boolean process) {
-      return builder(data, part, process).build();
     }
 
     private DependencyGraph.Builder builder(Data data, boolean[] part, boolean process) {

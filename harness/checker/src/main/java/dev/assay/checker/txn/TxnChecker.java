@@ -37,18 +37,9 @@ import org.jspecify.annotations.Nullable;
  * order of all transactions was found and replayed. It is invalid if every order shows one, and the
  * answer is "unknown" if there are too many orders to try.
  */
-public final class TxnChecker implements Checker {
+public record TxnChecker(boolean lists, Consistency consistency, boolean witness)
+    implements Checker {
   private static final int LONGEST_WITNESS = 1_000_000;
-
-  private final boolean lists;
-  private final Consistency consistency;
-  private final boolean witness;
-
-  private TxnChecker(boolean lists, Consistency consistency, boolean witness) {
-    this.lists = lists;
-    this.consistency = consistency;
-    this.witness = witness;
-  }
 
   /**
    * The same, but a valid result's details hold the order of all transactions, where one is due.

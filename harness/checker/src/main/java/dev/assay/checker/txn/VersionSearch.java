@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -221,10 +222,7 @@ final class VersionSearch {
 
     /** What depends on what in the order that was tried last. */
     DependencyGraph last() {
-      if (last == null) {
-        throw new IllegalStateException("no order was tried");
-      }
-      return last;
+      return Objects.requireNonNull(last, "no order was tried");
     }
   }
 }

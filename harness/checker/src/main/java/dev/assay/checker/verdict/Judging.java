@@ -1,6 +1,5 @@
 package dev.assay.checker.verdict;
 
-import dev.assay.checker.LimitReached;
 import dev.assay.checker.history.HistoryException;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +21,6 @@ public final class Judging {
       return List.of(check.get());
     } catch (HistoryException e) {
       return List.of(Guarantee.unknown(name, "The history cannot be judged: " + e.getMessage()));
-    }
-  }
-
-  /** Goes through a history; why nothing is decided where the limits do not suffice for that. */
-  public static Optional<String> within(Runnable walk) {
-    try {
-      walk.run();
-      return Optional.empty();
-    } catch (LimitReached e) {
-      return Optional.of("Not decided: %s.".formatted(e.getMessage()));
     }
   }
 

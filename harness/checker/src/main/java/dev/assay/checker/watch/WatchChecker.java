@@ -10,9 +10,9 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.watch.Registration.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +49,7 @@ public final class WatchChecker implements Checker {
   private static final class Walk {
     private final List<Entry> history;
     private final Meter meter;
-    private final Findings findings =
-        new Findings(NAME, List.of("before-data", "missed", "ordered", "twice"));
+    private final Tally tally = new Tally(NAME, "before-data", "missed", "ordered", "twice");
     private final Map<Long, OperationRecord> lines = new HashMap<>();
     private final Map<Place, Watcher> watchers = new HashMap<>();
     private final Map<Place, Integer> uncertain = new HashMap<>();
@@ -73,21 +71,22 @@ public final class WatchChecker implements Checker {
     }
 
     private Guarantee judge() {
-      Optional<String> undecided = Judging.within(this::walk);
+      tally.within(this::walk);
       String told =
           anyLate
               ? "Changes were told of in their order"
               : "Each change that a session saw it was told of first";
-      return findings.conclude(
-          details(),
-          undecided.or(() -> Judging.doubt(looks == 0, vacuous())),
-          "%s, and each of the %d events was asked for.".formatted(told, events));
-    }
-
-    private String vacuous() {
-      return ("No session was told of a change and looked again, so that nothing was exercised"
-              + " (%d registrations, %d events).")
-          .formatted(registered, events);
+      tally.doubtIf(
+          looks == 0,
+          ("No session was told of a change and looked again, so that nothing was exercised"
+                  + " (%d registrations, %d events).")
+              .formatted(registered, events));
+      tally.add("registrations", registered);
+      tally.add("events", events);
+      tally.add("looksAfterEvents", looks);
+      tally.add("sessions", watchers.keySet().stream().map(Place::owner).distinct().count());
+      return tally.conclude(
+          Map.of(), "%s, and each of the %d events was asked for.".formatted(told, events));
     }
 
     private void walk() {
@@ -179,7 +178,7 @@ public final class WatchChecker implements Checker {
       Registration registration = Registration.of(operation, place.kind(), completion);
       anyLate |= registration.late();
       session.released(watcher(place).armed);
-      looks += watcher(place).registered(registration, findings) ? 1 : 0;
+      looks += watcher(place).registered(registration, tally) ? 1 : 0;
       session.answered(operation, completion);
       session.armed(registration);
     }
@@ -198,7 +197,7 @@ public final class WatchChecker implements Checker {
     }
 
     private SessionView session(String name) {
-      return sessions.computeIfAbsent(name, _ -> new SessionView(changes, findings));
+      return sessions.computeIfAbsent(name, _ -> new SessionView(changes, tally));
     }
 
     private Watcher watcher(Place place) {
@@ -234,7 +233,7 @@ public final class WatchChecker implements Checker {
         }
       }
       if (!asked && !excused(event, session, kinds, key)) {
-        findings.note("twice", () -> WatchFindings.twice(session, event, before));
+        tally.violation("twice", () -> WatchFindings.twice(session, event, before));
       }
     }
 
@@ -261,15 +260,6 @@ public final class WatchChecker implements Checker {
         }
       }
       return false;
-    }
-
-    private Map<String, Object> details() {
-      Map<String, Object> details = new TreeMap<>();
-      details.put("registrations", registered);
-      details.put("events", events);
-      details.put("looksAfterEvents", looks);
-      details.put("sessions", watchers.keySet().stream().map(Place::owner).distinct().count());
-      return details;
     }
   }
 
@@ -304,17 +294,17 @@ public final class WatchChecker implements Checker {
     }
 
     /** It succeeded; true if the session looked again after an event. */
-    boolean registered(Registration registration, Findings findings) {
+    boolean registered(Registration registration, Tally tally) {
       underWay = Math.max(0, underWay - 1);
       excusesUsed = Math.max(0, excusesUsed - 1);
       Told before = told;
       Registration earlier = armed;
       if (before != null) {
         if (!doubtful && registration.stillShows(before.registration(), mortal)) {
-          findings.note("before-data", () -> WatchFindings.beforeData(before, registration));
+          tally.violation("before-data", () -> WatchFindings.beforeData(before, registration));
         }
       } else if (earlier != null && !earlier.late() && registration.newerThan(earlier, mortal)) {
-        findings.note("missed", () -> WatchFindings.missed(earlier, registration));
+        tally.violation("missed", () -> WatchFindings.missed(earlier, registration));
       }
       told = null;
       armed = registration;
@@ -355,7 +345,7 @@ public final class WatchChecker implements Checker {
    */
   static final class SessionView {
     private final Changes changes;
-    private final Findings findings;
+    private final Tally tally;
 
     /** What is to be told, by when the change was over. */
     private final NavigableMap<Long, Due> due = new TreeMap<>();
@@ -370,9 +360,9 @@ public final class WatchChecker implements Checker {
      */
     record Due(Registration registration, OperationRecord change) {}
 
-    SessionView(Changes changes, Findings findings) {
+    SessionView(Changes changes, Tally tally) {
       this.changes = changes;
-      this.findings = findings;
+      this.tally = tally;
     }
 
     /** A connection was made or lost. */
@@ -406,7 +396,7 @@ public final class WatchChecker implements Checker {
         for (Due missing : overdue(next)) {
           if (ofThisConnection(missing.registration)) {
             due.remove(missing.change.returnIndex());
-            findings.note(
+            tally.violation(
                 "ordered", () -> WatchFindings.ordered(missing, event, registration, next));
           }
         }
@@ -421,7 +411,7 @@ public final class WatchChecker implements Checker {
         for (Due missing : overdue(shown)) {
           if (!missing.registration.late()) {
             due.remove(missing.change.returnIndex());
-            findings.note("missed", () -> WatchFindings.missed(missing, operation, shown));
+            tally.violation("missed", () -> WatchFindings.missed(missing, operation, shown));
           }
         }
       }

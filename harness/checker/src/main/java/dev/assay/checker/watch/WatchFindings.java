@@ -4,7 +4,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import dev.assay.checker.watch.Registration.Kind;
@@ -18,7 +17,7 @@ final class WatchFindings {
 
   private WatchFindings() {}
 
-  static Finding beforeData(Watcher.Told told, Registration next) {
+  static Story beforeData(Watcher.Told told, Registration next) {
     Entry event = told.event();
     return waiting(
             told.registration(),
@@ -31,11 +30,10 @@ final class WatchFindings {
         .then("Then let %s.", did(next))
         .then("However, that is no newer than what it had seen before the event.")
         .known(event, "reads show it from here on")
-        .broken(next.operation(), "it still shows %s", state(next))
-        .finding();
+        .broken(next.operation(), "it still shows %s", state(next));
   }
 
-  static Finding missed(Registration earlier, Registration later) {
+  static Story missed(Registration earlier, Registration later) {
     return waiting(
             earlier,
             "session %s saw %s of %s change from %s to %s, and no event told it",
@@ -46,8 +44,7 @@ final class WatchFindings {
             state(later))
         .then("Then let %s.", did(later))
         .then("However, no event came in between: the watch missed the change.")
-        .broken(later.operation(), "%s, and no event came", state(later))
-        .finding();
+        .broken(later.operation(), "%s, and no event came", state(later));
   }
 
   /**
@@ -55,7 +52,7 @@ final class WatchFindings {
    *
    * @param shown the later change
    */
-  static Finding missed(SessionView.Due missing, OperationRecord answered, OperationRecord shown) {
+  static Story missed(SessionView.Due missing, OperationRecord answered, OperationRecord shown) {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
@@ -77,8 +74,7 @@ final class WatchFindings {
             earlier.key())
         .showing(shown)
         .known(missing.change(), "the event is due")
-        .broken(answered, "it sees what came later, and no event came")
-        .finding();
+        .broken(answered, "it sees what came later, and no event came");
   }
 
   /**
@@ -87,7 +83,7 @@ final class WatchFindings {
    * @param registration what the event used up
    * @param next the change that the event told of, or one that began before that
    */
-  static Finding ordered(
+  static Story ordered(
       SessionView.Due missing, Entry event, Registration registration, OperationRecord next) {
     Registration earlier = missing.registration();
     String told = "%s at %s that %s".formatted(session(earlier), event.moment(), change(event));
@@ -109,11 +105,10 @@ final class WatchFindings {
             told, change(earlier))
         .showing(next)
         .known(missing.change(), "the event of %s is due", earlier.key())
-        .broken(event, "the event of %s must come first", earlier.key())
-        .finding();
+        .broken(event, "the event of %s must come first", earlier.key());
   }
 
-  static Finding twice(String session, Entry event, @Nullable Entry before) {
+  static Story twice(String session, Entry event, @Nullable Entry before) {
     String again = before == null ? "" : " again";
     Story story =
         Story.of(
@@ -127,8 +122,7 @@ final class WatchFindings {
     return story
         .then(TELL, before == null ? "Let" : "Then let", session, event.moment(), change(event))
         .then("However, the session had not asked for that%s.", again)
-        .broken(event, "there is no watch that it could be for")
-        .finding();
+        .broken(event, "there is no watch that it could be for");
   }
 
   /** Begins with a registration. */

@@ -1,13 +1,9 @@
-package dev.assay.checker.eventual;
+package dev.assay.checker.verdict;
 
+import dev.assay.checker.LimitReached;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Findings;
-import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
-import dev.assay.checker.verdict.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** What one check has found over all keys: violations, counts, and the first reason for doubt. */
-final class Tally {
+public final class Tally {
   private final String guarantee;
   private final Findings findings;
   private final Map<String, Long> counts = new TreeMap<>();
@@ -30,10 +26,15 @@ final class Tally {
    * @param anomalies the classes of violations, the worst first
    * @param counters the details that are reported even if they are 0, separated by spaces
    */
-  Tally(String guarantee, List<String> anomalies, String counters) {
-    this.guarantee = guarantee;
-    this.findings = new Findings(guarantee, anomalies);
+  public Tally(String guarantee, List<String> anomalies, String counters) {
+    this(guarantee, anomalies.toArray(String[]::new));
     List.of(counters.split(" ")).forEach(counter -> counts.put(counter, 0L));
+  }
+
+  /** An empty tally without counters. */
+  public Tally(String guarantee, String... anomalies) {
+    this.guarantee = guarantee;
+    this.findings = new Findings(guarantee, List.of(anomalies));
   }
 
   /**
@@ -41,7 +42,7 @@ final class Tally {
    *
    * @param valid called after all keys for the reason of a valid verdict; it may still add a doubt
    */
-  List<Guarantee> check(
+  public List<Guarantee> check(
       List<Entry> history,
       BiConsumer<String, List<OperationRecord>> checkKey,
       Supplier<String> valid) {
@@ -50,31 +51,56 @@ final class Tally {
         () -> {
           var keys = Operations.byKey(Operations.ofClients(history));
           doubtIf(keys.isEmpty(), "The history has no operations.");
-          Optional<String> limit =
-              Judging.within(() -> keys.forEach((key, own) -> checkKey.accept(Words.of(key), own)));
-          String sentence = valid.get();
-          return findings.conclude(new TreeMap<>(counts), limit.or(() -> doubt), sentence);
+          within(() -> keys.forEach((key, own) -> checkKey.accept(Words.of(key), own)));
+          return conclude(Map.of(), valid.get());
         });
   }
 
-  void violation(String anomaly, Supplier<Story> story) {
+  /** Runs a check. If it reaches a limit, that replaces any other doubt, and this returns false. */
+  public boolean within(Runnable check) {
+    try {
+      check.run();
+      return true;
+    } catch (LimitReached e) {
+      doubt = Optional.of(e.undecided());
+      return false;
+    }
+  }
+
+  /**
+   * The result: invalid if there is a violation, else unknown if there is a doubt.
+   *
+   * @param details reported together with the counters
+   * @param valid the reason of a valid verdict
+   */
+  public Guarantee conclude(Map<String, Object> details, String valid) {
+    Map<String, Object> all = new TreeMap<>(details);
+    all.putAll(counts);
+    return findings.conclude(all, doubt, valid);
+  }
+
+  public void violation(String anomaly, Supplier<Story> story) {
     findings.note(anomaly, () -> story.get().finding());
   }
 
-  void add(String counter, long amount) {
+  public boolean violated() {
+    return !findings.none();
+  }
+
+  public void add(String counter, long amount) {
     counts.merge(counter, amount, Long::sum);
   }
 
-  void max(String counter, long value) {
+  public void max(String counter, long value) {
     counts.merge(counter, value, Math::max);
   }
 
-  long count(String counter) {
+  public long count(String counter) {
     return counts.getOrDefault(counter, 0L);
   }
 
   /** Those of the counters that are not 0, as in {@code " (3 stale, 1 never-read)"}. */
-  String remarks(String... counters) {
+  public String remarks(String... counters) {
     StringJoiner text = new StringJoiner(", ", " (", ")").setEmptyValue("");
     for (String counter : counters) {
       if (count(counter) > 0) {
@@ -84,7 +110,12 @@ final class Tally {
     return text.toString();
   }
 
-  void doubtIf(boolean so, String why) {
-    doubt = doubt.or(() -> Judging.doubt(so, why));
+  public void doubtIf(boolean so, String why) {
+    doubt(Judging.doubt(so, why));
+  }
+
+  /** Makes the verdict unknown unless there is a violation. The first reason is reported. */
+  public void doubt(Optional<String> why) {
+    doubt = doubt.or(() -> why);
   }
 }
