@@ -47,8 +47,15 @@ final class Blocks {
 
   /** A block that has to come before this one and after it; null if there is none. */
   @Nullable Block contradicting(Block block) {
-    return lastSince(
-        block.firstEnd, other -> other != block && other.precedes(block) && block.precedes(other));
+    for (Block other = tail; other != null; other = other.before) {
+      if (other != block && other.precedes(block) && block.precedes(other)) {
+        return other;
+      }
+      if (other.lastBeginBefore <= block.firstEnd) {
+        return null;
+      }
+    }
+    return null;
   }
 
   /**
