@@ -36,7 +36,7 @@ final class TidyTest {
           "dev.assay.core.runner.RealTimeDriver", "the clock of a run",
           "dev.assay.plugin.description.MonotonicClock", "timeouts and pacing of hooks",
           "dev.assay.cluster.MonotonicClock", "probes, delays and limits of a cluster",
-          "dev.assay.systems.zookeeper.client.Deadline", "how long a session may take to connect",
+          "dev.assay.systems.zookeeper.client.ServerWord", "how long a session may take to connect",
           "dev.assay.systems.etcd.Attachment", "when a lease is kept alive again",
           "dev.assay.server.runtime.SystemClock", "the clock of a server's node",
           "dev.assay.engine.Stopwatch", "what runs and commands say of their own duration");

@@ -11,7 +11,6 @@ import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Markdown;
 import dev.assay.report.text.Wording;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -74,9 +73,7 @@ public final class RunMarkdown {
 
   private void row(Guarantee guarantee) {
     String verdict = Wording.mark(guarantee.verdict()) + " " + guarantee.verdict().word();
-    List<String> cells =
-        List.of(verdict, Markdown.text(guarantee.name()), Markdown.text(guarantee.reason()));
-    out.line("| " + String.join(" | ", cells) + " |");
+    out.row(verdict, Markdown.text(guarantee.name()), Markdown.text(guarantee.reason()));
   }
 
   private void story(Guarantee guarantee) {
@@ -96,13 +93,11 @@ public final class RunMarkdown {
     out.line("|---|---|---|---|");
     for (KnownThen each : guarantee.known()) {
       Entry entry = lines.get(each.line());
-      List<String> cells =
-          List.of(
-              Long.toString(each.line() + 1),
-              entry == null ? "" : Markdown.text(Wording.actor(entry.actor())),
-              entry == null ? "" : Markdown.text(Wording.cut(Wording.asked(entry), LONGEST_ASKED)),
-              (each.broken() ? "✕ " : "") + Markdown.text(each.text()));
-      out.line("| " + String.join(" | ", cells) + " |");
+      out.row(
+          Long.toString(each.line() + 1),
+          entry == null ? "" : Markdown.text(Wording.actor(entry.actor())),
+          entry == null ? "" : Markdown.text(Wording.cut(Wording.asked(entry), LONGEST_ASKED)),
+          (each.broken() ? "✕ " : "") + Markdown.text(each.text()));
     }
     out.line("");
   }

@@ -61,54 +61,47 @@ public final class TraceWriter {
     }
   }
 
-  /** Rows with one name: how long each of them is taken. */
-  private static final class Lanes {
-    private final List<Long> ends = new ArrayList<>();
-    private final List<Integer> rows = new ArrayList<>();
-  }
-
   /** The rows of one group. */
   private final class Rows {
     private final Group group;
-    private final Map<String, Lanes> lanes = new LinkedHashMap<>();
+
+    /** For each name its rows, and until when each of them is taken. */
+    private final Map<String, Map<Integer, Long>> lanes = new LinkedHashMap<>();
+
     private int last;
 
     Rows(Group group) {
       this.group = group;
-      json.writeStartObject();
-      json.writeStringProperty("ph", "M");
-      json.writeStringProperty("name", "process_name");
-      json.writeNumberProperty("pid", group.number);
+      metadata("process_name");
       json.writeObjectPropertyStart("args").writeStringProperty("name", group.word);
       json.writeEndObject().writeEndObject();
-      json.writeStartObject();
-      json.writeStringProperty("ph", "M");
-      json.writeStringProperty("name", "process_sort_index");
-      json.writeNumberProperty("pid", group.number);
+      metadata("process_sort_index");
       json.writeObjectPropertyStart("args").writeNumberProperty("sort_index", group.number);
       json.writeEndObject().writeEndObject();
     }
 
     /** A row that is free from the one moment to the other. */
     int row(String name, long from, long to) {
-      Lanes mine = lanes.computeIfAbsent(name, unseen -> new Lanes());
-      for (int i = 0; i < mine.rows.size(); i++) {
-        if (mine.ends.get(i) <= from) {
-          mine.ends.set(i, to);
-          return mine.rows.get(i);
+      Map<Integer, Long> ends = lanes.computeIfAbsent(name, _ -> new LinkedHashMap<>());
+      for (Map.Entry<Integer, Long> lane : ends.entrySet()) {
+        if (lane.getValue() <= from) {
+          lane.setValue(to);
+          return lane.getKey();
         }
       }
-      mine.ends.add(to);
-      mine.rows.add(++last);
+      ends.put(++last, to);
       named(last, name);
       return last;
     }
 
+    private void metadata(String name) {
+      json.writeStartObject().writeStringProperty("ph", "M").writeStringProperty("name", name);
+      json.writeNumberProperty("pid", group.number);
+    }
+
     private void named(int row, String name) {
-      json.writeStartObject();
-      json.writeStringProperty("ph", "M");
-      json.writeStringProperty("name", "thread_name");
-      json.writeNumberProperty("pid", group.number).writeNumberProperty("tid", row);
+      metadata("thread_name");
+      json.writeNumberProperty("tid", row);
       json.writeObjectPropertyStart("args").writeStringProperty("name", Wording.visible(name));
       json.writeEndObject().writeEndObject();
     }

@@ -130,12 +130,11 @@ final class ClientMessages {
   }
 
   private static Reply multiFailed(List<Code> codes) {
-    for (Code code : codes) {
-      if (code != Code.OK) {
-        return failed(code);
-      }
-    }
-    return new Reply.Unknown("a multi failed without an error");
+    return codes.stream()
+        .filter(code -> code != Code.OK)
+        .findFirst()
+        .map(ClientMessages::failed)
+        .orElse(new Reply.Unknown("a multi failed without an error"));
   }
 
   private static Reply failed(Code code) {

@@ -117,7 +117,10 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     if (on) {
       order.restored(node, position);
       samples.snapshot(node, position, content);
-      sample(node, position);
+      @Nullable Program program = programs.get(node);
+      if (program != null) {
+        samples.sampled(node, position, program);
+      }
     }
   }
 
@@ -125,13 +128,6 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   public void captured(int node, long position, int content) {
     if (on) {
       samples.snapshot(node, position, content);
-    }
-  }
-
-  private void sample(int node, long position) {
-    @Nullable Program program = programs.get(node);
-    if (program != null) {
-      samples.sampled(node, position, program);
     }
   }
 
@@ -407,8 +403,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
         broken.accept(
             "n%d applies 0x%x where another node applied %s"
                 .formatted(node, position, at(cursor.next)));
-        int index = Arrays.binarySearch(positions, 0, size, position);
-        cursor.next = index >= 0 ? index + 1 : -index - 1;
+        cursor.next = countThrough(position);
       } else {
         if (contents[cursor.next] != content) {
           broken.accept(

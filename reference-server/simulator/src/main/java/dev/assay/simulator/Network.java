@@ -193,33 +193,24 @@ final class Network {
 
   /** Resets the connections that cross a pair, in either direction; says how many. */
   int reset(Pair pair) {
-    int count = 0;
-    for (Connection connection : List.copyOf(connections)) {
-      if (connection.crosses(pair)) {
-        connection.fail();
-        count++;
-      }
-    }
-    return count;
+    List<Connection> crossing = connections.stream().filter(each -> each.crosses(pair)).toList();
+    crossing.forEach(Connection::fail);
+    return crossing.size();
   }
 
   /** A host's process is gone: the other ends of its connections notice. */
   void hostDown(String host) {
-    for (Connection connection : List.copyOf(connections)) {
-      if (connection.touches(host)) {
-        connection.closeBy(host);
-      }
-    }
+    touching(host).forEach(connection -> connection.closeBy(host));
   }
 
   /** Takes the power from a host: the other ends of its connections are not told. */
   void powerOff(String host) {
     dark.add(host);
-    for (Connection connection : List.copyOf(connections)) {
-      if (connection.touches(host)) {
-        connection.powerLost(host);
-      }
-    }
+    touching(host).forEach(connection -> connection.powerLost(host));
+  }
+
+  private List<Connection> touching(String host) {
+    return connections.stream().filter(connection -> connection.touches(host)).toList();
   }
 
   /** A host has power again, and resets what it knows nothing of. */

@@ -16,17 +16,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** An ensemble as a cluster that a runner can drive, on the world's virtual time. */
 public final class SimCluster implements Cluster, Coordination.Factory {
   /** All that the simulated world can do to an ensemble. */
   public static final Set<ActionKind> ACTIONS =
-      union(
-          LinkFaults.KINDS,
-          ProcessFaults.KINDS,
-          DiskFaults.KINDS,
-          DamageFaults.KINDS,
-          ClockFaults.KINDS);
+      Collections.unmodifiableSet(
+          new TreeSet<>(
+              Stream.of(
+                      LinkFaults.KINDS,
+                      ProcessFaults.KINDS,
+                      DiskFaults.KINDS,
+                      DamageFaults.KINDS,
+                      ClockFaults.KINDS)
+                  .flatMap(List::stream)
+                  .toList()));
 
   /** The moments of the protocol that a fault may wait for. */
   public static final List<String> MOMENTS =
@@ -76,15 +81,6 @@ public final class SimCluster implements Cluster, Coordination.Factory {
             listener.accept(new NodeEvent(node, "died", provoked, reason));
           }
         });
-  }
-
-  @SafeVarargs
-  private static Set<ActionKind> union(List<ActionKind>... families) {
-    TreeSet<ActionKind> all = new TreeSet<>();
-    for (List<ActionKind> family : families) {
-      all.addAll(family);
-    }
-    return Collections.unmodifiableSet(all);
   }
 
   private void add(List<ActionKind> kinds, WorldFaults family) {

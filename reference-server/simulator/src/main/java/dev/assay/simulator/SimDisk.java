@@ -1,11 +1,13 @@
 package dev.assay.simulator;
 
 import dev.assay.server.env.Disk;
+import dev.assay.server.env.Event;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,22 +46,13 @@ final class SimDisk implements Disk {
   /** Whether a call of the present incarnation has failed. */
   private boolean failed;
 
-  private Listener listener = new Listener() {};
+  private Consumer<Event> listener = _ -> {};
   private Watcher watcher = new Watcher() {};
 
   /** What of a disk fails next. */
   enum Failing {
     WRITE,
     SYNC
-  }
-
-  /** One incarnation of the node. */
-  interface Listener {
-    /** A sync is done. */
-    default void synced(long token) {}
-
-    /** A write or a sync has failed; nothing follows. */
-    default void failed(String reason) {}
   }
 
   /** Hears of what becomes durable and of what may be lost, right after it happened. */
@@ -75,7 +68,7 @@ final class SimDisk implements Disk {
   }
 
   /** A change of the directory that a power loss may undo. */
-  private record NameChange(List<String> removed, TreeMap<String, SimFile> set) {
+  private record NameChange(List<String> removed, Map<String, SimFile> set) {
     void applyTo(TreeMap<String, SimFile> map) {
       removed.forEach(map::remove);
       map.putAll(set);
@@ -87,8 +80,8 @@ final class SimDisk implements Disk {
     this.random = random;
   }
 
-  /** A new incarnation of the node begins. */
-  void serve(Listener someone) {
+  /** Begins an incarnation of the node, which receives the events of syncs and failures. */
+  void serve(Consumer<Event> someone) {
     incarnation++;
     failed = false;
     listener = someone;
@@ -203,7 +196,7 @@ final class SimDisk implements Disk {
     SimFile existing = names.get(name);
     if (existing == null) {
       existing = new SimFile();
-      change(List.of(), name, existing);
+      change(new NameChange(List.of(), Map.of(name, existing)));
     }
     existing.append(bytes);
   }
@@ -219,15 +212,12 @@ final class SimDisk implements Disk {
         FAILURE_NANOS,
         () -> {
           if (mine == incarnation) {
-            listener.failed(reason);
+            listener.accept(new Event.DiskFailed(reason));
           }
         });
   }
 
-  private void change(List<String> removed, String name, SimFile file) {
-    TreeMap<String, SimFile> set = new TreeMap<>();
-    set.put(name, file);
-    NameChange change = new NameChange(removed, set);
+  private void change(NameChange change) {
     change.applyTo(names);
     unsynced.add(change);
     watcher.names();
@@ -259,17 +249,14 @@ final class SimDisk implements Disk {
   @Override
   public void rename(String from, String to) {
     if (!failed) {
-      change(List.of(from), to, file(from));
+      change(new NameChange(List.of(from), Map.of(to, file(from))));
     }
   }
 
   @Override
   public void delete(String file) {
     if (!failed && names.containsKey(file)) {
-      NameChange change = new NameChange(List.of(file), new TreeMap<>());
-      change.applyTo(names);
-      unsynced.add(change);
-      watcher.names();
+      change(new NameChange(List.of(file), Map.of()));
     }
   }
 
@@ -345,7 +332,7 @@ final class SimDisk implements Disk {
           } else {
             lane.written(bytes);
             effect.run();
-            listener.synced(token);
+            listener.accept(new Event.Synced(token));
           }
         });
     return token;
@@ -370,7 +357,7 @@ final class SimDisk implements Disk {
   /** The process dies: what it wrote stays, what it waited for is never heard of. */
   void loseProcess() {
     incarnation++;
-    listener = new Listener() {};
+    listener = _ -> {};
     log.clear();
     snapshots.clear();
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -111,18 +112,7 @@ final class SimNode implements Env {
     incarnation++;
     long mine = incarnation;
     network.powerOn(name);
-    disk.serve(
-        new SimDisk.Listener() {
-          @Override
-          public void synced(long token) {
-            later(mine, new Event.Synced(token));
-          }
-
-          @Override
-          public void failed(String reason) {
-            later(mine, new Event.DiskFailed(reason));
-          }
-        });
+    disk.serve(event -> later(mine, event));
     Program booted = factory.create(number, level, this);
     program = booted;
     world.witness(name, "boots", incarnation);
@@ -185,6 +175,22 @@ final class SimNode implements Env {
     }
   }
 
+  /** Turns a connection's messages and its end into events of the present incarnation. */
+  private Network.Receiver receiver(Function<Object, Event> received, Event closed) {
+    long mine = incarnation;
+    return new Network.Receiver() {
+      @Override
+      public void received(Object message) {
+        later(mine, received.apply(message));
+      }
+
+      @Override
+      public void closed() {
+        later(mine, closed);
+      }
+    };
+  }
+
   private void handle(Event event) {
     Program running = program;
     if (running == null || !valid(event)) {
@@ -233,25 +239,17 @@ final class SimNode implements Env {
 
   // Links between nodes.
 
-  private Network.Receiver linkReceiver(long mine, long link) {
-    return new Network.Receiver() {
-      @Override
-      public void received(Object message) {
-        later(mine, new Event.LinkMessage(link, arrived((Traffic.Parcel) message)));
-      }
-
-      @Override
-      public void closed() {
-        later(mine, new Event.LinkDown(link));
-      }
-    };
+  private Network.Receiver linkReceiver(long link) {
+    return receiver(
+        parcel -> new Event.LinkMessage(link, arrived((Traffic.Parcel) parcel)),
+        new Event.LinkDown(link));
   }
 
   @Override
   public long connect(int peer) {
     long link = ++nextId;
     long mine = incarnation;
-    Connection connection = network.connect(name, Ensemble.name(peer), linkReceiver(mine, link));
+    Connection connection = network.connect(name, Ensemble.name(peer), linkReceiver(link));
     links.put(link, connection);
     connection.establish(
         () -> ensemble.node(peer).accept(connection, () -> later(mine, new Event.LinkUp(link))),
@@ -264,7 +262,7 @@ final class SimNode implements Env {
       return false;
     }
     long link = ++nextId;
-    connection.receiverAtTo(linkReceiver(incarnation, link));
+    connection.receiverAtTo(linkReceiver(link));
     links.put(link, connection);
     inbound.add(link);
     later(incarnation, new Event.LinkAccepted(link));
@@ -320,20 +318,11 @@ final class SimNode implements Env {
       return false;
     }
     long id = ++nextId;
-    long mine = incarnation;
     clients.put(id, connection);
     connection.receiverAtTo(
-        new Network.Receiver() {
-          @Override
-          public void received(Object message) {
-            later(mine, new Event.FromClient(id, (ClientRequest) message));
-          }
-
-          @Override
-          public void closed() {
-            later(mine, new Event.ClientGone(id));
-          }
-        });
+        receiver(
+            request -> new Event.FromClient(id, (ClientRequest) request),
+            new Event.ClientGone(id)));
     return true;
   }
 

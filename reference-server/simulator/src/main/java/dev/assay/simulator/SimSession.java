@@ -91,24 +91,13 @@ final class SimSession implements Coordination {
     long mine = ++attempt;
     ClientRequest.Connect hello =
         new ClientRequest.Connect(lastPosition, TIMEOUT_MILLIS, session, password);
-    connection =
-        new SimConnection(
-            ensemble,
-            node,
-            hello,
-            new SimConnection.Owner() {
-              @Override
-              public void heard(ClientReply reply) {
-                SimSession.this.heard(reply);
-              }
-
-              @Override
-              public void lost(String why) {
-                if (mine == attempt) {
-                  SimSession.this.lost(why);
-                }
-              }
-            });
+    Consumer<String> lost =
+        why -> {
+          if (mine == attempt) {
+            lost(why);
+          }
+        };
+    connection = new SimConnection(ensemble, node, hello, this::heard, lost);
   }
 
   /** Gives up the connection, if there is one, and what was sent on it. */
@@ -385,38 +374,17 @@ final class SimSession implements Coordination {
      * A read was answered: the watch that it asked for is set, if the answer is one that sets it.
      */
     void answered(Request request, Reply reply) {
-      boolean refused = reply instanceof Reply.Refused;
+      boolean done = reply instanceof Reply.Done;
       boolean absent = reply instanceof Reply.Refused(Refusal why) && why == Refusal.NO_NODE;
       boolean found = reply instanceof Reply.Data || reply instanceof Reply.Names;
       switch (request) {
-        case Request.GetData(String path, boolean watch) -> {
-          if (watch && found) {
-            data.add(path);
-          }
-        }
-        case Request.GetChildren(String path, boolean watch) -> {
-          if (watch && found) {
+        case Request.GetData(String path, boolean watch) when watch && found -> data.add(path);
+        case Request.GetChildren(String path, boolean watch) when watch && found ->
             children.add(path);
-          }
-        }
-        case Request.Exists(String path, boolean watch) -> {
-          if (watch && absent) {
-            exists.add(path);
-          } else if (watch && !refused && reply instanceof Reply.Done) {
-            data.add(path);
-          }
-        }
-        case Request.Listen(String path) -> {
-          if (reply instanceof Reply.Done) {
-            recursive.add(path);
-          }
-        }
-        case Request.Single _,
-            Request.Multi _,
-            Request.Sync _,
-            Request.Prove _,
-            Request.Move _,
-            Request.End _ -> {}
+        case Request.Exists(String path, boolean watch) when watch && absent -> exists.add(path);
+        case Request.Exists(String path, boolean watch) when watch && done -> data.add(path);
+        case Request.Listen(String path) when done -> recursive.add(path);
+        default -> {}
       }
     }
 
@@ -457,31 +425,32 @@ final class SimSession implements Coordination {
     private final Ensemble ensemble;
     private final World world;
     private final long timeoutNanos;
-    private final Owner owner;
+    private final Consumer<ClientReply> heard;
+    private final Consumer<String> lost;
     private final Connection link;
     private boolean served;
     private boolean over;
     private long lastHeard;
     private long lastSent;
 
-    /** Hears of everything, until the connection is over. */
-    interface Owner {
-      void heard(ClientReply reply);
-
-      /** The connection is over, and not by {@link #close}. */
-      void lost(String why);
-    }
-
     /**
      * Begins to connect.
      *
      * @param hello what is sent first
+     * @param heard receives each reply until the connection is over
+     * @param lost receives the reason when it ends other than by {@link #close}
      */
-    SimConnection(Ensemble ensemble, int node, ClientRequest.Connect hello, Owner owner) {
+    SimConnection(
+        Ensemble ensemble,
+        int node,
+        ClientRequest.Connect hello,
+        Consumer<ClientReply> heard,
+        Consumer<String> lost) {
       this.ensemble = ensemble;
       this.world = ensemble.world();
       this.timeoutNanos = hello.timeoutMillis() * 1_000_000L;
-      this.owner = owner;
+      this.heard = heard;
+      this.lost = lost;
       this.lastHeard = world.now();
       this.link = ensemble.network().connect(FaultAction.CLIENTS, Ensemble.name(node), this);
       link.establish(() -> accepted(node, hello), () -> lose("not connected"));
@@ -514,7 +483,7 @@ final class SimSession implements Coordination {
     private void lose(String why) {
       if (!over) {
         close();
-        owner.lost(why);
+        lost.accept(why);
       }
     }
 
@@ -538,7 +507,7 @@ final class SimSession implements Coordination {
       if (!over) {
         served = true;
         lastHeard = world.now();
-        owner.heard((ClientReply) message);
+        heard.accept((ClientReply) message);
       }
     }
 

@@ -3,6 +3,7 @@ package dev.assay.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.run.Seed;
+import dev.assay.server.env.Event;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,13 +79,7 @@ class MemoryTest {
     SimDisk disk = new SimDisk(time, new Seed(4).random());
     disk.nanosPerByte(SECOND / 1024.0);
     List<Long> synced = new ArrayList<>();
-    disk.serve(
-        new SimDisk.Listener() {
-          @Override
-          public void synced(long token) {
-            synced.add(token);
-          }
-        });
+    disk.serve(event -> synced.add(((Event.Synced) event).token()));
     disk.snapshots().append("incomplete.own", new byte[10 << 10]);
     long late = disk.snapshots().sync("incomplete.own");
     disk.log().append("log.1", new byte[10]);

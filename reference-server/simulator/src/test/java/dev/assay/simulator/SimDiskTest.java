@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.run.Seed;
+import dev.assay.server.env.Event;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,18 +26,13 @@ class SimDiskTest {
   }
 
   private void boot() {
-    disk.serve(
-        new SimDisk.Listener() {
-          @Override
-          public void synced(long token) {
-            synced.add(token);
-          }
-
-          @Override
-          public void failed(String reason) {
-            failures.add(reason);
-          }
-        });
+    disk.serve(event -> {
+      if (event instanceof Event.Synced(long token)) {
+        synced.add(token);
+      } else {
+        failures.add(((Event.DiskFailed) event).reason());
+      }
+    });
   }
 
   private void fresh(long seed) {

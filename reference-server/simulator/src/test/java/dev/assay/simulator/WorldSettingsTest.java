@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.run.Seed;
 import dev.assay.server.broadcast.BroadcastKind;
+import dev.assay.server.env.Event;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -118,13 +119,7 @@ class WorldSettingsTest {
     for (int number = 1; number <= 3; number++) {
       int node = number;
       SimDisk disk = ensemble.node(node).simDisk();
-      disk.serve(
-          new SimDisk.Listener() {
-            @Override
-            public void synced(long token) {
-              synced[node]++;
-            }
-          });
+      disk.serve(event -> synced[node] += event instanceof Event.Synced ? 1 : 0);
       disk.append("f", new byte[1]);
       for (int i = 0; i < 10; i++) {
         disk.sync("f");

@@ -120,19 +120,13 @@ public final class Generators {
         case Next.Exhausted exhausted -> exhausted;
         case Next.Pending(long retryAt, Generator after) ->
             new Next.Pending(retryAt, new Limit(left, after));
-        case Next.Emit emit ->
-            new Next.Emit(
-                emit.operation(),
-                emit.process(),
-                emit.atNanos(),
-                new Limit(left - 1, emit.after()));
+        case Next.Emit emit -> emit.then(new Limit(left - 1, emit.after()));
       };
     }
 
     @Override
     public Generator update(Context context, Entry entry) {
-      Generator after = inner.update(context, entry);
-      return new Limit(left, after);
+      return new Limit(left, inner.update(context, entry));
     }
   }
 
@@ -191,8 +185,7 @@ public final class Generators {
 
     @Override
     public Generator update(Context context, Entry entry) {
-      Generator after = inner.update(context, entry);
-      return new Stagger(dice, meanNanos, after, nextNanos);
+      return new Stagger(dice, meanNanos, inner.update(context, entry), nextNanos);
     }
   }
 
@@ -218,19 +211,14 @@ public final class Generators {
           long end = endNanos < 0 ? emit.atNanos() + limitNanos : endNanos;
           yield emit.atNanos() >= end
               ? new Next.Exhausted()
-              : new Next.Emit(
-                  emit.operation(),
-                  emit.process(),
-                  emit.atNanos(),
-                  new TimeLimit(limitNanos, emit.after(), end));
+              : emit.then(new TimeLimit(limitNanos, emit.after(), end));
         }
       };
     }
 
     @Override
     public Generator update(Context context, Entry entry) {
-      Generator after = inner.update(context, entry);
-      return new TimeLimit(limitNanos, after, endNanos);
+      return new TimeLimit(limitNanos, inner.update(context, entry), endNanos);
     }
   }
 
@@ -258,8 +246,7 @@ public final class Generators {
       while (asked != null) {
         switch (asked.next(context)) {
           case Next.Emit emit -> {
-            Generator after = new Phases(all, index, emit.after(), barrier);
-            return new Next.Emit(emit.operation(), emit.process(), emit.atNanos(), after);
+            return emit.then(new Phases(all, index, emit.after(), barrier));
           }
           case Next.Pending(long retryAt, Generator after) -> {
             return new Next.Pending(retryAt, new Phases(all, index, after, barrier));
@@ -319,11 +306,7 @@ public final class Generators {
         case Next.Exhausted exhausted -> exhausted;
         case Next.Pending(long retryAt, Generator _) -> new Next.Pending(retryAt, this);
         case Next.Emit emit ->
-            new Next.Emit(
-                emit.operation(),
-                emit.process(),
-                emit.atNanos(),
-                new UntilOk(template, pause, emit.process(), notBeforeNanos));
+            emit.then(new UntilOk(template, pause, emit.process(), notBeforeNanos));
       };
     }
 
@@ -375,8 +358,7 @@ public final class Generators {
       }
       if (best != null) {
         current.set(bestPart, best.after());
-        return new Next.Emit(
-            best.operation(), best.process(), best.atNanos(), new EachNode(template, current));
+        return best.then(new EachNode(template, current));
       }
       return pending
           ? new Next.Pending(retryAt, new EachNode(template, current))

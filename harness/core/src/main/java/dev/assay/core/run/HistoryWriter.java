@@ -41,19 +41,11 @@ public final class HistoryWriter implements HistorySink, AutoCloseable {
   @Override
   public void append(Entry entry) {
     byte[] line = (EntryJson.toLine(entry) + "\n").getBytes(StandardCharsets.UTF_8);
-    try {
-      out.write(line);
-    } catch (IOException e) {
-      throw OutputException.cannotWrite(file, e);
-    }
+    OutputException.unlessWritten(file, () -> out.write(line));
   }
 
   @Override
   public void close() {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw OutputException.cannotWrite(file, e);
-    }
+    OutputException.unlessWritten(file, out::close);
   }
 }

@@ -101,11 +101,7 @@ public record RunFiles(Path folder) {
    * @throws OutputException if the link cannot be written
    */
   public void becomeLatest(Path results) {
-    try {
-      pointLatestTo(results, folder);
-    } catch (IOException e) {
-      throw OutputException.cannotWrite(results, e);
-    }
+    OutputException.unlessWritten(results, () -> pointLatestTo(results, folder));
   }
 
   /** In one step, so that the link always leads to a run. */

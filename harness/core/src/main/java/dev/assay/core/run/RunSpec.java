@@ -146,19 +146,6 @@ public record RunSpec(
         String consistency,
         Map<String, String> faultCommands,
         List<String> nodeNames) {
-      this(endpoints, client, plugin, server, consistency, faultCommands, nodeNames, 0, Map.of());
-    }
-
-    public Own(
-        List<String> endpoints,
-        String client,
-        String plugin,
-        String server,
-        String consistency,
-        Map<String, String> faultCommands,
-        List<String> nodeNames,
-        long faultTimeoutMillis,
-        Map<String, String> connect) {
       this(
           endpoints,
           client,
@@ -167,8 +154,8 @@ public record RunSpec(
           consistency,
           faultCommands,
           nodeNames,
-          faultTimeoutMillis,
-          connect,
+          0,
+          Map.of(),
           "",
           "");
     }
@@ -208,17 +195,21 @@ public record RunSpec(
     return IntStream.rangeClosed(1, nodes).mapToObj(number -> "n" + number).toList();
   }
 
-  /** The same run but for one component. */
   private RunSpec with(String name, Object other) {
+    return copyWith(RunSpec.class, this, name, other);
+  }
+
+  /** Copies a record, with another value for the named component. */
+  private static <R extends Record> R copyWith(
+      Class<R> type, R original, String name, Object other) {
     List<Object> values = new ArrayList<>();
     List<Class<?>> types = new ArrayList<>();
     try {
-      for (RecordComponent each : RunSpec.class.getRecordComponents()) {
+      for (RecordComponent each : type.getRecordComponents()) {
         types.add(each.getType());
-        values.add(each.getName().equals(name) ? other : each.getAccessor().invoke(this));
+        values.add(each.getName().equals(name) ? other : each.getAccessor().invoke(original));
       }
-      return RunSpec.class
-          .getDeclaredConstructor(types.toArray(Class<?>[]::new))
+      return type.getDeclaredConstructor(types.toArray(Class<?>[]::new))
           .newInstance(values.toArray());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("no run with other " + name, e);
@@ -297,19 +288,6 @@ public record RunSpec(
 
   /** The same run, whose transactions are held to this model. */
   public RunSpec withConsistency(String other) {
-    return with(
-        "own",
-        new Own(
-            own.endpoints,
-            own.client,
-            own.plugin,
-            own.server,
-            other,
-            own.faultCommands,
-            own.nodeNames,
-            own.faultTimeoutMillis,
-            own.connect,
-            own.file,
-            own.compose));
+    return withOwn(copyWith(Own.class, own, "consistency", other));
   }
 }

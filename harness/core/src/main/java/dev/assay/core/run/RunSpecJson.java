@@ -175,11 +175,7 @@ public final class RunSpecJson {
    * @throws OutputException if it cannot be written
    */
   public static void write(Path file, RunDescription run) {
-    try {
-      Files.writeString(file, toText(run));
-    } catch (IOException e) {
-      throw OutputException.cannotWrite(file, e);
-    }
+    OutputException.unlessWritten(file, () -> Files.writeString(file, toText(run)));
   }
 
   /**

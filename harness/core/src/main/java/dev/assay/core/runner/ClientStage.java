@@ -23,7 +23,7 @@ final class ClientStage {
   private final Scheduler scheduler;
   private final @Nullable Client[] clients;
   private final NavigableSet<Long> wakes = new TreeSet<>();
-  private final Log log;
+  private final Journal journal;
   private final Runnable begun;
   private final Runnable done;
   private final Map<String, String> unserved = new TreeMap<>();
@@ -33,7 +33,7 @@ final class ClientStage {
   /**
    * A stage that has not started.
    *
-   * @param log where its operations are written
+   * @param journal where its operations are written
    * @param begun is run right after the first invocation
    * @param done is run when the generator is exhausted and nothing is open
    */
@@ -42,46 +42,29 @@ final class ClientStage {
       Client.Factory factory,
       Scheduler.Settings settings,
       Generator generator,
-      Log log,
+      Journal journal,
       Runnable begun,
       Runnable done) {
     this.turns = turns;
     this.factory = factory;
-    this.log = log;
-    this.scheduler = new Scheduler(settings, generator, new Sessions(log));
+    this.journal = journal;
+    this.scheduler = new Scheduler(settings, generator, new Sessions());
     this.clients = new @Nullable Client[settings.slots()];
     this.begun = begun;
     this.done = done;
   }
 
-  /** Where operations are written, with the session that they are part of. */
-  interface Log {
-    long nextOperation();
-
-    Entry invoked(OpenOperation open, String session);
-
-    Entry completed(OpenOperation open, Outcome outcome, String session);
-
-    Entry noticed(int process, String node, String session, Client.Notice notice);
-  }
-
   /** Adds the session of the slot's client to what the scheduler reports. */
   private final class Sessions implements Recorder {
-    private final Log log;
-
-    private Sessions(Log log) {
-      this.log = log;
-    }
-
     @Override
     public long nextOperation() {
-      return log.nextOperation();
+      return journal.nextOperation();
     }
 
     @Override
     public Entry invoked(OpenOperation open) {
       unserved.putIfAbsent(open.node(), "no answer to an operation");
-      return log.invoked(open, session(open.slot()));
+      return journal.invoked(open, session(open.slot()));
     }
 
     @Override
@@ -91,7 +74,7 @@ final class ClientStage {
         case Outcome.Fail(String error) -> unserved.put(open.node(), error);
         case Outcome.Info(String error, @Nullable Object _) -> unserved.put(open.node(), error);
       }
-      return log.completed(open, outcome, session(open.slot()));
+      return journal.completed(open, outcome, session(open.slot()));
     }
   }
 
@@ -213,7 +196,8 @@ final class ClientStage {
     String session = client.session();
     turns.soon(() -> {
       if (!over && clients[first.slot()] == client) {
-        scheduler.noticed(turns.now(), log.noticed(first.process(), first.node(), session, notice));
+        Entry event = journal.noticed(first.process(), first.node(), session, notice);
+        scheduler.noticed(turns.now(), event);
         pump();
       }
     });

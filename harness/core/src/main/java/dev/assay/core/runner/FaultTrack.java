@@ -32,7 +32,7 @@ final class FaultTrack {
   private final Nemesis nemesis;
   private final Journal journal;
   private final long deadlineNanos;
-  private final Begun begun;
+  private final BiConsumer<String, Map<String, Object>> begun;
   private final Runnable healFailed;
   private final FaultGate gate;
   private final List<Running> running = new ArrayList<>();
@@ -65,18 +65,16 @@ final class FaultTrack {
     }
   }
 
-  /** Hears of every fault whose beginning was answered. */
-  interface Begun {
-    void begun(String kind, Map<String, Object> answer);
-  }
-
-  /** Calls {@code begun} for every fault that began, and {@code healFailed} after a failed heal. */
+  /**
+   * Calls {@code begun} with the kind and the answer of every fault that began, and {@code
+   * healFailed} after a failed heal.
+   */
   FaultTrack(
       RunnerTasks turns,
       Nemesis nemesis,
       Journal journal,
       long deadlineNanos,
-      Begun begun,
+      BiConsumer<String, Map<String, Object>> begun,
       Runnable healFailed,
       FaultGate gate) {
     this.turns = turns;
@@ -194,7 +192,7 @@ final class FaultTrack {
         "begin",
         nemesis::begin,
         value -> {
-          begun.begun(fault.kind(), value);
+          begun.accept(fault.kind(), value);
           if (started.state == State.BEGINNING) {
             started.state = State.ACTIVE;
           }

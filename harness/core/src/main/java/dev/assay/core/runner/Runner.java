@@ -10,14 +10,12 @@ import dev.assay.core.generator.Generators;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.core.runner.Scheduler.OpenOperation;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
-import dev.assay.core.spi.Outcome;
 import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -141,6 +139,13 @@ public final class Runner {
     gate.accept(entry);
     if (failover != null) {
       failover.accept(entry);
+    }
+    boolean ofClient = entry.actor() instanceof Actor.Client;
+    if (ofClient && entry.type() == EntryType.INVOKE) {
+      keys.note(entry.key());
+    } else if (ofClient && entry.type().completes()) {
+      exercise.completed(entry);
+      convergence.ifPresent(lagging -> lagging.completed(entry));
     }
   }
 
@@ -401,41 +406,15 @@ public final class Runner {
 
   private ClientStage recorded(
       Scheduler.Settings schedule, Generator generator, Runnable begun, Runnable done) {
-    ClientStage.Log log =
-        new ClientStage.Log() {
-          @Override
-          public long nextOperation() {
-            return journal.nextOperation();
-          }
-
-          @Override
-          public Entry invoked(OpenOperation open, String session) {
-            keys.note(open.operation().key());
-            return journal.invoked(open, session);
-          }
-
-          @Override
-          public Entry completed(OpenOperation open, Outcome outcome, String session) {
-            Entry entry = journal.completed(open, outcome, session);
-            exercise.completed(entry);
-            convergence.ifPresent(lagging -> lagging.completed(entry));
-            return entry;
-          }
-
-          @Override
-          public Entry noticed(int process, String node, String session, Client.Notice notice) {
-            return journal.noticed(process, node, session, notice);
-          }
-        };
-    return new ClientStage(turns, parts.clients(), schedule, generator, log, begun, done);
+    return new ClientStage(turns, parts.clients(), schedule, generator, journal, begun, done);
   }
 
   /** One slot for each node; what it does is not part of the history. */
   private ClientStage unrecorded(Generator generator, Runnable done) {
     Scheduler.Settings schedule =
         new Scheduler.Settings(nodes().size(), 0, nodes(), settings.operationNanos());
-    return new ClientStage(
-        turns, parts.clients(), schedule, generator, new NoLog(), () -> {}, done);
+    Journal discarded = new Journal(parts.driver(), _ -> {});
+    return new ClientStage(turns, parts.clients(), schedule, generator, discarded, () -> {}, done);
   }
 
   private void interrupt() {
@@ -510,52 +489,6 @@ public final class Runner {
         chosen.add(all.get((int) ((long) i * all.size() / most)));
       }
       return chosen;
-    }
-  }
-
-  /** Keeps nothing, and tells generators what they need to know. */
-  static final class NoLog implements ClientStage.Log {
-    private long nextIndex;
-    private long nextOperation;
-
-    @Override
-    public long nextOperation() {
-      return nextOperation++;
-    }
-
-    @Override
-    public Entry invoked(OpenOperation open, String session) {
-      return entry(EntryType.INVOKE, open);
-    }
-
-    @Override
-    public Entry completed(OpenOperation open, Outcome outcome, String session) {
-      return switch (outcome) {
-        case Outcome.Ok _ -> entry(EntryType.OK, open);
-        case Outcome.Fail _ -> entry(EntryType.FAIL, open);
-        case Outcome.Info _ -> entry(EntryType.INFO, open);
-      };
-    }
-
-    @Override
-    public Entry noticed(int process, String node, String session, Client.Notice notice) {
-      return Entry.line(
-              nextIndex++, EntryType.EVENT, new Actor.Client(process), notice.f(), notice.value())
-          .withKey(notice.key())
-          .withNode(node)
-          .withSession(session);
-    }
-
-    private Entry entry(EntryType type, OpenOperation open) {
-      return Entry.line(
-              nextIndex++,
-              type,
-              new Actor.Client(open.process()),
-              open.operation().f(),
-              open.operation().value())
-          .withOp(open.op())
-          .withKey(open.operation().key())
-          .withNode(open.node());
     }
   }
 

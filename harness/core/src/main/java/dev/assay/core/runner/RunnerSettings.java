@@ -42,26 +42,20 @@ public record RunnerSettings(
 
   /** The same with more time for the beginning and the end of a fault. */
   public RunnerSettings withSlowerNemesis(long extraNanos) {
-    return new RunnerSettings(
-        timeLimitNanos,
-        graceNanos,
-        operationNanos,
-        nemesisNanos + extraNanos,
-        startNanos,
-        recoveryNanos,
-        failoverMillis,
-        finalNanos,
-        interruptNanos);
+    return with(nemesisNanos + extraNanos, startNanos);
   }
 
   /** The same with enough time for a bootstrap, and for nodes to serve after it. */
   public RunnerSettings withInit(long initNanos) {
-    long start = Math.max(startNanos, initNanos + 2 * recoveryNanos);
+    return with(nemesisNanos, Math.max(startNanos, initNanos + 2 * recoveryNanos));
+  }
+
+  private RunnerSettings with(long nemesis, long start) {
     return new RunnerSettings(
         timeLimitNanos,
         graceNanos,
         operationNanos,
-        nemesisNanos,
+        nemesis,
         start,
         recoveryNanos,
         failoverMillis,

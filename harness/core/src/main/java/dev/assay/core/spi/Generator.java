@@ -18,7 +18,12 @@ public interface Generator {
   /** What a generator answers. */
   sealed interface Next {
     /** This operation, not before {@code atNanos}, for this free process. */
-    record Emit(Operation operation, int process, long atNanos, Generator after) implements Next {}
+    record Emit(Operation operation, int process, long atNanos, Generator after) implements Next {
+      /** The same operation, followed by another generator. */
+      public Emit then(Generator other) {
+        return new Emit(operation, process, atNanos, other);
+      }
+    }
 
     /** Nothing now; ask again when something has happened, or at {@code retryAtNanos}. */
     record Pending(long retryAtNanos, Generator after) implements Next {}

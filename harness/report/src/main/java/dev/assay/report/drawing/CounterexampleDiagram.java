@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -120,17 +119,11 @@ public final class CounterexampleDiagram {
     double from = LEFT + axis.at(shown.fromNanos());
     double to = Math.max(from + 2, LEFT + axis.at(shown.toNanos()));
     String kind = shown.fault() ? "fault" : "leader";
-    String box = "M%.1f %d H%.1f V%d H%.1f Z";
+
     int bottom = top + CIRCUMSTANCE_ROW;
     html.open("g", "class", "around " + kind);
-    html.leaf("path", "", "d", String.format(Locale.ROOT, box, from, 4, to, bottom, from));
-    html.leaf(
-        "path",
-        "",
-        "class",
-        "span",
-        "d",
-        String.format(Locale.ROOT, box, from, bottom - 4, to, bottom, from));
+    html.leaf("path", "", "d", box(from, to, 4, bottom));
+    html.leaf("path", "", "class", "span", "d", box(from, to, bottom - 4, bottom));
     String text = Wording.cut(shown.text(), 70);
     double left = Math.max(LEFT, Math.min(from + 6, width - 6.6 * text.length()));
     Svg.text(html, "known", text, left, top + 15);
@@ -179,7 +172,7 @@ public final class CounterexampleDiagram {
     int top = row * rowHeight() + (ROW - BAR) / 2 - 1;
     List<Note> below = notes.getOrDefault(operation, List.of());
     String broken = below.stream().anyMatch(Note::broken) ? " broken" : "";
-    html.open("g", "class", "bar " + OutcomeMark.style(operation) + broken);
+    html.open("g", "class", "bar " + OutcomeMark.of(operation).style() + broken);
     html.leaf("title", Wording.asked(operation.invocation()) + " · " + Wording.answered(operation));
     html.leaf(
         "path", "", "d", event(operation) ? diamond(from, top) : outline(operation, from, to, top));
@@ -199,7 +192,7 @@ public final class CounterexampleDiagram {
   }
 
   private static String diamond(double middle, int top) {
-    return String.format(Locale.ROOT, "M%.1f %d l6 6 l-6 6 l-6 -6 Z", middle, top + BAR / 2 - 6);
+    return Svg.path("M%.1f %d l6 6 l-6 6 l-6 -6 Z", middle, top + BAR / 2 - 6);
   }
 
   /** A box; its right side is torn when the outcome is unknown. */
@@ -207,20 +200,16 @@ public final class CounterexampleDiagram {
     int bottom = top + BAR;
     double to = Math.max(from + 6, end);
     if (operation.outcome() != EntryType.INFO) {
-      return String.format(Locale.ROOT, "M%.1f %d H%.1f V%d H%.1f Z", from, top, to, bottom, from);
+      return box(from, to, top, bottom);
     }
     double step = BAR / 4.0;
-    return String.format(
-        Locale.ROOT,
-        "M%.1f %d H%.1f l6 %.1f l-6 %.1f l6 %.1f l-6 %.1f H%.1f Z",
-        from,
-        top,
-        to - 6,
-        step,
-        step,
-        step,
-        step,
-        from);
+    return Svg.path(
+        "M%.1f %d H%.1f l6 %.1f l-6 %<.1f l6 %<.1f l-6 %<.1f H%.1f Z",
+        from, top, to - 6, step, from);
+  }
+
+  private static String box(double from, double to, int top, int bottom) {
+    return Svg.path("M%.1f %d H%.1f V%d H%.1f Z", from, top, to, bottom, from);
   }
 
   /** What stands in the bar. */

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -68,18 +67,8 @@ public final class GraphDiagram {
 
   private static void box(Html html, Box box) {
     html.open("g", "class", box.end() ? "config end" : "config");
-    html.open(
-            "rect",
-            "x",
-            Svg.number(box.left()),
-            "y",
-            Svg.number(box.top()),
-            "width",
-            Svg.number(box.width()),
-            "height",
-            Svg.number(box.height()),
-            "rx",
-            "4")
+    html.open("rect", "x", Svg.number(box.left()), "y", Svg.number(box.top()))
+        .with("width", Svg.number(box.width()), "height", Svg.number(box.height()), "rx", "4")
         .close();
     double y = box.y() - (box.lines().size() - 1) * GraphLayout.LINE / 2.0 + 4;
     for (String line : box.lines()) {
@@ -100,17 +89,9 @@ public final class GraphDiagram {
     double toY = to.top() + to.height() * number / (all + 1);
     double middle = (x + toX) / 2;
     String path =
-        String.format(
-            Locale.ROOT,
+        Svg.path(
             "M%.1f %.1f C%.1f %.1f %.1f %.1f %.1f %.1f",
-            x,
-            from.y(),
-            middle,
-            from.y(),
-            middle,
-            toY,
-            toX,
-            toY);
+            x, from.y(), middle, from.y(), middle, toY, toX, toY);
     arrow(html, edge, path, Svg.head(toX - HEAD, toY, toX, toY, HEAD));
     Svg.label(html, layout.label(edge), toX - HEAD - 4, toY - 4, "end");
     html.close();
@@ -127,15 +108,9 @@ public final class GraphDiagram {
     double[] start = border(from, middleX, middleY);
     double[] end = border(to, middleX, middleY);
     String path =
-        String.format(
-            Locale.ROOT,
+        Svg.path(
             "M%.1f %.1f Q%.1f %.1f %.1f %.1f",
-            start[0],
-            start[1],
-            middleX,
-            middleY,
-            end[0],
-            end[1]);
+            start[0], start[1], middleX, middleY, end[0], end[1]);
     arrow(html, edge, path, Svg.head(middleX, middleY, end[0], end[1], HEAD));
     label(
         html,

@@ -1,5 +1,6 @@
 package dev.assay.report.drawing;
 
+import com.google.errorprone.annotations.FormatMethod;
 import dev.assay.report.text.Html;
 import java.util.Locale;
 
@@ -10,31 +11,13 @@ final class Svg {
   /** Opens a figure that scrolls, and a drawing in it; three elements to close. */
   static void openFigure(Html html, int width, int height, String label) {
     html.open("figure", "class", "diagram").open("div", "class", "scroll");
-    html.open(
-        "svg",
-        "viewBox",
-        "0 0 " + width + " " + height,
-        "style",
-        "width:" + width + "px;max-width:none",
-        "role",
-        "img",
-        "aria-label",
-        label);
+    html.open("svg", "viewBox", "0 0 " + width + " " + height)
+        .with("style", "width:" + width + "px;max-width:none", "role", "img", "aria-label", label);
   }
 
   static void line(Html html, String style, double x1, double y1, double x2, double y2) {
-    html.open(
-            "line",
-            "class",
-            style,
-            "x1",
-            number(x1),
-            "y1",
-            number(y1),
-            "x2",
-            number(x2),
-            "y2",
-            number(y2))
+    html.open("line", "class", style, "x1", number(x1), "y1", number(y1))
+        .with("x2", number(x2), "y2", number(y2))
         .close();
   }
 
@@ -53,15 +36,15 @@ final class Svg {
     double length = Math.max(1, Math.hypot(toX - fromX, toY - fromY));
     double dx = (toX - fromX) / length * size;
     double dy = (toY - fromY) / length * size;
-    return String.format(
-        Locale.ROOT,
+    return path(
         "M%.1f %.1f L%.1f %.1f L%.1f %.1f Z",
-        toX,
-        toY,
-        toX - dx - dy / 2,
-        toY - dy + dx / 2,
-        toX - dx + dy / 2,
-        toY - dy - dx / 2);
+        toX, toY, toX - dx - dy / 2, toY - dy + dx / 2, toX - dx + dy / 2, toY - dy - dx / 2);
+  }
+
+  /** Fills numbers into the data of a path, independently of the locale. */
+  @FormatMethod
+  static String path(String form, Object... numbers) {
+    return String.format(Locale.ROOT, form, numbers);
   }
 
   static String number(double number) {

@@ -40,11 +40,7 @@ public record NodeMessage(String from, String to, long sent, @Nullable Long arri
    * @throws IOException when it cannot be written
    */
   public static void write(List<NodeMessage> messages, Path file) throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (NodeMessage message : messages) {
-      lines.add(JSON.writeValueAsString(message));
-    }
-    Files.write(file, lines);
+    Files.write(file, messages.stream().map(JSON::writeValueAsString).toList());
   }
 
   /**

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A history whose operations, faults and events are put together.
@@ -45,15 +44,15 @@ public record RunHistory(
         events.add(entry);
       }
     }
-    List<FaultEpisode> faults = episodes(nemesis.operations());
-    return new RunHistory(clients.operations(), faults, events, clientEvents, end);
+    List<FaultEpisode> faults = episodes(nemesis.operations);
+    return new RunHistory(clients.operations, faults, events, clientEvents, end);
   }
 
   /** Puts each invocation and its completion together. */
   public static List<Operation> paired(List<Entry> lines) {
     Pairing pairing = new Pairing();
     lines.forEach(pairing::add);
-    return pairing.operations();
+    return pairing.operations;
   }
 
   /**
@@ -92,30 +91,20 @@ public record RunHistory(
 
   /** Matches by the operation's id, and by the actor where the recorder gave no id. */
   private static final class Pairing {
-    private final List<Entry> invocations = new ArrayList<>();
-    private final List<@Nullable Entry> completions = new ArrayList<>();
+    private final List<Operation> operations = new ArrayList<>();
     private final Map<Object, Integer> open = new HashMap<>();
 
     void add(Entry entry) {
       Object key = entry.op() >= 0 ? entry.op() : entry.actor();
       Integer begun = entry.type().completes() ? open.remove(key) : null;
       if (begun != null) {
-        completions.set(begun, entry);
+        operations.set(begun, new Operation(operations.get(begun).invocation(), entry));
         return;
       }
       if (entry.type() == EntryType.INVOKE) {
-        open.put(key, invocations.size());
+        open.put(key, operations.size());
       }
-      invocations.add(entry);
-      completions.add(entry.type().completes() ? entry : null);
-    }
-
-    List<Operation> operations() {
-      List<Operation> operations = new ArrayList<>(invocations.size());
-      for (int i = 0; i < invocations.size(); i++) {
-        operations.add(new Operation(invocations.get(i), completions.get(i)));
-      }
-      return operations;
+      operations.add(new Operation(entry, entry.type().completes() ? entry : null));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -254,11 +255,9 @@ public final class RunProgress {
         other[i] = other[2 * i] + other[2 * i + 1];
         fault[i] = fault[2 * i] || fault[2 * i + 1];
       }
-      for (int i = MOST / 2; i < MOST; i++) {
-        ok[i] = 0;
-        other[i] = 0;
-        fault[i] = false;
-      }
+      Arrays.fill(ok, MOST / 2, MOST, 0);
+      Arrays.fill(other, MOST / 2, MOST, 0);
+      Arrays.fill(fault, MOST / 2, MOST, false);
       size = (size + 1) / 2;
       width *= 2;
     }

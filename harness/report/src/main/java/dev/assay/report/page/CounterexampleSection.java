@@ -80,10 +80,9 @@ record CounterexampleSection(PageModel picture) {
     if (graph.isEmpty()) {
       return;
     }
+    html.open("details", "class", "orders");
     if (graph.nodes().size() <= SHOWN_CONFIGURATIONS) {
-      html.open("details", "class", "orders", "open", "open");
-    } else {
-      html.open("details", "class", "orders");
+      html.with("open", "open");
     }
     html.leaf("summary", "As a graph");
     new GraphDiagram(graph).write(html);
@@ -142,7 +141,7 @@ record CounterexampleSection(PageModel picture) {
     html.leaf("td", Wording.actor(first.actor()));
     html.open("td").value(Wording.asked(first)).close();
     html.open("td");
-    OutcomeMark.write(html, operation);
+    OutcomeMark.of(operation).write(html);
     html.close();
     if (!known.isEmpty()) {
       html.open("td", "class", "known");

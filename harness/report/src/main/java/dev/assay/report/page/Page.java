@@ -109,7 +109,7 @@ public final class Page {
   }
 
   /** The resources of these names, one after the other. */
-  public static String joined(List<String> names, String prefix, String suffix) {
+  private static String joined(List<String> names, String prefix, String suffix) {
     StringBuilder text = new StringBuilder();
     for (String name : names) {
       text.append(resource(prefix + name + suffix)).append('\n');
@@ -130,19 +130,16 @@ public final class Page {
 
   /** JSON for a script element, so that nothing in it can end the element. */
   public static String json(Object data) {
-    String json = JSON.writeValueAsString(data);
-    StringBuilder safe = new StringBuilder(json.length() + 64);
-    for (int i = 0; i < json.length(); i++) {
-      char c = json.charAt(i);
-      switch (c) {
-        case '<' -> safe.append("\\u003c");
-        case '>' -> safe.append("\\u003e");
-        case '&' -> safe.append("\\u0026");
-        case '\u2028' -> safe.append("\\u2028");
-        case '\u2029' -> safe.append("\\u2029");
-        default -> safe.append(c);
-      }
-    }
-    return safe.toString();
+    return JSON.writeValueAsString(data)
+        .replace("<", "\\u003c")
+        .replace(">", "\\u003e")
+        .replace("&", "\\u0026")
+        .replace("\u2028", "\\u2028")
+        .replace("\u2029", "\\u2029");
+  }
+
+  /** A relative path as a link: characters that would end the path are percent-encoded. */
+  public static String link(String path) {
+    return path.replace("%", "%25").replace("#", "%23").replace("?", "%3F");
   }
 }

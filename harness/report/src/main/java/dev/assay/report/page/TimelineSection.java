@@ -15,15 +15,11 @@ record TimelineSection(PageModel picture) {
 
   void write(Html html) {
     html.open("div", "class", "toolbar", "id", "timeline-tools");
-    for (List<String> button :
-        List.of(
-            List.of("zoom-in", "+", "Zoom in (+)"),
-            List.of("zoom-out", "−", "Zoom out (−)"),
-            List.of("earlier", "←", "Earlier (←)"),
-            List.of("later", "→", "Later (→)"),
-            List.of("fit", "Whole run", "Show the whole run (0)"))) {
-      button(html, button.get(0), button.get(1), button.get(2));
-    }
+    button(html, "zoom-in", "+", "Zoom in (+)");
+    button(html, "zoom-out", "−", "Zoom out (−)");
+    button(html, "earlier", "←", "Earlier (←)");
+    button(html, "later", "→", "Later (→)");
+    button(html, "fit", "Whole run", "Show the whole run (0)");
     if (!picture.flagged().isEmpty()) {
       button(html, "unflagged", "▲ Previous", "Previous operation of the counterexample (p)");
       button(html, "flagged", "▼ Next flagged", "Next operation of the counterexample (n)");
@@ -44,18 +40,11 @@ record TimelineSection(PageModel picture) {
   private void stage(Html html) {
     html.open(
         "div", "class", "stage", "style", "height:" + TimelineLayout.of(picture).height() + "px");
-    html.leaf(
-        "canvas",
-        "",
-        "id",
-        "timeline-canvas",
-        "tabindex",
-        "0",
-        "role",
-        "img",
-        "aria-label",
-        "Timeline of faults, nodes and clients. The tables of this page say the same in words.");
-    html.close();
+    String label =
+        "Timeline of faults, nodes and clients. The tables of this page say the same in words.";
+    html.open("canvas", "id", "timeline-canvas", "tabindex", "0", "role", "img")
+        .with("aria-label", label)
+        .close(2);
     if (!picture.flagged().isEmpty()) {
       html.leaf("p", "", "id", "timeline-said", "class", "note said", "aria-live", "polite");
     }
@@ -89,17 +78,10 @@ record TimelineSection(PageModel picture) {
   }
 
   private static void button(Html html, String action, String text, String title) {
-    html.leaf(
-        "button",
-        text,
-        "type",
-        "button",
-        "data-action",
-        action,
-        "title",
-        title,
-        "aria-label",
-        title);
+    html.open("button", "type", "button", "data-action", action)
+        .with("title", title, "aria-label", title)
+        .text(text)
+        .close();
   }
 
   private void legend(Html html) {

@@ -23,6 +23,13 @@ public final class VerdictBadge {
     html.close();
   }
 
+  /** Opens the verdict's section down to its heading, which leaves four elements to close. */
+  public static Html openHeadline(Html html, Verdict verdict, String word) {
+    html.open("section", "id", "verdict").open("div", "class", "verdict " + verdict.word());
+    large(html, verdict);
+    return html.open("div", "class", "verdict-words").open("h1").leaf("strong", word);
+  }
+
   /** The small one in a table. */
   static void small(Html html, Verdict verdict) {
     html.badge(verdict.word(), Wording.mark(verdict), verdict.word());

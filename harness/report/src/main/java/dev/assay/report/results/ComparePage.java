@@ -80,7 +80,7 @@ public final class ComparePage {
   }
 
   private String report(RunSummary run) {
-    return ResultsPage.escaped(links.apply(run.folder()).replace('\\', '/')) + "/report.html";
+    return Page.link(links.apply(run.folder()).replace('\\', '/')) + "/report.html";
   }
 
   private void group(String group) {

@@ -55,10 +55,9 @@ public final class ResultsPage {
   }
 
   private Map<String, Supplier<String>> parts() {
-    Map<String, Supplier<String>> parts = new TreeMap<>();
+    Map<String, Supplier<String>> parts = Page.parts("Assay · all runs", STYLES, this::body);
     parts.put("requests", () -> served ? OWN_REQUESTS : NO_REQUESTS);
-    parts.put("style", () -> Page.joined(STYLES, "css/", ".css"));
-    parts.put("body", this::body);
+    
     Page.script(served ? List.of("results", "live") : List.of("results"), parts);
     return parts;
   }
@@ -175,18 +174,7 @@ public final class ResultsPage {
   }
 
   private void compare() {
-    html.open(
-        "p",
-        "id",
-        "compare",
-        "class",
-        "repeat",
-        "hidden",
-        "hidden",
-        "data-command",
-        PastedCommand.of("compare"),
-        "data-results",
-        root.toString());
+    html.open("p", "id", "compare", "class", "repeat", "hidden", "hidden").with("data-command", PastedCommand.of("compare"), "data-results", root.toString());
     html.leaf("span", "Compare", "class", "repeat-title");
     if (served) {
       html.leaf("a", "the two chosen runs", "id", "compare-link", "href", "compare");
@@ -206,7 +194,7 @@ public final class ResultsPage {
       html.open("tr").open("td");
       VerdictBadge.word(html, batch.verdict());
       html.close().leaf("td", began(batch.began()), "class", "number");
-      html.open("th", "scope", "row").leaf("a", batch.about(), "href", escaped(batch.page()));
+      html.open("th", "scope", "row").leaf("a", batch.about(), "href", Page.link(batch.page()));
       html.close().leaf("td", batch.found()).close();
     }
     html.close(4);
@@ -218,17 +206,14 @@ public final class ResultsPage {
   }
 
   private String link(RunSummary run) {
-    String folder = escaped(path(run)) + "/";
+    String folder = Page.link(path(run)) + "/";
     return switch (run.standing()) {
       case VALID, INVALID, UNKNOWN -> folder + "report.html";
       case RUNNING, OPEN, UNREADABLE -> folder;
     };
   }
 
-  /** A relative path as a link: what would end it is written as its code. */
-  static String escaped(String path) {
-    return path.replace("%", "%25").replace("#", "%23").replace("?", "%3F");
-  }
+  
 
   /**
    * How the runs of one workload on one system went, from the oldest to the newest: a mark for

@@ -61,11 +61,8 @@ public final class HuntPage {
   }
 
   private void summary() {
-    html.open("section", "id", "verdict");
-    html.open("div", "class", "verdict " + table.verdict().word());
-    VerdictBadge.large(html, table.verdict());
-    html.open("div", "class", "verdict-words").open("h1");
-    html.leaf("strong", word(table.verdict())).text(" ").leaf("span", headline()).close();
+    VerdictBadge.openHeadline(html, table.verdict(), word(table.verdict()));
+    html.text(" ").leaf("span", headline()).close();
     html.leaf("p", failures(), "class", "reason").close(2);
     html.open("dl", "class", "facts");
     html.fact("Bugs caught", good(Kind.BUG));
@@ -74,9 +71,7 @@ public final class HuntPage {
     html.fact("Runs", Wording.count(table.runs()));
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Seed", Long.toString(table.seed()));
-    html.close().open("div", "class", "repeat");
-    html.leaf("span", "Hunt again", "class", "repeat-title").command(table.command());
-    html.close(2);
+    html.close().repeat("Hunt again", table.command()).close();
   }
 
   private String good(Kind kind) {
@@ -133,10 +128,9 @@ public final class HuntPage {
   }
 
   private void details(Row row) {
-    if (row.verdict() == Verdict.VALID) {
-      html.open("details");
-    } else {
-      html.open("details", "open", "open");
+    html.open("details");
+    if (row.verdict() != Verdict.VALID) {
+      html.with("open", "open");
     }
     html.leaf("summary", "How it is hunted").open("dl", "class", "figures");
     row.facts().forEach(fact -> html.fact(fact.name(), fact.text()));

@@ -39,19 +39,10 @@ public final class MergedFiles {
         .leaf("a", "Results", "href", "#results")
         .leaf("a", "Parts", "href", "#parts")
         .close(2);
-    html.open("main")
-        .open("section", "id", "verdict")
-        .open("div", "class", "verdict " + verdict.word());
-    VerdictBadge.large(html, verdict);
-    html.open("div", "class", "verdict-words")
-        .open("h1")
-        .leaf("strong", Wording.title(verdict))
+    VerdictBadge.openHeadline(html.open("main"), verdict, Wording.title(verdict))
         .text(" " + merged.reason())
         .close(3);
-    html.open("div", "class", "repeat")
-        .leaf("span", "Again", "class", "repeat-title")
-        .command(merged.command())
-        .close(2);
+    html.repeat("Again", merged.command()).close();
     html.open("section", "id", "results").leaf("h2", "Results").open("table", "class", "runs");
     html.headings("Outcome", "What", "What was found", "More");
     cases.forEach(this::row);
@@ -74,11 +65,7 @@ public final class MergedFiles {
     }
     html.close().open("td", "class", "links");
     if (!one.report().isEmpty()) {
-      html.leaf(
-          "a",
-          "report",
-          "href",
-          one.report().replace("%", "%25").replace("#", "%23").replace("?", "%3F"));
+      html.leaf("a", "report", "href", Page.link(one.report()));
     }
     html.close(2);
   }

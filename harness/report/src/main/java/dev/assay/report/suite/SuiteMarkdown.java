@@ -57,14 +57,12 @@ public final class SuiteMarkdown {
 
   private void row(Row row) {
     String found = row.status() == Status.WAIVED ? "waived: " + row.waiver() : row.reason();
-    List<String> cells =
-        List.of(
-            row.status().mark + " " + row.status().word(),
-            Markdown.text(row.workload() + " on " + row.system()),
-            Markdown.text(row.faults()),
-            Long.toString(row.seed()),
-            Markdown.text(found));
-    out.line("| " + String.join(" | ", cells) + " |");
+    out.row(
+        row.status().mark + " " + row.status().word(),
+        Markdown.text(row.workload() + " on " + row.system()),
+        Markdown.text(row.faults()),
+        Long.toString(row.seed()),
+        Markdown.text(found));
   }
 
   private void stories() {

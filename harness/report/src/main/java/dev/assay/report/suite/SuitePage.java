@@ -53,11 +53,8 @@ public final class SuitePage {
   }
 
   private void summary() {
-    html.open("section", "id", "verdict");
-    html.open("div", "class", "verdict " + table.verdict().word());
-    VerdictBadge.large(html, table.verdict());
-    html.open("div", "class", "verdict-words").open("h1");
-    html.leaf("strong", Wording.title(table.verdict())).text(" ").leaf("span", headline()).close();
+    VerdictBadge.openHeadline(html, table.verdict(), Wording.title(table.verdict()));
+    html.text(" ").leaf("span", headline()).close();
     html.leaf("p", table.reason(), "class", "reason").close(2);
     if (!table.notes().isEmpty()) {
       html.open("ul", "class", "notes");
@@ -74,9 +71,7 @@ public final class SuitePage {
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Time budget", table.budget());
     html.fact("Seed", Long.toString(table.seed()));
-    html.close().open("div", "class", "repeat");
-    html.leaf("span", "Again", "class", "repeat-title").command(table.command());
-    html.close(2);
+    html.close().repeat("Again", table.command()).close();
   }
 
   private long proven() {
@@ -248,31 +243,11 @@ public final class SuitePage {
               .formatted(row.workload(), kind, status.word(), Wording.count(rows.size(), "run"));
       html.open("td");
       if (row.report().isEmpty()) {
-        html.leaf(
-            "span",
-            status.mark,
-            "class",
-            "cell " + status.tone,
-            "title",
-            label,
-            "role",
-            "img",
-            "aria-label",
-            label);
+        html.open("span", "class", "cell " + status.tone, "title", label, "role", "img");
       } else {
-        html.leaf(
-            "a",
-            status.mark,
-            "class",
-            "cell " + status.tone,
-            "href",
-            row.report(),
-            "title",
-            label,
-            "aria-label",
-            label);
+        html.open("a", "class", "cell " + status.tone, "href", row.report(), "title", label);
       }
-      html.close();
+      html.with("aria-label", label).text(status.mark).close(2);
     }
 
     private static Row gravest(List<Row> rows) {

@@ -11,11 +11,28 @@ import java.util.stream.Stream;
 public final class Html {
   private final StringBuilder out = new StringBuilder();
   private final Deque<String> open = new ArrayDeque<>();
+  private int startTagEnd = -1;
 
   /** Opens an element. {@code attributes}: names and values in turn. */
   public Html open(String tag, String... attributes) {
-    start(tag, attributes);
     open.push(tag);
+    return single(tag, attributes);
+  }
+
+  /** Adds attributes to the element that was just opened, before any of its content. */
+  public Html with(String... attributes) {
+    if (out.length() != startTagEnd) {
+      throw new IllegalStateException("attributes after the content of " + open.peek());
+    }
+    out.setLength(startTagEnd - 1);
+    for (int i = 0; i < attributes.length; i += 2) {
+      out.append(' ')
+          .append(attributes[i])
+          .append("=\"")
+          .append(escaped(attributes[i + 1]))
+          .append('"');
+    }
+    startTagEnd = out.append('>').length();
     return this;
   }
 
@@ -34,7 +51,7 @@ public final class Html {
   }
 
   public Html text(String text) {
-    escape(Wording.visible(text));
+    out.append(escaped(text));
     return this;
   }
 
@@ -59,10 +76,16 @@ public final class Html {
     return close();
   }
 
+  /** The titled box with the command that repeats what a page reports. */
+  public Html repeat(String title, String command) {
+    open("div", "class", "repeat").leaf("span", title, "class", "repeat-title");
+    return command(command).close();
+  }
+
   /** An element that has no content and no end, such as a field of a form. */
   public Html single(String tag, String... attributes) {
-    start(tag, attributes);
-    return this;
+    startTagEnd = out.append('<').append(tag).append('>').length();
+    return with(attributes);
   }
 
   /** Text that came from the system under test: set as code, and kept apart from its direction. */
@@ -116,27 +139,12 @@ public final class Html {
     return out.toString();
   }
 
-  private void start(String tag, String... attributes) {
-    out.append('<').append(tag);
-    for (int i = 0; i < attributes.length; i += 2) {
-      out.append(' ').append(attributes[i]).append("=\"");
-      escape(Wording.visible(attributes[i + 1]));
-      out.append('"');
-    }
-    out.append('>');
-  }
-
-  private void escape(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '"' -> out.append("&quot;");
-        case '\'' -> out.append("&#39;");
-        default -> out.append(c);
-      }
-    }
+  private static String escaped(String text) {
+    return Wording.visible(text)
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
   }
 }

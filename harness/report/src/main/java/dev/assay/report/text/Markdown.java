@@ -21,6 +21,11 @@ public final class Markdown {
     out.append(line).append('\n');
   }
 
+  /** A row of a table; the cells are Markdown. */
+  public void row(String... cells) {
+    line("| " + String.join(" | ", cells) + " |");
+  }
+
   /** A line with an empty one after it. */
   public void paragraph(String line) {
     line(line);

@@ -96,6 +96,10 @@ final class SessionWatches {
   /** There is none; what was on its way will come again. */
   void detach() {
     client = null;
+    closeStream();
+  }
+
+  private void closeStream() {
     if (stream != null) {
       stream.close();
       stream = null;
@@ -104,10 +108,7 @@ final class SessionWatches {
 
   /** The session is over, and its watches with it. */
   void clear() {
-    if (stream != null) {
-      stream.close();
-      stream = null;
-    }
+    closeStream();
     armed.clear();
     last.clear();
     due.clear();
@@ -148,8 +149,7 @@ final class SessionWatches {
 
   private void broken(Stream which) {
     if (which.equals(stream)) {
-      which.close();
-      stream = null;
+      closeStream();
     }
   }
 

@@ -54,12 +54,7 @@ final class Calls {
                       ErrorMeanings.of(code, () -> new Reply.Data(data, ErrorMeanings.stat(stat)))),
               null);
       case Request.Exists(String path, boolean watch) ->
-          client.exists(
-              path,
-              watch,
-              (code, name, _, stat) ->
-                  completion.accept(ErrorMeanings.of(code, () -> done(name, stat))),
-              null);
+          client.exists(path, watch, withStat(completion), null);
       case Request.GetChildren(String path, boolean watch) ->
           client.getChildren(
               path,
@@ -113,16 +108,15 @@ final class Calls {
       case Request.Delete(String path, int version) ->
           client.delete(path, version, bare(completion), null);
       case Request.SetData(String path, byte[] data, int version) ->
-          client.setData(
-              path,
-              data,
-              version,
-              (code, name, _, stat) ->
-                  completion.accept(ErrorMeanings.of(code, () -> done(name, stat))),
-              null);
+          client.setData(path, data, version, withStat(completion), null);
       case Request.Check(String path, int version) ->
           multi(List.of(Op.check(path, version)), completion);
     }
+  }
+
+  private static AsyncCallback.StatCallback withStat(Consumer<Reply> completion) {
+    return (code, path, _, stat) ->
+        completion.accept(ErrorMeanings.of(code, () -> done(path, stat)));
   }
 
   private static AsyncCallback.VoidCallback bare(Consumer<Reply> completion) {

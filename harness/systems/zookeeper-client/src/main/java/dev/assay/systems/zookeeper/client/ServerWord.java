@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Optional;
 
 /** The four-letter word {@code srvr}, and what it says. */
@@ -28,7 +27,7 @@ public final class ServerWord {
 
   /** The answer to any four-letter word; blocks for about a second at most. */
   public static String send(String host, int port, String word) throws IOException {
-    Deadline deadline = Deadline.in(Duration.ofMillis(LIMIT_MILLIS));
+    long deadline = System.nanoTime() + LIMIT_MILLIS * 1_000_000L;
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
       socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
@@ -36,7 +35,7 @@ public final class ServerWord {
       int length = 0;
       InputStream in = socket.getInputStream();
       while (length < answer.length) {
-        long leftMillis = deadline.leftMillis();
+        long leftMillis = Math.ceilDiv(deadline - System.nanoTime(), 1_000_000L);
         if (leftMillis <= 0) {
           throw new SocketTimeoutException("no whole answer to " + word);
         }
