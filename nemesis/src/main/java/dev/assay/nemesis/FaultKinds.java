@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The words for faults on the command line: kinds, and groups of kinds. */
@@ -59,9 +58,7 @@ public final class FaultKinds {
 
   /** Everything that some cluster may be able to do, sorted. */
   public static Set<ActionKind> actions() {
-    return Arrays.stream(FaultKind.values())
-        .map(FaultKinds::action)
-        .collect(Collectors.toCollection(TreeSet::new));
+    return actions(FaultKind.words());
   }
 
   /** All words that can be given: kinds, groups, and {@code none}. */
@@ -74,32 +71,15 @@ public final class FaultKinds {
 
   /** The groups of which at least one kind is possible on a cluster. */
   public static List<String> groups(int nodes, Means means) {
-    return GROUPS.stream()
-        .filter(group ->
-            Arrays.stream(FaultKind.values())
-                .anyMatch(kind ->
-                    inGroup(kind, group)
-                        && kind.leastNodes() <= nodes
-                        && means.lack(kind, nodes).isEmpty()))
-        .toList();
+    return GROUPS.stream().filter(group -> !possible(group, nodes, means).isEmpty()).toList();
   }
 
-  /**
-   * The kinds that words stand for, sorted, each once.
-   *
-   * @throws IllegalArgumentException if a word is not known; the message lists the known ones
-   */
-  public static List<String> expand(List<String> words) {
-    return expand(
-        words,
-        Integer.MAX_VALUE,
-        new TreeSet<>(
-            List.of(
-                ActionKind.CUT,
-                ActionKind.DELAY,
-                ActionKind.RESET,
-                ActionKind.KILL,
-                ActionKind.PAUSE)));
+  private static List<String> possible(String group, int nodes, Means means) {
+    return Arrays.stream(FaultKind.values())
+        .filter(kind -> inGroup(kind, group) && kind.leastNodes() <= nodes)
+        .filter(kind -> means.lack(kind, nodes).isEmpty())
+        .map(FaultKind::word)
+        .toList();
   }
 
   /**
@@ -164,16 +144,10 @@ public final class FaultKinds {
 
   /** As {@link #expand(List, int, Set)}. */
   public static List<String> expand(List<String> words, int nodes, Means means) {
-    Predicate<FaultKind> possible =
-        kind -> kind.leastNodes() <= nodes && means.lack(kind, nodes).isEmpty();
     Set<String> kinds = new TreeSet<>();
     for (String word : words) {
       if (GROUPS.contains(word)) {
-        List<String> group =
-            Arrays.stream(FaultKind.values())
-                .filter(kind -> inGroup(kind, word) && possible.test(kind))
-                .map(FaultKind::word)
-                .toList();
+        List<String> group = possible(word, nodes, means);
         if (group.isEmpty()) {
           throw new IllegalArgumentException(
               "no fault of the group %s is possible here".formatted(word));

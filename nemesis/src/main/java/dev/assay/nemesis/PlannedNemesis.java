@@ -4,7 +4,6 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
-import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
@@ -18,7 +17,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -106,9 +104,6 @@ public final class PlannedNemesis implements Nemesis {
     this.cluster = cluster;
     this.driver = driver;
     this.lines = lines;
-    for (Track track : Track.values()) {
-      queues.put(track, new TrackQueue());
-    }
   }
 
   @Override
@@ -120,7 +115,7 @@ public final class PlannedNemesis implements Nemesis {
   }
 
   private TrackQueue queue(FaultKind kind) {
-    return Objects.requireNonNull(queues.get(kind.track()));
+    return queues.computeIfAbsent(kind.track(), _ -> new TrackQueue());
   }
 
   private void find(Active begun) {
@@ -175,15 +170,8 @@ public final class PlannedNemesis implements Nemesis {
             driver.post(() -> {
               if (node.isEmpty()) {
                 queue(begun.kind).release(begun.fault.id());
-                begun.answer(
-                    notApplied(
-                        begun.fault,
-                        "begin",
-                        "the moment "
-                            + trigger.moment()
-                            + " did not come within "
-                            + nanos / 1_000_000
-                            + " ms"));
+                String why = "the moment " + trigger.moment() + " did not come within ";
+                begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
               } else {
                 String hit = trigger.hitsMomentNode() ? node : "";
                 driver.at(driver.now() + trigger.delayNanos(), () -> inject(begun, hit));
@@ -205,12 +193,7 @@ public final class PlannedNemesis implements Nemesis {
     begun.waitedNanos = driver.now() - begun.sinceNanos;
     if (begun.kind.rolls()) {
       begun.rolling =
-          Rolling.start(
-              cluster,
-              driver,
-              action,
-              action.kind() == ActionKind.KILL,
-              evidence -> rolled(begun, action, evidence));
+          Rolling.start(cluster, driver, action, evidence -> rolled(begun, action, evidence));
       return;
     }
     cluster.inject(action, evidence -> driver.post(() -> injected(begun, action, evidence)));

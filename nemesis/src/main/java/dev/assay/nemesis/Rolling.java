@@ -1,5 +1,6 @@
 package dev.assay.nemesis;
 
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.Cluster;
@@ -23,7 +24,6 @@ final class Rolling {
   private final Cluster cluster;
   private final Driver driver;
   private final FaultAction action;
-  private final boolean stops;
   private final Consumer<Evidence> done;
   private final Deque<String> waiting;
   private final List<String> seen = new ArrayList<>();
@@ -31,12 +31,10 @@ final class Rolling {
   private boolean proven = true;
   private boolean hurried;
 
-  private Rolling(
-      Cluster cluster, Driver driver, FaultAction action, boolean stops, Consumer<Evidence> done) {
+  private Rolling(Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
     this.cluster = cluster;
     this.driver = driver;
     this.action = action;
-    this.stops = stops;
     this.done = done;
     this.waiting = new ArrayDeque<>(action.nodes());
   }
@@ -45,13 +43,11 @@ final class Rolling {
    * Begins with the first node.
    *
    * @param action on all nodes, in the order of their turns
-   * @param stops whether the action stops a node, and its healing starts it again; else the action
-   *     does both
    * @param done told on the driver, once, when all have had their turns
    */
   static Rolling start(
-      Cluster cluster, Driver driver, FaultAction action, boolean stops, Consumer<Evidence> done) {
-    Rolling rolling = new Rolling(cluster, driver, action, stops, done);
+      Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
+    Rolling rolling = new Rolling(cluster, driver, action, done);
     rolling.next();
     return rolling;
   }
@@ -74,7 +70,8 @@ final class Rolling {
 
   private void injected(String node, FaultAction turn, Evidence evidence) {
     add(evidence);
-    if (stops) {
+    // A kill only stops the node, and healing starts it again; other actions do both.
+    if (action.kind() == ActionKind.KILL) {
       cluster.heal(
           turn,
           again ->

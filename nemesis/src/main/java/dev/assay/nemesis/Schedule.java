@@ -138,41 +138,16 @@ public final class Schedule {
   }
 
   /**
-   * The plan for a real cluster, whose moments cannot be waited for.
+   * The plan, in the order of time. It depends only on the arguments.
    *
-   * @param kinds those that {@link Shortlist} leaves; more of them are begun all the same, closer
-   *     to each other
-   */
-  public static List<PlannedFault> inTurns(
-      List<String> kinds, List<String> nodes, Duration timeLimit, Seed seed) {
-    return draw(kinds, nodes, timeLimit, seed, List.of(), true, FaultPolicy.DEFAULT);
-  }
-
-  /** The plan on virtual time for a cluster whose moments cannot be waited for. */
-  public static List<PlannedFault> draw(
-      List<String> kinds, List<String> nodes, Duration timeLimit, Seed seed) {
-    return draw(kinds, nodes, timeLimit, seed, List.of());
-  }
-
-  /**
-   * The plan on virtual time, in the order of time. It depends on nothing but the arguments.
-   *
-   * @param kinds as {@link FaultKinds#expand} gives them; none gives an empty plan
+   * @param kinds as {@link FaultKinds#expand} gives them; none gives an empty plan. If there are
+   *     more than {@link Shortlist} leaves, all are still begun, closer to each other
    * @param nodes the nodes' names
    * @param timeLimit the length of the main phase; every fault ends before, unless the moment that
    *     it waits for comes late
-   * @param moments what faults may wait for, as the cluster says it
+   * @param moments what faults may wait for, as the cluster names it; empty for a real cluster
+   * @param inTurns whether the plan is for a real cluster rather than for virtual time
    * @throws IllegalArgumentException if a kind is not known, or the time limit is not positive
-   */
-  public static List<PlannedFault> draw(
-      List<String> kinds, List<String> nodes, Duration timeLimit, Seed seed, List<String> moments) {
-    return draw(kinds, nodes, timeLimit, seed, moments, false, FaultPolicy.DEFAULT);
-  }
-
-  /**
-   * The plan under a policy.
-   *
-   * @param inTurns whether it is for a real cluster
    */
   public static List<PlannedFault> draw(
       List<String> kinds,
@@ -206,7 +181,7 @@ public final class Schedule {
       Duration at = Duration.ofNanos((long) (limit - coreNanos * 0.95));
       Duration lasts = Duration.ofNanos((long) (coreNanos * 0.9));
       Duration deadline = Duration.ofNanos((long) (coreNanos * 0.8));
-      plan.add(core(plan.size(), nodes, at, lasts, deadline, seed.fork("core")));
+      plan.add(core(plan.size(), nodes, List.of(), at, lasts, deadline, seed.fork("core")));
     }
     return List.copyOf(plan);
   }
@@ -215,18 +190,10 @@ public final class Schedule {
    * The fault {@code core}: all but a quorum is killed. Nothing else should be in effect then.
    *
    * @param id the fault's, unique in its plan
+   * @param voters the nodes whose majority decides
+   * @param observers the other nodes, which all stay up
    * @param at when it begins
    * @param deadline within this the quorum must make progress; less than it lasts
-   */
-  public static PlannedFault core(
-      int id, List<String> nodes, Duration at, Duration lasts, Duration deadline, Seed seed) {
-    return core(id, nodes, List.of(), at, lasts, deadline, seed);
-  }
-
-  /**
-   * The same with observers, which all stay.
-   *
-   * @param voters the nodes whose majority decides
    */
   public static PlannedFault core(
       int id,

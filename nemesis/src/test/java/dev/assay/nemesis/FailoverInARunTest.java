@@ -189,11 +189,12 @@ class FailoverInARunTest {
     Duration limit = Duration.ofSeconds(seconds);
     List<String> words = List.of(faults.split(" "));
     List<String> possible =
-        FaultKinds.expand(words).stream()
+        FaultKinds.expand(words, 5, FakeCluster.ACTIONS).stream()
             .filter(kind -> !store.leader.isEmpty() || !kind.endsWith("-leader"))
             .toList();
     List<String> kinds = Shortlist.of(words, possible, limit, seed);
-    List<PlannedFault> plan = Schedule.inTurns(kinds, NODES, limit, new Seed(seed));
+    List<PlannedFault> plan =
+        Schedule.draw(kinds, NODES, limit, new Seed(seed), List.of(), true, FaultPolicy.DEFAULT);
     return run(store, kinds, plan, seconds, MinorityFaults.of(kinds, NODES, limit));
   }
 

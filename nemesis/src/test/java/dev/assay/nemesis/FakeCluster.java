@@ -9,10 +9,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Three nodes that say what a test wants, and remember what they were asked. */
 final class FakeCluster implements Cluster {
+  static final Set<ActionKind> ACTIONS =
+      Set.of(ActionKind.CUT, ActionKind.DELAY, ActionKind.RESET, ActionKind.KILL, ActionKind.PAUSE);
   static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final long MILLI = 1_000_000;
 

@@ -11,12 +11,11 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
 class FaultKindsTest {
-  private static final Set<ActionKind> ALL =
-      Set.of(ActionKind.CUT, ActionKind.DELAY, ActionKind.RESET, ActionKind.KILL, ActionKind.PAUSE);
+  private static final Set<ActionKind> ALL = FakeCluster.ACTIONS;
 
   @Test
   void expandsGroupsToSortedKindsEachOnce() {
-    assertThat(FaultKinds.expand(List.of("process", "kill")))
+    assertThat(FaultKinds.expand(List.of("process", "kill"), 5, ALL))
         .containsExactly(
             "kill",
             "kill-all",
@@ -25,11 +24,12 @@ class FaultKindsTest {
             "pause-leader",
             "restart",
             "rolling-restart");
-    assertThat(FaultKinds.expand(List.of("network")))
+    assertThat(FaultKinds.expand(List.of("network"), 5, ALL))
         .contains("partition", "partition-ring", "delay", "reset")
         .doesNotContain("kill");
-    assertThat(FaultKinds.expand(List.of("mixed"))).hasSize(16).isSorted();
-    assertThat(FaultKinds.expand(List.of("all"))).isEqualTo(FaultKinds.expand(List.of("mixed")));
+    assertThat(FaultKinds.expand(List.of("mixed"), 5, ALL)).hasSize(16).isSorted();
+    assertThat(FaultKinds.expand(List.of("all"), 5, ALL))
+        .isEqualTo(FaultKinds.expand(List.of("mixed"), 5, ALL));
   }
 
   @Test
@@ -50,15 +50,15 @@ class FaultKindsTest {
 
   @Test
   void noneIsNoFaultAndStandsAlone() {
-    assertThat(FaultKinds.expand(List.of("none"))).isEmpty();
-    assertThat(FaultKinds.expand(List.of())).isEmpty();
-    assertThatThrownBy(() -> FaultKinds.expand(List.of("none", "kill")))
+    assertThat(FaultKinds.expand(List.of("none"), 5, ALL)).isEmpty();
+    assertThat(FaultKinds.expand(List.of(), 5, ALL)).isEmpty();
+    assertThatThrownBy(() -> FaultKinds.expand(List.of("none", "kill"), 5, ALL))
         .hasMessageContaining("none stands alone");
   }
 
   @Test
   void anUnknownWordIsRefusedWithTheKnownOnes() {
-    assertThatThrownBy(() -> FaultKinds.expand(List.of("earthquake")))
+    assertThatThrownBy(() -> FaultKinds.expand(List.of("earthquake"), 5, ALL))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("unknown fault earthquake; known are ")
         .hasMessageContaining("partition-leader")

@@ -10,6 +10,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.Test;
 
 /** Plan, runner and nemesis together, on a cluster that takes its time. */
 class PlanInARunTest {
-  private static final List<String> MIXED = FaultKinds.expand(List.of("mixed"));
+  private static final List<String> MIXED =
+      FaultKinds.expand(List.of("mixed"), 5, FakeCluster.ACTIONS);
   private static final long SECOND = 1_000_000_000;
   private static final Operation PING = new Operation("read", null, null);
 
@@ -93,7 +95,9 @@ class PlanInARunTest {
     cluster.healMillis = 200;
     cluster.restartMillis = restart;
     List<Entry> history = new ArrayList<>();
-    List<PlannedFault> plan = Schedule.draw(kinds, FakeCluster.NODES, limit, new Seed(seed));
+    List<PlannedFault> plan =
+        Schedule.draw(
+            kinds, FakeCluster.NODES, limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
     long millis = limit.toMillis();
     RunSpec spec = new RunSpec("fake", "sim", 3, "pings", kinds, 4, 0, millis, seed, "", Map.of());
     RunParts parts =

@@ -7,6 +7,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import java.time.Duration;
 import java.util.Arrays;
@@ -32,7 +33,8 @@ class PlanOfAllKindsTest {
   private static final int SEEDS = 200;
 
   private static List<PlannedFault> draw(long seed) {
-    return Schedule.draw(ALL, FIVE, HALF_A_MINUTE, new Seed(seed), MOMENTS);
+    return Schedule.draw(
+        ALL, FIVE, HALF_A_MINUTE, new Seed(seed), MOMENTS, false, FaultPolicy.DEFAULT);
   }
 
   private static FaultKind kind(PlannedFault fault) {
@@ -105,7 +107,9 @@ class PlanOfAllKindsTest {
   @Test
   void whereNothingCanBeLookedIntoNothingWaits() {
     for (long seed = 0; seed < SEEDS; seed++) {
-      assertThat(Schedule.draw(ALL, FIVE, HALF_A_MINUTE, new Seed(seed)))
+      assertThat(
+              Schedule.draw(
+                  ALL, FIVE, HALF_A_MINUTE, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT))
           .noneMatch(PlanOfAllKindsTest::triggered);
     }
   }
@@ -183,7 +187,9 @@ class PlanOfAllKindsTest {
               FIVE,
               Duration.ofSeconds(45),
               new Seed(seed),
-              MOMENTS);
+              MOMENTS,
+              false,
+              FaultPolicy.DEFAULT);
       PlannedFault core = plan.getLast();
       assertThat(core.kind()).isEqualTo("core");
       assertThat(core.id()).isEqualTo(plan.size() - 1);
@@ -202,7 +208,14 @@ class PlanOfAllKindsTest {
   @Test
   void theCoreAloneIsAPlanToo() {
     List<PlannedFault> plan =
-        Schedule.draw(List.of("core"), FIVE, Duration.ofSeconds(5), new Seed(1));
+        Schedule.draw(
+            List.of("core"),
+            FIVE,
+            Duration.ofSeconds(5),
+            new Seed(1),
+            List.of(),
+            false,
+            FaultPolicy.DEFAULT);
     assertThat(plan).singleElement().matches(fault -> fault.kind().equals("core"));
   }
 
@@ -211,14 +224,26 @@ class PlanOfAllKindsTest {
     Seed seed = new Seed(3);
     PlannedFault core =
         Schedule.core(
-            7, FIVE, Duration.ofSeconds(31), Duration.ofSeconds(11), Duration.ofSeconds(10), seed);
+            7,
+            FIVE,
+            List.of(),
+            Duration.ofSeconds(31),
+            Duration.ofSeconds(11),
+            Duration.ofSeconds(10),
+            seed);
     assertThat(core.id()).isEqualTo(7);
     assertThat(core.parameters())
         .containsEntry("deadlineMillis", 10_000L)
         .containsEntry("size", 2L);
     assertThatThrownBy(() ->
             Schedule.core(
-                7, FIVE, Duration.ZERO, Duration.ofSeconds(9), Duration.ofSeconds(10), seed))
+                7,
+                FIVE,
+                List.of(),
+                Duration.ZERO,
+                Duration.ofSeconds(9),
+                Duration.ofSeconds(10),
+                seed))
         .hasMessage("a core for PT9S, and PT10S to show");
   }
 }

@@ -311,7 +311,7 @@ class PlannedNemesisTest {
   void everyKindCanBeBegunAndEnded() {
     cluster.leads("n2", 1);
     int id = 0;
-    for (String word : FaultKinds.expand(List.of("all"))) {
+    for (String word : FaultKinds.expand(List.of("all"), 5, FakeCluster.ACTIONS)) {
       FaultKind kind = FaultKind.of(word).orElseThrow();
       Map<String, Object> drawn = Parameters.draw(kind, FakeCluster.NODES, new Seed(id).random());
       PlannedFault fault = fault(id++, word, drawn);

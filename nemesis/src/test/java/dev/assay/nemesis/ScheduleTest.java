@@ -7,6 +7,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,14 +22,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduleTest {
-  private static final List<String> MIXED = FaultKinds.expand(List.of("mixed"));
+  private static final List<String> MIXED =
+      FaultKinds.expand(List.of("mixed"), 5, FakeCluster.ACTIONS);
   private static final List<String> THREE = List.of("n1", "n2", "n3");
   private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
   private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
   private static final int SEEDS = 200;
 
   private static List<PlannedFault> draw(List<String> kinds, Duration limit, long seed) {
-    return Schedule.draw(kinds, THREE, limit, new Seed(seed));
+    return Schedule.draw(
+        kinds, THREE, limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
   }
 
   private static FaultKind kind(PlannedFault fault) {
@@ -112,7 +115,14 @@ class ScheduleTest {
       Map<Integer, Integer> sizes = new TreeMap<>();
       for (long seed = 0; seed < SEEDS; seed++) {
         for (PlannedFault fault :
-            Schedule.draw(List.of(kind.word()), FIVE, Duration.ofMinutes(2), new Seed(seed))) {
+            Schedule.draw(
+                List.of(kind.word()),
+                FIVE,
+                Duration.ofMinutes(2),
+                new Seed(seed),
+                List.of(),
+                false,
+                FaultPolicy.DEFAULT)) {
           int size = Targets.resolve(fault, kind, FIVE, true, "n1").nodes().size();
           sizes.merge(size, 1, Integer::sum);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which kinds a run on a real cluster has, and that clients have time to work between them. */
 class ShortlistTest {
-  private static final List<String> MIXED = FaultKinds.expand(List.of("mixed"));
+  private static final List<String> MIXED =
+      FaultKinds.expand(List.of("mixed"), 5, FakeCluster.ACTIONS);
   private static final List<String> THREE = List.of("n1", "n2", "n3");
   private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
   private static final int SEEDS = 200;
@@ -61,7 +63,15 @@ class ShortlistTest {
   void halfOfTheTimeNothingIsWrong() {
     double calm = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
-      List<PlannedFault> plan = Schedule.inTurns(mixed(seed), THREE, HALF_A_MINUTE, new Seed(seed));
+      List<PlannedFault> plan =
+          Schedule.draw(
+              mixed(seed),
+              THREE,
+              HALF_A_MINUTE,
+              new Seed(seed),
+              List.of(),
+              true,
+              FaultPolicy.DEFAULT);
       assertThat(plan.stream().map(PlannedFault::kind)).containsAll(mixed(seed));
       calm += 1 - (double) disturbed(plan) / HALF_A_MINUTE.toNanos();
     }
@@ -73,8 +83,10 @@ class ShortlistTest {
     List<String> few = List.of("kill", "partition", "pause-leader", "reset");
     for (long seconds : List.of(8L, 20L, 30L)) {
       Duration limit = Duration.ofSeconds(seconds);
-      assertThat(Schedule.inTurns(few, THREE, limit, new Seed(7)))
-          .isEqualTo(Schedule.draw(few, THREE, limit, new Seed(7)));
+      assertThat(
+              Schedule.draw(few, THREE, limit, new Seed(7), List.of(), true, FaultPolicy.DEFAULT))
+          .isEqualTo(
+              Schedule.draw(few, THREE, limit, new Seed(7), List.of(), false, FaultPolicy.DEFAULT));
     }
   }
 
@@ -96,7 +108,9 @@ class ShortlistTest {
       for (long seed = 0; seed < SEEDS; seed++) {
         List<String> kinds = Shortlist.of(List.of("mixed"), MIXED, limit, seed);
         Map<Track, Long> ends = new HashMap<>();
-        for (PlannedFault fault : Schedule.inTurns(kinds, THREE, limit, new Seed(seed))) {
+        for (PlannedFault fault :
+            Schedule.draw(
+                kinds, THREE, limit, new Seed(seed), List.of(), true, FaultPolicy.DEFAULT)) {
           Track track = FaultKind.of(fault.kind()).orElseThrow().track();
           assertThat(fault.atNanos())
               .as("%s s, seed %d: %s", seconds, seed, fault)

@@ -64,7 +64,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       Map<Integer, String> inside,
       List<String> recent,
       SortedSet<Integer> listening)
-      implements Generator {
+      implements Eager {
     private static final int MOST_RECENT = 12;
     private static final long GENERATION = 80;
     private static final int BOXES = 2;
@@ -82,16 +82,9 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Next next(Context context) {
-      if (context.free().isEmpty()) {
-        return new Next.Pending(Long.MAX_VALUE, this);
-      }
-      RandomGenerator random = dice.random();
-      int process = context.free().get(random.nextInt(context.free().size()));
-      return new Next.Emit(
+    public Step step(Context context, int process, RandomGenerator random) {
+      return new Step(
           operation(process, random),
-          process,
-          context.nowNanos(),
           new AccessGenerator(dice.next(), changes + 1, inside, recent, listening));
     }
 
@@ -106,9 +99,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
         // What came last is what a server may not know yet.
         int back = random.nextBoolean() ? 0 : random.nextInt(others.size());
         List<String> ways = AccessOperations.WAYS;
-        Map<String, Object> value = new LinkedHashMap<>();
-        value.put("user", user);
-        value.put("by", ways.get(random.nextInt(ways.size())));
+        Object value = Maps.fields("user", user, "by", ways.get(random.nextInt(ways.size())));
         return new Operation(AccessOperations.PRY, others.get(others.size() - 1 - back), value);
       }
       String own = inside.get(process);
@@ -181,8 +172,6 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
      * a password that nobody else comes upon.
      */
     static final List<String> WAYS = List.of("read", "set", "multi", "name");
-
-    private static final int ANY_VERSION = -1;
 
     /** A box may go again before something is put into it. */
     private static final int MOST_ATTEMPTS = 5;

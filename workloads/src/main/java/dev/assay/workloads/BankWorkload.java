@@ -11,6 +11,7 @@ import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -217,15 +218,11 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     });
     conversation.look(
         new Request.Multi(checks),
-        reply -> {
-          switch (reply) {
-            case Reply.Done done -> conversation.ok(balances, done.zxid());
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.BAD_VERSION ->
-                conversation.fail(MOVED);
-            case Reply.Data _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.fail("the check was answered by " + reply);
-          }
-        });
+        Conversation.expect(
+            Reply.Done.class,
+            done -> conversation.ok(balances, done.zxid()),
+            Map.of(Refusal.BAD_VERSION, () -> conversation.fail(MOVED)),
+            reply -> conversation.fail("the check was answered by " + reply)));
   }
 
   /**
@@ -272,10 +269,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     private Operation open() {
-      Map<String, Object> value = new LinkedHashMap<>();
-      value.put("accounts", ACCOUNTS);
-      value.put("balance", BALANCE);
-      value.put("id", nextId);
+      Object value = Maps.fields("accounts", ACCOUNTS, "balance", BALANCE, "id", nextId);
       return new Operation(OPEN, null, value);
     }
 
@@ -287,9 +281,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     private Operation transfer(RandomGenerator random) {
       int from = random.nextInt(ACCOUNTS.size());
       int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
-      Map<String, Object> value = new LinkedHashMap<>();
-      value.put("from", ACCOUNTS.get(from));
-      value.put("to", ACCOUNTS.get(to));
+      Map<String, Object> value = Maps.fields("from", ACCOUNTS.get(from), "to", ACCOUNTS.get(to));
       value.put("amount", 1 + random.nextLong(MOST_AMOUNT));
       value.put("id", nextId);
       if (transfers % DOOMED_EVERY == DOOMED_EVERY - 1) {

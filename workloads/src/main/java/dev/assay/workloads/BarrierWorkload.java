@@ -9,13 +9,10 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Double barriers, for groups of three clients. There is nothing to read at the end: what a barrier
@@ -123,11 +120,6 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final long POLL_NANOS = 25_000_000;
     private static final long LONGEST_PAUSE_NANOS = 60_000_000;
 
-    BarrierGenerator {
-      rounds = Collections.unmodifiableMap(new TreeMap<>(rounds));
-      parties = Collections.unmodifiableMap(new TreeMap<>(parties));
-    }
-
     /** A round, and when it began. */
     record Round(int number, long startNanos) {}
 
@@ -165,11 +157,11 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     @Override
     public Next next(Context context) {
-      Map<Integer, Round> current = new TreeMap<>();
+      Map<Integer, Round> current = Map.of();
       long earliest = Long.MAX_VALUE;
       for (int group = 0; group < groups(context); group++) {
         Round round = current(context, group);
-        current.put(group, round);
+        current = Maps.with(current, group, round);
         earliest = Math.min(earliest, round.startNanos() + ROUND_NANOS);
       }
       BarrierGenerator begun = new BarrierGenerator(dice, current, parties, rests);
@@ -192,10 +184,8 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     private Operation operation(Context context, int slot) {
-      int group = group(context, slot);
-      Map<String, Object> value = new LinkedHashMap<>();
-      value.put(PARTY, (long) slot);
-      value.put(PARTIES, (long) members(context, group).size());
+      long size = members(context, group(context, slot)).size();
+      Map<String, Object> value = Maps.fields(PARTY, (long) slot, PARTIES, size);
       return new Operation(party(context, slot).stage().f, key(context, slot), value);
     }
 
@@ -209,13 +199,8 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     private static List<Integer> members(Context context, int group) {
-      List<Integer> members = new ArrayList<>();
-      for (int slot = 0; slot < context.slots(); slot++) {
-        if (group(context, slot) == group) {
-          members.add(slot);
-        }
-      }
-      return members;
+      IntStream slots = IntStream.range(0, context.slots());
+      return slots.filter(slot -> group(context, slot) == group).boxed().toList();
     }
 
     /** The round that a group is in now. */
@@ -255,8 +240,8 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       if (!expired && !own) {
         return this;
       }
-      Map<Integer, Party> next = new TreeMap<>(parties);
-      next.put(slot, new Party(party.round(), expired ? Stage.OUT : after(party.stage(), entry)));
+      Stage stage = expired ? Stage.OUT : after(party.stage(), entry);
+      Map<Integer, Party> next = Maps.with(parties, slot, new Party(party.round(), stage));
       long pause =
           WAITS.equals(entry.error()) ? POLL_NANOS : dice.random().nextLong(LONGEST_PAUSE_NANOS);
       return new BarrierGenerator(

@@ -2,10 +2,8 @@ package dev.assay.workloads;
 
 import dev.assay.core.spi.Context;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Until when clients pause, as a value: part of a generator's state.
@@ -14,10 +12,6 @@ import java.util.TreeMap;
  */
 record ClientPauses(Map<Integer, Long> untilNanos) {
   static final ClientPauses NONE = new ClientPauses(Map.of());
-
-  ClientPauses {
-    untilNanos = Collections.unmodifiableMap(new TreeMap<>(untilNanos));
-  }
 
   /**
    * Who may be asked now.
@@ -28,16 +22,14 @@ record ClientPauses(Map<Integer, Long> untilNanos) {
   record Ready(List<Integer> processes, long nextNanos) {}
 
   ClientPauses until(int slot, long nanos) {
-    Map<Integer, Long> later = new TreeMap<>(untilNanos);
-    later.put(slot, nanos);
-    return new ClientPauses(later);
+    return new ClientPauses(Maps.with(untilNanos, slot, nanos));
   }
 
   Ready ready(Context context) {
     List<Integer> processes = new ArrayList<>();
     long next = Long.MAX_VALUE;
     for (Integer process : context.free()) {
-      long nanos = until(context, process);
+      long nanos = untilNanos.getOrDefault(process % context.slots(), Long.MIN_VALUE);
       if (nanos <= context.nowNanos()) {
         processes.add(process);
       } else {
@@ -45,9 +37,5 @@ record ClientPauses(Map<Integer, Long> untilNanos) {
       }
     }
     return new Ready(processes, next);
-  }
-
-  private long until(Context context, int process) {
-    return untilNanos.getOrDefault(process % context.slots(), Long.MIN_VALUE);
   }
 }

@@ -9,12 +9,11 @@ import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configuration: a few keys that are changed now and then, and clients that watch all of them. At
@@ -66,34 +65,19 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final long FAILURE_PAUSE_NANOS = 50_000_000;
     private static final long WRITER_PAUSE_NANOS = 100_000_000;
 
-    ConfigGenerator {
-      watchers = Collections.unmodifiableMap(new TreeMap<>(watchers));
-    }
-
     /**
      * When a process looks at what.
      *
      * @param nextNanos by key; those that are missing, at once
      */
     record Watcher(int process, Map<String, Long> nextNanos) {
-      Watcher {
-        nextNanos = Collections.unmodifiableMap(new TreeMap<>(nextNanos));
-      }
-
       static Watcher fresh(int process) {
         return new Watcher(process, Map.of());
       }
 
-      Watcher at(String key, long nanos) {
-        Map<String, Long> next = new TreeMap<>(nextNanos);
-        next.put(key, nanos);
-        return new Watcher(process, next);
-      }
-
-      Watcher told(String key) {
-        Map<String, Long> next = new TreeMap<>(nextNanos);
-        next.remove(key);
-        return new Watcher(process, next);
+      /** Sets when the key is read next; null means at once. */
+      Watcher at(String key, @Nullable Long nanos) {
+        return new Watcher(process, Maps.with(nextNanos, key, nanos));
       }
     }
 
@@ -151,12 +135,11 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
         return this;
       }
       int slot = process % context.slots();
-      Map<Integer, Watcher> next = new TreeMap<>(watchers);
-      next.put(slot, after(watcher(context, process), context.nowNanos(), entry));
+      Watcher watcher = after(watcher(context, process), context.nowNanos(), entry);
       boolean wrote = entry.type().completes() && entry.f().equals(WatchWorkload.WRITE);
       long pause = wrote ? dice.random().nextLong(WRITER_PAUSE_NANOS) : 0;
       ClientPauses later = wrote ? rests.until(slot, context.nowNanos() + pause) : rests;
-      return new ConfigGenerator(dice, changes, next, later);
+      return new ConfigGenerator(dice, changes, Maps.with(watchers, slot, watcher), later);
     }
 
     /** What a process has before it, after a line of its own. */
@@ -172,7 +155,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
           if (Notices.isOver(entry)) {
             yield Watcher.fresh(watcher.process());
           }
-          yield entry.f().equals(Notices.WATCH) ? watcher.told(key) : watcher;
+          yield entry.f().equals(Notices.WATCH) ? watcher.at(key, null) : watcher;
         }
       };
     }

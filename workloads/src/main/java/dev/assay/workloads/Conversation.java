@@ -1,5 +1,7 @@
 package dev.assay.workloads;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.assay.checker.history.Hint;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
@@ -7,8 +9,6 @@ import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Outcome;
-import java.nio.charset.StandardCharsets;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,21 +82,46 @@ final class Conversation {
    */
   void change(
       Request request, String what, Consumer<Reply.Done> done, Map<Refusal, Runnable> refused) {
-    submit(
-        request,
-        this::fail,
-        this::unknown,
-        reply -> {
-          Runnable expected =
-              reply instanceof Reply.Refused(Refusal refusal) ? refused.get(refusal) : null;
-          if (reply instanceof Reply.Done answer) {
-            done.accept(answer);
-          } else if (expected != null) {
-            expected.run();
-          } else {
-            unexpected(what, reply);
-          }
-        });
+    change(request, expect(Reply.Done.class, done, refused, reply -> unexpected(what, reply)));
+  }
+
+  /**
+   * A handler that dispatches on the reply.
+   *
+   * @param expected receives a reply of this type
+   * @param refused what to do for each expected refusal
+   * @param other receives every other reply
+   */
+  static <R extends Reply> Consumer<Reply> expect(
+      Class<R> type, Consumer<R> expected, Map<Refusal, Runnable> refused, Consumer<Reply> other) {
+    return reply -> {
+      Runnable handler = reply instanceof Reply.Refused(Refusal why) ? refused.get(why) : null;
+      if (type.isInstance(reply)) {
+        expected.accept(type.cast(reply));
+      } else if (handler != null) {
+        handler.run();
+      } else {
+        other.accept(reply);
+      }
+    };
+  }
+
+  /**
+   * Sends a request that changes nothing, on a node that may be absent.
+   *
+   * @param what the request's name in the error for any other reply
+   */
+  <R extends Reply> void look(
+      Request request, String what, Class<R> type, Consumer<R> present, Runnable absent) {
+    Map<Refusal, Runnable> refused = Map.of(Refusal.NO_NODE, absent);
+    look(request, expect(type, present, refused, reply -> unexpected(what, reply)));
+  }
+
+  /** As {@link #look}, but any other reply fails the operation with {@code error} as prefix. */
+  private <R extends Reply> void get(
+      Request request, String error, Class<R> type, Consumer<R> present, Runnable absent) {
+    Map<Refusal, Runnable> refused = Map.of(Refusal.NO_NODE, absent);
+    look(request, expect(type, present, refused, reply -> fail(error + " " + reply)));
   }
 
   /** As {@link #change}, which is all that the operation does. */
@@ -163,36 +188,23 @@ final class Conversation {
       attempt(MOST_UPDATES, conversation);
     }
 
-    /** Every attempt before was refused for certain, so that at most one of them takes effect. */
+    /** Every earlier attempt was definitely refused, so at most one takes effect. */
     private void attempt(int attempts, Conversation conversation) {
-      Runnable overtaken =
-          () -> {
-            if (attempts > 1) {
-              conversation.sync(path, () -> attempt(attempts - 1, conversation));
-            } else {
-              conversation.fail(CONTENDED);
-            }
-          };
-      Map<Refusal, Runnable> refused = overtaken(overtaken);
+      Map<Refusal, Runnable> refused =
+          overtaken(
+              attempts > 1
+                  ? () -> conversation.sync(path, () -> attempt(attempts - 1, conversation))
+                  : () -> conversation.fail(CONTENDED));
+      Consumer<Request> write = request -> conversation.change(request, what, refused);
       conversation.read(
           path,
           read,
           data ->
-              next.apply(new String(data.data(), StandardCharsets.US_ASCII))
+              next.apply(new String(data.data(), US_ASCII))
+                  .map(text -> new Request.SetData(path, text.getBytes(US_ASCII), data.version()))
                   .ifPresentOrElse(
-                      text ->
-                          conversation.change(
-                              new Request.SetData(
-                                  path, text.getBytes(StandardCharsets.US_ASCII), data.version()),
-                              what,
-                              refused),
-                      () -> conversation.fail(read + " " + NumberText.shown(data.data()))),
-          () ->
-              conversation.change(
-                  new Request.Create(
-                      path, first.getBytes(StandardCharsets.US_ASCII), Mode.PERSISTENT),
-                  what,
-                  refused));
+                      write, () -> conversation.fail(read + " " + NumberText.shown(data.data()))),
+          () -> write.accept(new Request.Create(path, first.getBytes(US_ASCII), Mode.PERSISTENT)));
     }
   }
 
@@ -202,16 +214,7 @@ final class Conversation {
    * @param error the beginning of what is said of another answer
    */
   void read(String path, String error, Consumer<Reply.Data> present, Runnable absent) {
-    look(
-        new Request.GetData(path),
-        reply -> {
-          switch (reply) {
-            case Reply.Data data -> present.accept(data);
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE -> absent.run();
-            case Reply.Done _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                fail(error + " " + reply);
-          }
-        });
+    get(new Request.GetData(path), error, Reply.Data.class, present, absent);
   }
 
   /** Completes with what a node holds, or with what stands for one that is absent. */
@@ -225,16 +228,8 @@ final class Conversation {
 
   /** Reads the names of a folder's nodes; {@code error} as in {@link #read}. */
   void names(String folder, String error, Consumer<List<String>> present, Runnable absent) {
-    look(
-        new Request.GetChildren(folder),
-        reply -> {
-          switch (reply) {
-            case Reply.Names(List<String> names, Coordination.Stat _) -> present.accept(names);
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE -> absent.run();
-            case Reply.Done _, Reply.Data _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                fail(error + " " + reply);
-          }
-        });
+    Request list = new Request.GetChildren(folder);
+    get(list, error, Reply.Names.class, reply -> present.accept(reply.names()), absent);
   }
 
   /** As {@link #names} of a folder that must be there. */
@@ -267,17 +262,8 @@ final class Conversation {
 
   /** Brings the session up to date, so that its next plain read is linearizable. */
   void sync(String path, Runnable next) {
-    look(
-        new Request.Sync(path),
-        reply -> {
-          switch (reply) {
-            case Reply.Done _ -> next.run();
-            // The path may be absent yet; what is asked of the service is its order, not the path.
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE -> next.run();
-            case Reply.Data _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                unexpected("sync", reply);
-          }
-        });
+    // The path may not exist yet; only the request's place in the order matters.
+    look(new Request.Sync(path), "sync", Reply.Done.class, _ -> next.run(), next);
   }
 
   /** Creates a folder if it is not there. */
@@ -288,10 +274,7 @@ final class Conversation {
 
   /** What follows when another client has changed or created the node first. */
   static Map<Refusal, Runnable> overtaken(Runnable next) {
-    Map<Refusal, Runnable> refused = new EnumMap<>(Refusal.class);
-    refused.put(Refusal.BAD_VERSION, next);
-    refused.put(Refusal.NODE_EXISTS, next);
-    return refused;
+    return Map.of(Refusal.BAD_VERSION, next, Refusal.NODE_EXISTS, next);
   }
 
   void ok(@Nullable Object value, @Nullable String zxid) {

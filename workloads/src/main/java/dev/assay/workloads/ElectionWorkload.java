@@ -13,14 +13,11 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.RequiredCoverage;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -120,17 +117,11 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     Optional<Standing> standing =
         path == null ? Optional.empty() : Standing.of(path.substring(path.lastIndexOf('/') + 1));
     if (standing.isPresent()) {
-      conversation.ok(value(candidate, standing.get().epoch()), done.zxid());
+      conversation.ok(
+          Maps.fields(CANDIDATE, candidate, EPOCH, standing.get().epoch()), done.zxid());
     } else {
       conversation.unknown("the candidate's node was created as " + path);
     }
-  }
-
-  private static Map<String, Object> value(long candidate, long epoch) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put(CANDIDATE, candidate);
-    value.put(EPOCH, epoch);
-    return value;
   }
 
   private static void lead(String folder, long candidate, Conversation conversation) {
@@ -151,7 +142,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     if (standings.stream().noneMatch(each -> each.candidate().equals(own))) {
       conversation.fail(GONE);
     } else if (standings.getFirst().candidate().equals(own)) {
-      conversation.ok(value(candidate, standings.getFirst().epoch()), null);
+      conversation.ok(Maps.fields(CANDIDATE, candidate, EPOCH, standings.getFirst().epoch()), null);
     } else {
       conversation.fail(WAITS);
     }
@@ -186,17 +177,17 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final double GIVES_UP = 0.02;
     private static final long PAUSE_NANOS = 30_000_000;
 
-    ElectionGenerator {
-      candidates = Collections.unmodifiableMap(new TreeMap<>(candidates));
-    }
-
     /**
      * Who stands for election.
      *
      * @param session the one in which it campaigned
      */
     record Candidate(
-        int process, String session, String election, long number, long epoch, boolean leads) {}
+        int process, String session, String election, long number, long epoch, boolean leads) {
+      Candidate leading(long in) {
+        return new Candidate(process, session, election, number, in, true);
+      }
+    }
 
     static ElectionGenerator first(Dice dice, int elections) {
       return new ElectionGenerator(dice, elections, 0, Map.of(), ClientPauses.NONE);
@@ -216,8 +207,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     private Operation standing(Candidate candidate, RandomGenerator random) {
-      Map<String, Object> value = new LinkedHashMap<>();
-      value.put(CANDIDATE, candidate.number());
+      Map<String, Object> value = Maps.fields(CANDIDATE, candidate.number());
       if (random.nextDouble() < (candidate.leads() ? RESIGNS : GIVES_UP)) {
         value.put(EPOCH, candidate.epoch());
         return new Operation(RESIGN, candidate.election(), value);
@@ -238,11 +228,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       }
       int slot = process % context.slots();
       Candidate now = after(candidates.get(slot), process, entry);
-      Map<Integer, Candidate> next = new TreeMap<>(candidates);
-      next.remove(slot);
-      if (now != null) {
-        next.put(slot, now);
-      }
+      Map<Integer, Candidate> next = Maps.with(candidates, slot, now);
       ClientPauses later =
           WAITS.equals(entry.error()) || LockWorkload.HELD.equals(entry.error())
               ? rests.until(slot, context.nowNanos() + PAUSE_NANOS)
@@ -260,15 +246,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       if (candidate == null || lost(candidate, process, entry)) {
         return null;
       }
-      return ok && entry.f().equals(LEAD)
-          ? new Candidate(
-              process,
-              candidate.session(),
-              candidate.election(),
-              candidate.number(),
-              epoch(entry),
-              true)
-          : candidate;
+      return ok && entry.f().equals(LEAD) ? candidate.leading(epoch(entry)) : candidate;
     }
 
     /** Some servers tell a candidate its epoch only once it leads. */
@@ -291,16 +269,9 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     /** Whether the process may now know that it is a candidate no more. */
     private static boolean lost(Candidate candidate, int process, Entry entry) {
-      if (process != candidate.process() || !candidate.session().equals(entry.session())) {
-        return true;
-      }
-      return switch (entry.type()) {
-        case OK -> entry.f().equals(RESIGN);
-        case FAIL -> FencedResource.FENCED.equals(entry.error()) || GONE.equals(entry.error());
-        case INFO -> true;
-        case EVENT -> Notices.isOver(entry);
-        case INVOKE -> false;
-      };
+      return process != candidate.process()
+          || (entry.type() == EntryType.FAIL && GONE.equals(entry.error()))
+          || LockWorkload.endsHold(entry, candidate.session(), RESIGN);
     }
   }
 }

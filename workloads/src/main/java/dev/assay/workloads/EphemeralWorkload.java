@@ -2,20 +2,18 @@ package dev.assay.workloads;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -97,13 +95,11 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   private static void move(String node, Conversation conversation) {
     conversation.look(
         new Request.Move(node),
-        reply -> {
-          switch (reply) {
-            case Reply.Done _ -> conversation.ok(null, null);
-            case Reply.Data _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the move", reply);
-          }
-        });
+        Conversation.expect(
+            Reply.Done.class,
+            _ -> conversation.ok(null, null),
+            Map.of(),
+            reply -> conversation.unexpected("the move", reply)));
   }
 
   /** Ends the session, with a good-bye or without. */
@@ -124,21 +120,16 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   private static void names(String folder, Conversation conversation) {
     conversation.look(
         new Request.GetChildren(folder),
-        reply -> {
-          switch (reply) {
-            case Reply.Names(List<String> names, Coordination.Stat _) ->
-                conversation.ok(
-                    names.stream()
-                        .map(name -> NumberText.shown(name.substring(PREFIX.length())))
-                        .sorted(NumberText.ORDER)
-                        .toList(),
-                    null);
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                conversation.ok(List.of(), null);
-            case Reply.Done _, Reply.Data _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the list of names", reply);
-          }
-        });
+        "the list of names",
+        Reply.Names.class,
+        reply ->
+            conversation.ok(
+                reply.names().stream()
+                    .map(name -> NumberText.shown(name.substring(PREFIX.length())))
+                    .sorted(NumberText.ORDER)
+                    .toList(),
+                null),
+        () -> conversation.ok(List.of(), null));
   }
 
   /**
@@ -161,10 +152,6 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final int MOVES = 5;
     private static final int LISTS = 25;
     private static final int ENDS = 3;
-
-    EphemeralGenerator {
-      owned = Collections.unmodifiableMap(new TreeMap<>(owned));
-    }
 
     static EphemeralGenerator first(Dice dice) {
       return new EphemeralGenerator(dice, 0, Map.of(), ClientPauses.NONE);
@@ -205,24 +192,27 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
       if (!(entry.actor() instanceof Actor.Client(int process)) || !entry.type().completes()) {
         return this;
       }
-      Map<Integer, Integer> owns = new TreeMap<>(owned);
-      switch (entry.type()) {
-        case OK -> {
-          switch (entry.f()) {
-            case OWN -> owns.merge(process, 1, Integer::sum);
-            case LEAVE, DIE -> owns.remove(process);
-            default -> {}
-          }
-        }
-        case INFO -> owns.remove(process);
-        case FAIL, INVOKE, EVENT -> {}
+      Map<Integer, Integer> owns = owned;
+      if (endsSession(entry)) {
+        owns = Maps.with(owned, process, null);
+      } else if (entry.type() == EntryType.OK && entry.f().equals(OWN)) {
+        owns = Maps.with(owned, process, owned.getOrDefault(process, 0) + 1);
       }
+      return new EphemeralGenerator(dice, nextNumber, owns, quiet(rests, context, process, dice));
+    }
+
+    /** Whether a completion means that the process gave up its session. */
+    static boolean endsSession(Entry entry) {
+      boolean ends = entry.f().equals(LEAVE) || entry.f().equals(DIE);
+      return entry.type() == EntryType.INFO || (ends && entry.type() == EntryType.OK);
+    }
+
+    /** The pauses after a completion: a quiet client starts a new one. */
+    static ClientPauses quiet(ClientPauses rests, Context context, int process, Dice dice) {
       int slot = process % context.slots();
-      ClientPauses later =
-          slot % QUIET == QUIET - 1
-              ? rests.until(slot, context.nowNanos() + dice.random().nextLong(LONGEST_PAUSE_NANOS))
-              : rests;
-      return new EphemeralGenerator(dice, nextNumber, owns, later);
+      return slot % QUIET == QUIET - 1
+          ? rests.until(slot, context.nowNanos() + dice.random().nextLong(LONGEST_PAUSE_NANOS))
+          : rests;
     }
   }
 }

@@ -15,11 +15,8 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.RequiredCoverage;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -135,9 +132,7 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
         new Request.GetData(paths.of(lock)),
         reply -> {
           if (reply instanceof Reply.Data data && NumberText.shown(data.data()).equals(item)) {
-            Map<String, Object> value = new LinkedHashMap<>();
-            value.put(TOKEN, token.applyAsLong(data.stat()));
-            value.put(ITEM, item);
+            Object value = Maps.fields(TOKEN, token.applyAsLong(data.stat()), ITEM, item);
             conversation.ok(value, Long.toString(data.stat().czxid()));
           } else {
             conversation.unknown("it was acquired, but then the lock node was " + reply);
@@ -169,10 +164,6 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
       implements Eager {
     private static final double RELEASES = 0.3;
 
-    LockGenerator {
-      holders = Collections.unmodifiableMap(new TreeMap<>(holders));
-    }
-
     /**
      * Who takes itself for a holder.
      *
@@ -193,11 +184,8 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
 
     private Operation held(Holder holder, RandomGenerator random) {
       boolean releases = random.nextDouble() < RELEASES;
-      Map<String, Object> value = new LinkedHashMap<>();
-      value.put(TOKEN, holder.token());
-      value.put(ITEM, releases ? holder.item() : nextItem);
-      String f = releases ? RELEASE : WORK;
-      return new Operation(f, holder.lock(), value);
+      Object value = Maps.fields(TOKEN, holder.token(), ITEM, releases ? holder.item() : nextItem);
+      return new Operation(releases ? RELEASE : WORK, holder.lock(), value);
     }
 
     @Override
@@ -212,12 +200,7 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
       if (acquired == null && (holder == null || !lost(holder, process, entry))) {
         return this;
       }
-      Map<Integer, Holder> next = new TreeMap<>(holders);
-      next.remove(slot);
-      if (acquired != null) {
-        next.put(slot, acquired);
-      }
-      return new LockGenerator(dice, locks, nextItem, next);
+      return new LockGenerator(dice, locks, nextItem, Maps.with(holders, slot, acquired));
     }
 
     private static @Nullable Holder acquired(int process, Entry entry) {
@@ -240,16 +223,23 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
 
     /** Whether the process may now know that it is the holder no more. */
     private static boolean lost(Holder holder, int process, Entry entry) {
-      if (process != holder.process() || !holder.session().equals(entry.session())) {
-        return true;
-      }
-      return switch (entry.type()) {
-        case OK -> entry.f().equals(RELEASE);
-        case FAIL -> FencedResource.FENCED.equals(entry.error());
-        case INFO -> true;
-        case EVENT -> Notices.isOver(entry);
-        case INVOKE -> false;
-      };
+      return process != holder.process() || endsHold(entry, holder.session(), RELEASE);
     }
+  }
+
+  /**
+   * Whether a client's entry shows that it no longer holds what it acquired in this session.
+   *
+   * @param release the operation that gives it up
+   */
+  static boolean endsHold(Entry entry, String session, String release) {
+    return !session.equals(entry.session())
+        || switch (entry.type()) {
+          case OK -> entry.f().equals(release);
+          case FAIL -> FencedResource.FENCED.equals(entry.error());
+          case INFO -> true;
+          case EVENT -> Notices.isOver(entry);
+          case INVOKE -> false;
+        };
   }
 }

@@ -13,11 +13,9 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.workloads.EphemeralWorkload.EphemeralGenerator;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -91,14 +89,9 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
       implements Eager {
     static final List<String> GROUPS = List.of("g0", "g1", "g2");
     static final int MOST_MEMBERSHIPS = 3;
-    private static final int QUIET = 3;
     private static final int LISTS = 50;
     private static final int QUITS = 15;
     private static final int ENDS = 3;
-
-    MembershipGenerator {
-      memberships = Collections.unmodifiableMap(new TreeMap<>(memberships));
-    }
 
     /** Who is a member of what, as its process knows. */
     record Membership(String group, Object number) {}
@@ -139,51 +132,29 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
           || entry.type() == EntryType.INVOKE) {
         return this;
       }
-      Map<Integer, List<Membership>> next = new TreeMap<>(memberships);
       List<Membership> own = after(memberships.getOrDefault(process, List.of()), entry);
-      if (own.isEmpty()) {
-        next.remove(process);
-      } else {
-        next.put(process, own);
-      }
-      int slot = process % context.slots();
-      ClientPauses later =
-          entry.type().completes() && slot % QUIET == QUIET - 1
-              ? rests.until(
-                  slot,
-                  context.nowNanos()
-                      + dice.random().nextLong(EphemeralGenerator.LONGEST_PAUSE_NANOS))
-              : rests;
-      return new MembershipGenerator(dice, nextNumber, next, later);
+      return new MembershipGenerator(
+          dice,
+          nextNumber,
+          Maps.with(memberships, process, own.isEmpty() ? null : own),
+          entry.type().completes()
+              ? EphemeralGenerator.quiet(rests, context, process, dice)
+              : rests);
     }
 
-    /** The memberships of a process, after a line of its own. */
+    /** The memberships of a process after one of its entries. */
     private static List<Membership> after(List<Membership> own, Entry entry) {
-      if (entry.type() == EntryType.INFO || Notices.isOver(entry)) {
+      if (EphemeralGenerator.endsSession(entry) || Notices.isOver(entry)) {
         return List.of();
       }
       String group = Objects.requireNonNullElse(entry.key(), "");
       Membership named = new Membership(group, Objects.requireNonNullElse(entry.value(), ""));
       boolean ok = entry.type() == EntryType.OK;
-      boolean gone = ok || GONE.equals(entry.error());
       List<Membership> after = new ArrayList<>(own);
-      switch (entry.f()) {
-        case JOIN -> {
-          if (ok) {
-            after.add(named);
-          }
-        }
-        case QUIT -> {
-          if (gone) {
-            after.remove(named);
-          }
-        }
-        case LEAVE, DIE -> {
-          if (ok) {
-            after.clear();
-          }
-        }
-        default -> {}
+      if (entry.f().equals(JOIN) && ok) {
+        after.add(named);
+      } else if (entry.f().equals(QUIT) && (ok || GONE.equals(entry.error()))) {
+        after.remove(named);
       }
       return List.copyOf(after);
     }

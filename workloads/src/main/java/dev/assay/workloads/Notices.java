@@ -4,7 +4,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Notice;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -40,29 +39,24 @@ record Notices(NodePaths paths) {
     return switch (notice) {
       case Notice.Fired(Coordination.Change change, String path) ->
           new Client.Notice(WATCH, paths.key(path), Map.of(CHANGE, word(change)));
-      case Notice.Connected(String session, long timeoutMillis, String node) -> {
-        Map<String, Object> value = state("connected", session);
-        value.put(TIMEOUT, timeoutMillis);
-        value.put("node", node);
-        yield new Client.Notice(SESSION, null, value);
-      }
-      case Notice.Disconnected(String session) ->
-          new Client.Notice(SESSION, null, state("disconnected", session));
-      case Notice.Expired(String session) ->
-          new Client.Notice(SESSION, null, state(EXPIRED, session));
-      case Notice.GivenUp(String session) ->
-          new Client.Notice(SESSION, null, state(GIVEN_UP, session));
+      case Notice.Connected(String session, long timeoutMillis, String node) ->
+          new Client.Notice(
+              SESSION,
+              null,
+              Maps.fields(
+                  STATE, "connected", SESSION, session, TIMEOUT, timeoutMillis, "node", node));
+      case Notice.Disconnected(String session) -> state("disconnected", session);
+      case Notice.Expired(String session) -> state(EXPIRED, session);
+      case Notice.GivenUp(String session) -> state(GIVEN_UP, session);
     };
   }
 
-  private static Map<String, Object> state(String state, String session) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put(STATE, state);
-    value.put("session", session);
-    return value;
+  private static Client.Notice state(String state, String session) {
+    return new Client.Notice(SESSION, null, Maps.fields(STATE, state, SESSION, session));
   }
 
-  private static String word(Coordination.Change change) {
-    return change.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  /** A constant's name in a history: lower case, with hyphens. */
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

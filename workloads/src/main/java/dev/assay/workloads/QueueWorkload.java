@@ -16,6 +16,7 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -136,15 +137,11 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
       conversation.change(
           delete,
           element,
-          reply -> {
-            switch (reply) {
-              case Reply.Done done -> conversation.ok(element, done.zxid());
-              case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                  next().take(conversation);
-              case Reply.Data _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                  conversation.unexpected("the deletion", reply);
-            }
-          });
+          Conversation.expect(
+              Reply.Done.class,
+              done -> conversation.ok(element, done.zxid()),
+              Map.of(Refusal.NO_NODE, () -> next().take(conversation)),
+              reply -> conversation.unexpected("the deletion", reply)));
     }
 
     private Turn next() {

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -66,10 +65,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     switch (operation.f()) {
       case CHANGE -> change(map(operation.value()), conversation);
       case LOOK -> look(text(map(operation.value()), "path"), conversation);
-      case INSPECT ->
-          conversation.sync(
-              paths.root(),
-              () -> new Walk(conversation, new ArrayDeque<>(List.of("/")), new ArrayList<>()).go());
+      case INSPECT -> conversation.sync(paths.root(), new Walk(conversation)::go);
       default -> throw new IllegalArgumentException("a tree cannot do " + operation);
     }
   }
@@ -121,14 +117,9 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     return text(change, "data").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The word of a mode: its constant's, in lower case, with hyphens. */
-  static String word(Mode mode) {
-    return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
   private static Mode mode(String word) {
     for (Mode mode : Mode.values()) {
-      if (word(mode).equals(word)) {
+      if (Notices.word(mode).equals(word)) {
         return mode;
       }
     }
@@ -157,18 +148,12 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     conversation.look(
         new Request.Exists(path(path)),
         reply -> {
-          switch (reply) {
-            case Reply.Done(String _, Stat stat, String _) when stat != null ->
-                conversation.ok(shown(path, stat), null);
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                conversation.ok(Map.of("path", path), null);
-            case Reply.Done _,
-                Reply.Data _,
-                Reply.Names _,
-                Reply.Refused _,
-                Reply.NotDone _,
-                Reply.Unknown _ ->
-                conversation.fail("the look was answered by " + reply);
+          if (reply instanceof Reply.Done(String _, Stat stat, String _) && stat != null) {
+            conversation.ok(shown(path, stat), null);
+          } else if (reply instanceof Reply.Refused(Refusal why) && why == Refusal.NO_NODE) {
+            conversation.ok(Map.of("path", path), null);
+          } else {
+            conversation.fail("the look was answered by " + reply);
           }
         });
   }
@@ -194,13 +179,11 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   private final class Walk {
     private final Conversation conversation;
-    private final Deque<String> left;
-    private final List<Object> nodes;
+    private final Deque<String> left = new ArrayDeque<>(List.of("/"));
+    private final List<Object> nodes = new ArrayList<>();
 
-    Walk(Conversation conversation, Deque<String> left, List<Object> nodes) {
+    Walk(Conversation conversation) {
       this.conversation = conversation;
-      this.left = left;
-      this.nodes = nodes;
     }
 
     void go() {
@@ -338,32 +321,20 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       if (random.nextBoolean()) {
         parts.add(delete(leaf(random)));
       }
-      Map<String, Object> multi = new LinkedHashMap<>();
-      multi.put("op", "multi");
-      multi.put("parts", parts);
-      return multi;
+      return Maps.fields("op", "multi", "parts", parts);
     }
 
     private static Map<String, Object> create(String path, Mode mode, long mark) {
-      Map<String, Object> create = set(path, mark);
-      create.put("op", "create");
-      create.put("mode", word(mode));
-      return create;
+      String word = Notices.word(mode);
+      return Maps.fields("op", "create", "path", path, "data", "d" + mark, "mode", word);
     }
 
     private static Map<String, Object> set(String path, long mark) {
-      Map<String, Object> set = new LinkedHashMap<>();
-      set.put("op", "set");
-      set.put("path", path);
-      set.put("data", "d" + mark);
-      return set;
+      return Maps.fields("op", "set", "path", path, "data", "d" + mark);
     }
 
     private static Map<String, Object> delete(String path) {
-      Map<String, Object> delete = new LinkedHashMap<>();
-      delete.put("op", "delete");
-      delete.put("path", path);
-      return delete;
+      return Maps.fields("op", "delete", "path", path);
     }
 
     @Override

@@ -179,34 +179,28 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
     private record Part(List<?> words, Request request) {}
 
     private Part step(@Nullable Object step, boolean first) {
-      return switch (step) {
-        case List<?> words
-            when words.size() == 3
-                && "w".equals(words.getFirst())
-                && words.get(1) instanceof String key
-                && words.get(2) instanceof Long value -> {
-          String path = paths.of(key);
+      List<?> words = step instanceof List<?> list ? list : List.of();
+      if (words.equals(List.of("sync"))) {
+        return new Part(words, new Request.Sync(paths.root()));
+      }
+      if (words.size() >= 2 && words.get(1) instanceof String name) {
+        String path = paths.of(name);
+        if (words.equals(List.of("r", name))) {
+          return new Part(words, new Request.GetData(path));
+        }
+        if (words.equals(List.of("move", name))) {
+          return new Part(words, new Request.Move(name));
+        }
+        if (words.getLast() instanceof Long value && words.equals(List.of("w", name, value))) {
           byte[] data = NumberText.of(value);
-          yield new Part(
+          return new Part(
               words,
               first
                   ? new Request.Create(path, data, Coordination.Mode.PERSISTENT)
                   : new Request.SetData(path, data, TreeWorkload.ANY_VERSION));
         }
-        case List<?> words
-            when words.size() == 2
-                && "r".equals(words.getFirst())
-                && words.get(1) instanceof String key ->
-            new Part(words, new Request.GetData(paths.of(key)));
-        case List<?> words
-            when words.size() == 2
-                && "move".equals(words.getFirst())
-                && words.get(1) instanceof String node ->
-            new Part(words, new Request.Move(node));
-        case List<?> words when words.size() == 1 && "sync".equals(words.getFirst()) ->
-            new Part(words, new Request.Sync(paths.root()));
-        case null, default -> throw new IllegalArgumentException("no request of a burst: " + step);
-      };
+      }
+      throw new IllegalArgumentException("no request of a burst: " + step);
     }
 
     /** A burst under way. Answers may come from several threads. */

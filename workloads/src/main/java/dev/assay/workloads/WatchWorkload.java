@@ -2,24 +2,22 @@ package dev.assay.workloads;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
-import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,38 +96,25 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   private void observe(String path, Conversation conversation) {
     conversation.look(
         new Request.GetData(path, true),
-        reply -> {
-          switch (reply) {
-            case Reply.Data data ->
-                shown("value", NumberText.shown(data.data()), data.version(), conversation);
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                observeAbsent(path, conversation);
-            case Reply.Done _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the observation", reply);
-          }
-        });
+        "the observation",
+        Reply.Data.class,
+        data -> shown("value", NumberText.shown(data.data()), data.version(), conversation),
+        () -> observeAbsent(path, conversation));
   }
 
-  /** A read of what is absent sets no watch. */
+  /** A read of an absent node sets no watch. */
   private void observeAbsent(String path, Conversation conversation) {
     conversation.look(
         new Request.Exists(path, true),
-        reply -> {
-          switch (reply) {
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                shown("value", Nil.NIL, -1, conversation);
-            // It is watched now, but another read would be of another moment than the watch.
-            case Reply.Done _ -> conversation.fail("it came to be meanwhile");
-            case Reply.Data _, Reply.Names _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the observation", reply);
-          }
-        });
+        "the observation",
+        Reply.Done.class,
+        // The node is watched now, but another read could show a later state than the watch has.
+        _ -> conversation.fail("it came to be meanwhile"),
+        () -> shown("value", Nil.NIL, -1, conversation));
   }
 
   private void shown(String what, Object state, long version, Conversation conversation) {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put(what, state);
-    shown.put("version", version);
+    Map<String, Object> shown = Maps.fields(what, state, "version", version);
     if (!conversation.tellsBeforeAnswers()) {
       shown.put("late", true);
     }
@@ -142,18 +127,13 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   private void list(String folder, Conversation conversation) {
     conversation.look(
         new Request.GetChildren(folder, true),
+        "the list of names",
+        Reply.Names.class,
         reply -> {
-          switch (reply) {
-            case Reply.Names(List<String> names, Coordination.Stat stat) -> {
-              List<String> children = names.stream().sorted().toList();
-              shown("children", children, stat.childVersion(), conversation);
-            }
-            case Reply.Refused(Refusal refusal) when refusal == Refusal.NO_NODE ->
-                conversation.fail("there is no such folder yet");
-            case Reply.Done _, Reply.Data _, Reply.Refused _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the list of names", reply);
-          }
-        });
+          List<String> children = reply.names().stream().sorted().toList();
+          shown("children", children, reply.stat().childVersion(), conversation);
+        },
+        () -> conversation.fail("there is no such folder yet"));
   }
 
   /**
@@ -258,23 +238,15 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     private Generator told(int process, Entry event) {
       String key = event.key();
-      @Nullable Due look = key == null ? null : look(process, key, event);
-      if (look == null || due.contains(look)) {
-        return this;
-      }
-      List<Due> more = new ArrayList<>(due);
-      more.add(look);
-      return new WatchGenerator(dice, changes, more);
-    }
-
-    private static @Nullable Due look(int process, String key, Entry event) {
-      if (event.type() != EntryType.EVENT
+      if (key == null
           || !event.f().equals(Notices.WATCH)
           || !(event.value() instanceof Map<?, ?> value)) {
-        return null;
+        return this;
       }
       boolean children = "children-changed".equals(value.get(Notices.CHANGE));
-      return new Due(process, children ? LIST : OBSERVE, key);
+      Due look = new Due(process, children ? LIST : OBSERVE, key);
+      List<Due> more = Stream.concat(due.stream(), Stream.of(look)).distinct().toList();
+      return new WatchGenerator(dice, changes, more);
     }
   }
 }

@@ -28,7 +28,7 @@ final class AccessService extends Store.Randomized implements Service {
   }
 
   private static Map<String, Object> user(int process) {
-    return Fields.of("user", "p" + process);
+    return Map.of("user", "p" + process);
   }
 
   private static Request listen(int process) {
@@ -91,7 +91,7 @@ final class AccessService extends Store.Randomized implements Service {
   }
 
   private static Map<String, Object> told(String f) {
-    return Fields.of("change", TOLD.getOrDefault(f, ""));
+    return Map.of("change", TOLD.getOrDefault(f, ""));
   }
 
   private static Answer found(Request request, String what) {

@@ -45,7 +45,7 @@ final class BankService extends Service.OfSeveral {
   }
 
   private static Request read(String bank) {
-    return Request.read("read", bank, Fields.of("accounts", ACCOUNTS));
+    return Request.read("read", bank, Map.of("accounts", ACCOUNTS));
   }
 
   private Request transfer(String bank, boolean doomed) {
@@ -76,16 +76,14 @@ final class BankService extends Service.OfSeveral {
   @Override
   public Answer perform(int process, Request request) {
     Map<String, Long> bank = bank(request);
-    switch (request.f()) {
-      case "open" -> ACCOUNTS.forEach(account -> bank.put(account, BALANCE));
-      case "transfer" -> {
-        return transfer(bank, request);
+    return switch (request.f()) {
+      case "open" -> {
+        ACCOUNTS.forEach(account -> bank.put(account, BALANCE));
+        yield request.ok();
       }
-      default -> {
-        return Answer.ok(new LinkedHashMap<>(bank));
-      }
-    }
-    return request.ok();
+      case "transfer" -> transfer(bank, request);
+      default -> Answer.ok(new LinkedHashMap<>(bank));
+    };
   }
 
   private static Answer transfer(Map<String, Long> bank, Request request) {

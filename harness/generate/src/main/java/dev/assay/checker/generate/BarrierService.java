@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -97,10 +98,7 @@ final class BarrierService extends Store.Randomized implements Service {
 
   @Override
   public Answer perform(int process, Request request) {
-    Party party = byProcess.get(process);
-    if (party == null) {
-      throw new IllegalStateException("process %d is in no round".formatted(process));
-    }
+    Party party = Objects.requireNonNull(byProcess.get(process));
     Round round = party.round;
     switch (request.f()) {
       case "enter" -> {

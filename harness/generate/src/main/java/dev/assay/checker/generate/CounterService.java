@@ -60,20 +60,8 @@ final class CounterService extends Service.OfSeveral {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of(
-            "lost-increment",
-            "an increment was acknowledged and does not count",
-            script -> {
-              String key = increased(script);
-              script.says(script.process(), read(key), Answer.ok(0L));
-            }),
-        Plant.of(
-            "phantom-increment",
-            "a read shows more than can have been added",
-            script -> {
-              String key = increased(script);
-              script.says(script.process(), read(key), Answer.ok(2L));
-            }),
+        wrongRead("lost-increment", "an increment was acknowledged and does not count", 0),
+        wrongRead("phantom-increment", "a read shows more than can have been added", 2),
         Plant.of(
             "went-back",
             "a read shows less than one before it",
@@ -86,10 +74,15 @@ final class CounterService extends Service.OfSeveral {
             }));
   }
 
-  /** A counter that no other process uses, and that is 1. */
-  private String increased(Script script) {
-    String key = "c" + nextKey++;
-    script.was(script.process(), increase(key));
-    return key;
+  /** Increments a fresh counter once, then reads it as {@code shown}. */
+  private Plant wrongRead(String anomaly, String says, long shown) {
+    return Plant.of(
+        anomaly,
+        says,
+        script -> {
+          String key = "c" + nextKey++;
+          script.was(script.process(), increase(key));
+          script.says(script.process(), read(key), Answer.ok(shown));
+        });
   }
 }

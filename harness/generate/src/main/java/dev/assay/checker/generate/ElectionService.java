@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Elections with {@code campaign}, {@code lead}, {@code publish} under an epoch, and {@code
@@ -33,7 +33,7 @@ final class ElectionService extends Service.OfSeveral {
     }
 
     Request lead() {
-      return Request.read("lead", election, Fields.of("candidate", number));
+      return Request.read("lead", election, Map.of("candidate", number));
     }
 
     Request resign() {
@@ -63,7 +63,7 @@ final class ElectionService extends Service.OfSeveral {
   }
 
   private Request campaign(String election) {
-    return Request.change("campaign", election, Fields.of("candidate", nextItem++));
+    return Request.change("campaign", election, Map.of("candidate", nextItem++));
   }
 
   private Request publish(Candidate candidate) {
@@ -154,11 +154,7 @@ final class ElectionService extends Service.OfSeveral {
   private Candidate stands(Script script, String election) {
     int process = script.process();
     script.did(process, campaign(election));
-    @Nullable Candidate candidate = byProcess.get(process);
-    if (candidate == null) {
-      throw new IllegalStateException("process %d does not stand".formatted(process));
-    }
-    return candidate;
+    return Objects.requireNonNull(byProcess.get(process));
   }
 
   private Candidate leads(Script script, String election) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,33 +203,28 @@ final class EphemeralService extends Store.Randomized implements Service {
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
     plants.add(Plant.of("vanished", "it is missing while its session lives", this::vanished));
-    plants.add(
-        Plant.of(
-            "survives",
-            "it is there when its session was left",
-            script -> {
-              int owner = script.process();
-              Owned owned = owns(script, owner, any());
-              script.did(owner, leave());
-              shown(script, owned);
-            }));
-    plants.add(
-        new Plant(
-            "survives-expiry",
-            "survives",
-            "it is there when its session has expired",
-            script -> {
-              int owner = script.process();
-              Owned owned = owns(script, owner, any());
-              script.expires(owner);
-              shown(script, owned);
-            }));
+    plants.add(survives("survives", "was left", (script, owner) -> script.did(owner, leave())));
+    plants.add(survives("survives-expiry", "has expired", Script::expires));
     if (kind == Kind.MEMBERS) {
       plants.add(
           new Plant("survives-quitting", "survives", "it is there when it quit", this::quits));
     }
     plants.add(Plant.of("expired-early", "a session expires too early", this::expiredEarly));
     return plants;
+  }
+
+  /** A node is still listed after {@code end} has ended its owner's session. */
+  private Plant survives(String name, String how, ObjIntConsumer<Script> end) {
+    return new Plant(
+        name,
+        "survives",
+        "it is there when its session " + how,
+        script -> {
+          int owner = script.process();
+          Owned owned = owns(script, owner, any());
+          end.accept(script, owner);
+          shown(script, owned);
+        });
   }
 
   private Owned owns(Script script, int process, @Nullable String group) {

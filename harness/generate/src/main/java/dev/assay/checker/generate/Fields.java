@@ -8,15 +8,8 @@ import java.util.Map;
 final class Fields {
   private Fields() {}
 
-  static Map<String, Object> of(String name, Object value) {
-    return Map.of(name, value);
-  }
-
   static Map<String, Object> of(String one, Object first, String other, Object second) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(one, first);
-    fields.put(other, second);
-    return Collections.unmodifiableMap(fields);
+    return with(Map.of(one, first), other, second);
   }
 
   static Map<String, Object> with(Map<String, Object> fields, String name, Object value) {
@@ -32,6 +25,11 @@ final class Fields {
       fields.forEach((name, value) -> all.put(String.valueOf(name), value));
     }
     return all;
+  }
+
+  /** A field of a request's value as text; empty if the value is no map. */
+  static String text(Request request, String name) {
+    return request.value() instanceof Map<?, ?> fields ? String.valueOf(fields.get(name)) : "";
   }
 
   /** A number of a request's value. */

@@ -3,38 +3,42 @@ package dev.assay.checker.generate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 
 /** The models of which histories can be made, those that {@code assay check --model} knows. */
+@SuppressWarnings("ImmutableEnumChecker") // The factories have no state.
 public enum GeneratedModel implements Subject {
-  REGISTER("register"),
-  CAS_REGISTER("cas-register"),
-  MULTI_REGISTER("multi-register", 3, true),
-  MUTEX("mutex"),
-  OWNED_MUTEX("owned-mutex"),
-  REENTRANT_MUTEX("reentrant-mutex"),
-  FENCED_MUTEX("fenced-mutex"),
-  SET("set"),
-  QUEUE("queue"),
-  UNORDERED_QUEUE("unordered-queue"),
-  COUNTER("counter"),
-  SET_FULL("set-full"),
-  TOTAL_QUEUE("total-queue"),
-  PN_COUNTER("pn-counter"),
-  UNIQUE_IDS("unique-ids"),
-  KV("kv", 10, false),
-  KAFKA("kafka", 5, true),
-  ZNODES("znodes", 10, true),
-  LIST_APPEND("list-append", 10, true),
-  RW_REGISTER("rw-register", 10, true);
+  REGISTER((how, random) -> new RegisterStore(how, random, false)),
+  CAS_REGISTER((how, random) -> new RegisterStore(how, random, true)),
+  MULTI_REGISTER(3, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.MULTI_REGISTER)),
+  MUTEX((_, random) -> new MutexStore(MutexStore.Kind.PLAIN, random)),
+  OWNED_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.OWNED, random)),
+  REENTRANT_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.REENTRANT, random)),
+  FENCED_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.FENCED, random)),
+  SET((_, random) -> new SetStore(random)),
+  QUEUE((how, random) -> new QueueStore(how, random, true)),
+  UNORDERED_QUEUE((how, random) -> new QueueStore(how, random, false)),
+  COUNTER(CounterStore::new),
+  SET_FULL((_, random) -> new SetFullService(random, false)),
+  TOTAL_QUEUE((_, random) -> new TotalQueueService(random)),
+  PN_COUNTER((_, random) -> new PnCounterService(random)),
+  UNIQUE_IDS((_, random) -> new UniqueIdsService(random)),
+  KV(10, false, (_, random) -> new KeyValueStore(random)),
+  KAFKA(5, true, KafkaService::new),
+  ZNODES(10, true, ZnodeStore::new),
+  LIST_APPEND(10, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.LISTS)),
+  RW_REGISTER(10, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.REGISTERS));
 
-  private final String word;
+  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final int keys;
   private final boolean inside;
+  private final BiFunction<How, SplittableRandom, Store> store;
 
-  GeneratedModel(String word) {
-    this(word, 1, false);
+  GeneratedModel(BiFunction<How, SplittableRandom, Store> store) {
+    this(1, false, store);
   }
 
   /**
@@ -43,8 +47,8 @@ public enum GeneratedModel implements Subject {
    * @param keys how many there are by default
    * @param inside whether they are in one object; each is an object of its own if not
    */
-  GeneratedModel(String word, int keys, boolean inside) {
-    this.word = word;
+  GeneratedModel(int keys, boolean inside, BiFunction<How, SplittableRandom, Store> store) {
+    this.store = store;
     this.keys = keys;
     this.inside = inside;
   }
@@ -58,31 +62,6 @@ public enum GeneratedModel implements Subject {
    * @param planted whether violations will be planted
    */
   record How(int keys, int values, int indeterminate, boolean planted) {}
-
-  private Store store(How how, SplittableRandom random) {
-    return switch (this) {
-      case REGISTER -> new RegisterStore(how, random, false);
-      case CAS_REGISTER -> new RegisterStore(how, random, true);
-      case MULTI_REGISTER -> new TxnStore(how, random, TxnStore.Kind.MULTI_REGISTER);
-      case MUTEX -> new MutexStore(MutexStore.Kind.PLAIN, random);
-      case OWNED_MUTEX -> new MutexStore(MutexStore.Kind.OWNED, random);
-      case REENTRANT_MUTEX -> new MutexStore(MutexStore.Kind.REENTRANT, random);
-      case FENCED_MUTEX -> new MutexStore(MutexStore.Kind.FENCED, random);
-      case SET -> new SetStore(random);
-      case QUEUE -> new QueueStore(how, random, true);
-      case UNORDERED_QUEUE -> new QueueStore(how, random, false);
-      case COUNTER -> new CounterStore(how, random);
-      case SET_FULL -> new SetFullService(random, false);
-      case TOTAL_QUEUE -> new TotalQueueService(random);
-      case PN_COUNTER -> new PnCounterService(random);
-      case UNIQUE_IDS -> new UniqueIdsService(random);
-      case KV -> new KeyValueStore(random);
-      case KAFKA -> new KafkaService(how, random);
-      case ZNODES -> new ZnodeStore(how, random);
-      case LIST_APPEND -> new TxnStore(how, random, TxnStore.Kind.LISTS);
-      case RW_REGISTER -> new TxnStore(how, random, TxnStore.Kind.REGISTERS);
-    };
-  }
 
   @Override
   public String word() {
@@ -111,7 +90,7 @@ public enum GeneratedModel implements Subject {
 
   @Override
   public List<Plant> all() {
-    return store(new How(1, 0, 0, true), new SplittableRandom(0)).plants();
+    return store.apply(new How(1, 0, 0, true), new SplittableRandom(0)).plants();
   }
 
   List<Schedule.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
@@ -122,7 +101,7 @@ public enum GeneratedModel implements Subject {
     List<Schedule.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {
       String name = inside || count == 1 ? null : "k" + key;
-      places.add(new Schedule.Place(name, store(how, random.split()), hints));
+      places.add(new Schedule.Place(name, store.apply(how, random.split()), hints));
     }
     return places;
   }

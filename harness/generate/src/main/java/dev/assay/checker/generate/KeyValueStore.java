@@ -56,9 +56,7 @@ final class KeyValueStore extends Store.Randomized {
         plant(
             "phantom",
             "a get shows what nobody put or appended",
-            script -> {
-              script.says("get", null, Answer.ok(text + fresh()));
-            }),
+            script -> script.says("get", null, Answer.ok(text + fresh()))),
         plant("failed-append", "a get shows an append that failed", this::failed));
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class LockService extends Service.OfSeveral {
   }
 
   private Request acquire(String lock) {
-    return Request.change("acquire", lock, Fields.of("item", nextItem++));
+    return Request.change("acquire", lock, Map.of("item", nextItem++));
   }
 
   private Request work(Hold hold) {
@@ -133,11 +134,7 @@ final class LockService extends Service.OfSeveral {
 
   private Hold acquire(Script script, int process, String lock) {
     script.did(process, acquire(lock));
-    Hold hold = holds.get(lock);
-    if (hold == null) {
-      throw new IllegalStateException("nobody holds " + lock);
-    }
-    return hold;
+    return Objects.requireNonNull(holds.get(lock));
   }
 
   private void given(Script script, String lock, long token) {

@@ -63,9 +63,7 @@ final class QueueStore extends Store.Randomized {
         plant(
             "phantom",
             "an element comes out that nobody put in",
-            script -> {
-              script.says("dequeue", null, Answer.ok(fresh()));
-            }));
+            script -> script.says("dequeue", null, Answer.ok(fresh()))));
     plants.add(
         plant(
             "failed-enqueue",

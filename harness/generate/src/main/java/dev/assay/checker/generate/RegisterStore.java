@@ -73,9 +73,7 @@ final class RegisterStore extends Store.Randomized {
         Plant.of(
             "phantom-read",
             "a read shows what nobody wrote",
-            script -> {
-              script.says("read", null, Answer.ok(fresh()));
-            }));
+            script -> script.says("read", null, Answer.ok(fresh()))));
     plants.add(Plant.of("failed-write", "a read shows a write that failed", this::failed));
     plants.add(Plant.of("future-read", "a read shows a write that comes later", this::future));
     if (compareAndSets) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ final class ReplicaService extends Store.Randomized implements Service {
   }
 
   private static Request look(String path) {
-    return Request.read("look", null, Fields.of("path", path));
+    return Request.read("look", null, Map.of("path", path));
   }
 
   private static Request inspect() {
@@ -120,17 +121,9 @@ final class ReplicaService extends Store.Randomized implements Service {
     return random.nextDouble() < 0.6 ? set(path) : delete(path);
   }
 
-  private static String field(Request request, String name) {
-    return request.value() instanceof Map<?, ?> fields ? String.valueOf(fields.get(name)) : "";
-  }
-
-  private static String data(Request request) {
-    return field(request, "data");
-  }
-
   @Override
   public Answer perform(int process, Request request) {
-    String path = field(request, "path");
+    String path = Fields.text(request, "path");
     @Nullable Node node = nodes.get(path);
     return switch (request.f()) {
       case "look" -> Answer.ok(node == null ? request.value() : node.shown(path));
@@ -146,32 +139,25 @@ final class ReplicaService extends Store.Randomized implements Service {
   }
 
   private Answer change(int process, String path, @Nullable Node node, Request request) {
-    switch (field(request, "op")) {
-      case "create" -> {
-        if (node != null) {
-          return request.fail("the change was refused: NODE_EXISTS");
-        }
-        boolean ephemeral = field(request, "mode").equals("ephemeral");
-        String owner = ephemeral ? String.valueOf(sessions.of(process)) : "";
-        nodes.put(path, new Node(++zxid, data(request), owner, ephemeral ? process : -1));
-        children(path, 1);
-        return Answer.ok(Fields.with(Fields.all(request), "created", path));
-      }
-      case "set" -> {
-        if (node == null) {
-          return request.fail("the change was refused: NO_NODE");
-        }
-        node.modified = ++zxid;
-        node.version++;
-        node.data = data(request);
-      }
-      default -> {
-        if (node == null) {
-          return request.fail("the change was refused: NO_NODE");
-        }
-        zxid++;
-        remove(path);
-      }
+    String op = Fields.text(request, "op");
+    if (op.equals("create") != (node == null)) {
+      return request.fail("the change was refused: " + (node == null ? "NO_NODE" : "NODE_EXISTS"));
+    }
+    zxid++;
+    String data = Fields.text(request, "data");
+    if (node == null) {
+      boolean ephemeral = Fields.text(request, "mode").equals("ephemeral");
+      String owner = ephemeral ? String.valueOf(sessions.of(process)) : "";
+      nodes.put(path, new Node(zxid, data, owner, ephemeral ? process : -1));
+      children(path, 1);
+      return Answer.ok(Fields.with(Fields.all(request), "created", path));
+    }
+    if (op.equals("set")) {
+      node.modified = zxid;
+      node.version++;
+      node.data = data;
+    } else {
+      remove(path);
     }
     return request.ok();
   }
@@ -211,8 +197,8 @@ final class ReplicaService extends Store.Randomized implements Service {
             script -> {
               String path = created(script);
               script.did(script.process(), look(path));
-              Map<String, Object> shown = new LinkedHashMap<>(shown(path));
-              shown.put("mtime", EPOCH_MILLIS - 3);
+              Node node = Objects.requireNonNull(nodes.get(path));
+              Map<String, Object> shown = Fields.with(node.shown(path), "mtime", EPOCH_MILLIS - 3);
               script.says(script.process(), look(path), Answer.ok(shown));
             }),
         new Plant(
@@ -243,10 +229,5 @@ final class ReplicaService extends Store.Randomized implements Service {
     String path = "/p" + nextMark;
     script.did(script.process(), create(path, "persistent"));
     return path;
-  }
-
-  private Map<String, Object> shown(String path) {
-    @Nullable Node node = nodes.get(path);
-    return node == null ? Map.of() : node.shown(path);
   }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ final class Schedule {
   private final HistorySettings settings;
   private final SplittableRandom random;
   private final List<Place> places;
+  private final List<Service> services;
   private final Lines lines;
   private final Sessions sessions;
   private final @Nullable Pending[] open;
@@ -33,18 +36,18 @@ final class Schedule {
     this.settings = settings;
     this.random = random;
     this.places = List.copyOf(places);
+    Stream<Store> stores = places.stream().map(place -> place.store);
+    this.services = stores.filter(Service.class::isInstance).map(Service.class::cast).toList();
     this.lines = lines;
     this.sessions = lines.sessions();
     this.open = new @Nullable Pending[settings.clients()];
-    this.process = new int[settings.clients()];
-    for (int client = 0; client < process.length; client++) {
-      process[client] = nextProcess++;
-    }
+    this.process = IntStream.range(0, settings.clients()).toArray();
+    this.nextProcess = process.length;
   }
 
   /** An object under its key, which is null if it is the only one. */
   static final class Place {
-    private final @Nullable String key;
+    final @Nullable String key;
     final Store store;
     private final boolean hints;
     private long effects;
@@ -53,10 +56,6 @@ final class Schedule {
       this.key = key;
       this.store = store;
       this.hints = hints;
-    }
-
-    @Nullable String key() {
-      return key;
     }
 
     Answer perform(int process, Request request) {
@@ -119,7 +118,7 @@ final class Schedule {
   private Pending begin(int ofProcess) {
     begun++;
     Place place = places.get(places.size() == 1 ? 0 : random.nextInt(places.size()));
-    return new Pending(place, lines.begin(ofProcess, place.key(), place.store.draw(ofProcess)));
+    return new Pending(place, lines.begin(ofProcess, place.key, place.store.draw(ofProcess)));
   }
 
   /** Ends the session of an idle process now and then. */
@@ -127,21 +126,11 @@ final class Schedule {
     if (sessions.of(ofProcess) == null || random.nextInt(STEPS_FOR_AN_EXPIRY) > 0) {
       return false;
     }
-    services().forEach(service -> service.ended(ofProcess));
+    services.forEach(service -> service.ended(ofProcess));
     lines.pass(Sessions.TIMEOUT_MILLIS + 1_000);
     lines.expire(ofProcess);
     deliver(null);
     return true;
-  }
-
-  private List<Service> services() {
-    List<Service> services = new ArrayList<>();
-    for (Place place : places) {
-      if (place.store instanceof Service service) {
-        services.add(service);
-      }
-    }
-    return services;
   }
 
   /** What is told to a process comes behind the answer that is on its way to it. */
@@ -201,7 +190,7 @@ final class Schedule {
       pending.behind.forEach(lines::tell);
     } else {
       lines.lose(pending.begun, pending.unknown);
-      services().forEach(service -> service.lost(process[client]));
+      services.forEach(service -> service.lost(process[client]));
       sessions.forget(process[client]);
       process[client] = nextProcess++;
     }

@@ -69,7 +69,7 @@ final class Script {
 
   /** A true operation, and how it ended. */
   Answer did(int process, Request request) {
-    Lines.Begun begun = lines.begin(process, place.key(), request);
+    Lines.Begun begun = lines.begin(process, place.key, request);
     Answer answer = place.perform(process, request);
     lines.sessions().told().forEach(lines::tell);
     lines.end(begun, answer, place.hint());
@@ -78,7 +78,7 @@ final class Script {
 
   /** A true operation on something that no other process uses: the store does not know it. */
   void was(int process, Request request, Answer answer) {
-    Lines.Begun begun = lines.begin(process, place.key(), request);
+    Lines.Begun begun = lines.begin(process, place.key, request);
     lines.end(begun, answer, place.hint());
   }
 
@@ -106,7 +106,7 @@ final class Script {
   void together(Told... all) {
     List<Lines.Begun> begun =
         Arrays.stream(all)
-            .map(told -> lines.begin(told.process(), place.key(), told.request()))
+            .map(told -> lines.begin(told.process(), place.key, told.request()))
             .toList();
     for (int at = 0; at < all.length; at++) {
       lines.end(begun.get(at), all[at].answer(), place.hint());

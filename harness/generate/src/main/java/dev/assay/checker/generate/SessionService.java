@@ -4,9 +4,9 @@ import dev.assay.checker.history.Nil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -66,25 +66,20 @@ final class SessionService extends Store.Randomized implements Service {
     script.ask(script.observers(), 1, _ -> new Request("burst", reads, false));
   }
 
-  static Request burst(List<?>... requests) {
+  private static Request burst(List<?>... requests) {
     return Request.change("burst", List.of(requests));
   }
 
-  List<Object> write(String key) {
+  private List<Object> write(String key) {
     return List.of("w", key, nextValue++);
   }
 
-  static List<Object> read(String key) {
+  private static List<Object> read(String key) {
     return List.of("r", key);
   }
 
   private String any() {
     return "k" + random.nextInt(keys);
-  }
-
-  /** A key that no other process uses. */
-  String freshKey() {
-    return "k" + nextKey++;
   }
 
   @Override
@@ -150,9 +145,126 @@ final class SessionService extends Store.Randomized implements Service {
     clients.remove(process);
   }
 
+  /** Each violation is shown on a key of its own. */
   @Override
   public List<Plant> plants() {
-    return new SessionPlants(this).all();
+    return List.of(
+        Plant.of("diverged", "one version has two values", this::diverged),
+        Plant.of("repeated", "one write is there as two versions", this::repeated),
+        Plant.of("reordered", "two writes of a session take effect the other way", this::reordered),
+        new Plant("read-ahead", "reordered", "a read shows a write behind it", this::readAhead),
+        Plant.of("went-back", "a session sees an older version than before", this::wentBack),
+        new Plant(
+            "written-in-the-past",
+            "went-back",
+            "a session's write is older than what it had seen",
+            this::writtenInThePast),
+        Plant.of("lost-own-write", "a session does not see its own write", this::lostOwnWrite),
+        Plant.of("phantom", "a session reads what nobody wrote", this::phantom));
+  }
+
+  /** A key, its first value, and who created it. */
+  private record Fresh(String key, long value, int process) {
+    List<Object> shows(long shown, long version) {
+      return List.of("r", key, shown, "ok", version);
+    }
+
+    List<Object> reads() {
+      return read(key);
+    }
+  }
+
+  private Fresh fresh(Script script) {
+    String key = "k" + nextKey++;
+    List<Object> write = write(key);
+    int process = script.process();
+    script.was(
+        process, Request.change("init", List.of(write)), Answer.ok(List.of(written(write, 0))));
+    return new Fresh(key, (Long) write.get(2), process);
+  }
+
+  private static List<Object> written(List<Object> write, long version) {
+    List<Object> answer = new ArrayList<>(write);
+    answer.addAll(List.of("ok", version));
+    return answer;
+  }
+
+  private static void wrote(Script script, int process, List<Object> write, long version) {
+    script.was(process, burst(write), Answer.ok(List.of(written(write, version))));
+  }
+
+  private static void saw(Script script, int process, Fresh key, long value, long version) {
+    script.was(process, burst(key.reads()), Answer.ok(List.of(key.shows(value, version))));
+  }
+
+  private static void shows(Script script, int process, Fresh key, long value, long version) {
+    script.says(process, burst(key.reads()), Answer.ok(List.of(key.shows(value, version))));
+  }
+
+  private void diverged(Script script) {
+    Fresh key = fresh(script);
+    wrote(script, key.process(), write(key.key()), 1);
+    List<Object> other = write(key.key());
+    script.says(script.process(), burst(other), Answer.ok(List.of(written(other, 1))));
+  }
+
+  private void repeated(Script script) {
+    Fresh key = fresh(script);
+    List<Object> write = write(key.key());
+    wrote(script, key.process(), write, 1);
+    shows(script, script.process(), key, (Long) write.get(2), 2);
+  }
+
+  /** The first write loses its connection, and is seen when the second one is over. */
+  private void reordered(Script script) {
+    Fresh key = fresh(script);
+    List<Object> first = write(key.key());
+    List<Object> second = write(key.key());
+    List<Object> unknown = new ArrayList<>(first);
+    unknown.addAll(List.of("info", -1L));
+    script.was(
+        key.process(), burst(first, second), Answer.ok(List.of(unknown, written(second, 1))));
+    shows(script, script.process(), key, (Long) first.get(2), 2);
+  }
+
+  private void readAhead(Script script) {
+    Fresh key = fresh(script);
+    List<Object> write = write(key.key());
+    script.says(
+        key.process(),
+        burst(key.reads(), write),
+        Answer.ok(List.of(key.shows((Long) write.get(2), 1), written(write, 1))));
+  }
+
+  private void wentBack(Script script) {
+    Fresh key = fresh(script);
+    List<Object> write = write(key.key());
+    wrote(script, key.process(), write, 1);
+    int reader = script.process();
+    saw(script, reader, key, (Long) write.get(2), 1);
+    shows(script, reader, key, key.value(), 0);
+  }
+
+  private void writtenInThePast(Script script) {
+    Fresh key = fresh(script);
+    int other = script.process();
+    List<Object> late = write(key.key());
+    wrote(script, key.process(), late, 2);
+    saw(script, other, key, (Long) late.get(2), 2);
+    List<Object> write = write(key.key());
+    script.says(other, burst(write), Answer.ok(List.of(written(write, 1))));
+  }
+
+  private void lostOwnWrite(Script script) {
+    Fresh key = fresh(script);
+    wrote(script, key.process(), write(key.key()), 1);
+    shows(script, key.process(), key, key.value(), 0);
+  }
+
+  private void phantom(Script script) {
+    Fresh key = fresh(script);
+    List<Object> never = write(key.key());
+    shows(script, script.process(), key, (Long) never.get(2), 1);
   }
 
   /** Keys whose writes have one order, and nodes that have seen the beginning of it. */
@@ -211,27 +323,17 @@ final class SessionService extends Store.Randomized implements Service {
     }
 
     private Node node(String name) {
-      Node node = nodes.get(name);
-      if (node == null) {
-        throw new IllegalArgumentException("no node " + name);
-      }
-      return node;
+      return Objects.requireNonNull(nodes.get(name), name);
     }
 
     private void advance(Node node, long to) {
-      if (node.seen >= to) {
-        return;
+      if (node.seen < to) {
+        log.stream()
+            .skip(node.seen - (last - log.size()))
+            .limit(to - node.seen)
+            .forEach(write -> node.keys.put(write.key(), write.shown()));
+        node.seen = to;
       }
-      long at = last - log.size();
-      Iterator<Write> writes = log.iterator();
-      while (at < to) {
-        Write write = writes.next();
-        if (at >= node.seen) {
-          node.keys.put(write.key(), write.shown());
-        }
-        at++;
-      }
-      node.seen = to;
     }
 
     private void trim() {
@@ -239,139 +341,6 @@ final class SessionService extends Store.Randomized implements Service {
       while (last - log.size() < all) {
         log.remove();
       }
-    }
-  }
-
-  /** What can go wrong with the requests of a session; each is shown on a key of its own. */
-  record SessionPlants(SessionService service) {
-    List<Plant> all() {
-      return List.of(
-          Plant.of("diverged", "one version has two values", this::diverged),
-          Plant.of("repeated", "one write is there as two versions", this::repeated),
-          Plant.of(
-              "reordered", "two writes of a session take effect the other way", this::reordered),
-          new Plant("read-ahead", "reordered", "a read shows a write behind it", this::readAhead),
-          Plant.of("went-back", "a session sees an older version than before", this::wentBack),
-          new Plant(
-              "written-in-the-past",
-              "went-back",
-              "a session's write is older than what it had seen",
-              this::writtenInThePast),
-          Plant.of("lost-own-write", "a session does not see its own write", this::lostOwnWrite),
-          Plant.of("phantom", "a session reads what nobody wrote", this::phantom));
-    }
-
-    /** A key, its first value, and who created it. */
-    private record Fresh(String key, long value, int process) {
-      List<Object> shows(long shown, long version) {
-        return List.of("r", key, shown, "ok", version);
-      }
-
-      List<Object> reads() {
-        return SessionService.read(key);
-      }
-    }
-
-    private Fresh fresh(Script script) {
-      String key = service.freshKey();
-      List<Object> write = service.write(key);
-      int process = script.process();
-      script.was(
-          process, Request.change("init", List.of(write)), Answer.ok(List.of(written(write, 0))));
-      return new Fresh(key, (Long) write.get(2), process);
-    }
-
-    private static List<Object> written(List<Object> write, long version) {
-      List<Object> answer = new ArrayList<>(write);
-      answer.addAll(List.of("ok", version));
-      return answer;
-    }
-
-    private static void wrote(Script script, int process, List<Object> write, long version) {
-      script.was(process, SessionService.burst(write), Answer.ok(List.of(written(write, version))));
-    }
-
-    private static void read(Script script, int process, Fresh key, long value, long version) {
-      script.was(
-          process,
-          SessionService.burst(key.reads()),
-          Answer.ok(List.of(key.shows(value, version))));
-    }
-
-    private static void shows(Script script, int process, Fresh key, long value, long version) {
-      script.says(
-          process,
-          SessionService.burst(key.reads()),
-          Answer.ok(List.of(key.shows(value, version))));
-    }
-
-    private void diverged(Script script) {
-      Fresh key = fresh(script);
-      wrote(script, key.process(), service.write(key.key()), 1);
-      List<Object> other = service.write(key.key());
-      script.says(
-          script.process(), SessionService.burst(other), Answer.ok(List.of(written(other, 1))));
-    }
-
-    private void repeated(Script script) {
-      Fresh key = fresh(script);
-      List<Object> write = service.write(key.key());
-      wrote(script, key.process(), write, 1);
-      shows(script, script.process(), key, (Long) write.get(2), 2);
-    }
-
-    /** The first write loses its connection, and is seen when the second one is over. */
-    private void reordered(Script script) {
-      Fresh key = fresh(script);
-      List<Object> first = service.write(key.key());
-      List<Object> second = service.write(key.key());
-      List<Object> unknown = new ArrayList<>(first);
-      unknown.addAll(List.of("info", -1L));
-      script.was(
-          key.process(),
-          SessionService.burst(first, second),
-          Answer.ok(List.of(unknown, written(second, 1))));
-      shows(script, script.process(), key, (Long) first.get(2), 2);
-    }
-
-    private void readAhead(Script script) {
-      Fresh key = fresh(script);
-      List<Object> write = service.write(key.key());
-      script.says(
-          key.process(),
-          SessionService.burst(key.reads(), write),
-          Answer.ok(List.of(key.shows((Long) write.get(2), 1), written(write, 1))));
-    }
-
-    private void wentBack(Script script) {
-      Fresh key = fresh(script);
-      List<Object> write = service.write(key.key());
-      wrote(script, key.process(), write, 1);
-      int reader = script.process();
-      read(script, reader, key, (Long) write.get(2), 1);
-      shows(script, reader, key, key.value(), 0);
-    }
-
-    private void writtenInThePast(Script script) {
-      Fresh key = fresh(script);
-      int other = script.process();
-      List<Object> late = service.write(key.key());
-      wrote(script, key.process(), late, 2);
-      read(script, other, key, (Long) late.get(2), 2);
-      List<Object> write = service.write(key.key());
-      script.says(other, SessionService.burst(write), Answer.ok(List.of(written(write, 1))));
-    }
-
-    private void lostOwnWrite(Script script) {
-      Fresh key = fresh(script);
-      wrote(script, key.process(), service.write(key.key()), 1);
-      shows(script, key.process(), key, key.value(), 0);
-    }
-
-    private void phantom(Script script) {
-      Fresh key = fresh(script);
-      List<Object> never = service.write(key.key());
-      shows(script, script.process(), key, (Long) never.get(2), 1);
     }
   }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A store of several keys, on which transactions of one to four reads and writes are done at once:
@@ -22,7 +21,10 @@ final class TxnStore extends Store.Randomized {
   private static final int MOST_OPERATIONS = 4;
 
   private final Kind kind;
-  private final Map<Long, Object> content = new HashMap<>();
+
+  /** Of each key the elements, or the one value of a register. */
+  private final Map<Long, List<Object>> content = new HashMap<>();
+
   private final List<Long> active = new ArrayList<>();
   private final int[] writes;
   private long keys;
@@ -39,6 +41,11 @@ final class TxnStore extends Store.Randomized {
 
     Kind(String write) {
       this.write = write;
+    }
+
+    /** What a read returns after these writes. */
+    Object shown(List<?> values) {
+      return this == LISTS ? List.copyOf(values) : values.isEmpty() ? Nil.NIL : values.getLast();
     }
   }
 
@@ -92,30 +99,17 @@ final class TxnStore extends Store.Randomized {
       List<?> triple = (List<?>) part;
       Long key = (Long) triple.get(1);
       if (triple.getFirst().equals("r")) {
-        done.add(List.of("r", key, shown(content.get(key))));
+        done.add(List.of("r", key, kind.shown(content.getOrDefault(key, List.of()))));
       } else {
-        write(key, triple.getLast());
+        List<Object> values = content.computeIfAbsent(key, _ -> new ArrayList<>());
+        if (kind != Kind.LISTS) {
+          values.clear();
+        }
+        values.add(triple.getLast());
         done.add(part);
       }
     }
     return Answer.ok(done);
-  }
-
-  private Object shown(@Nullable Object value) {
-    if (value instanceof List<?> list) {
-      return List.copyOf(list);
-    }
-    return value != null ? value : kind == Kind.LISTS ? List.of() : Nil.NIL;
-  }
-
-  private void write(Long key, Object value) {
-    if (kind != Kind.LISTS) {
-      content.put(key, value);
-    } else if (content.computeIfAbsent(key, _ -> new ArrayList<>()) instanceof List<?> list) {
-      @SuppressWarnings("unchecked")
-      List<Object> grows = (List<Object>) list;
-      grows.add(value);
-    }
   }
 
   @Override
@@ -238,9 +232,8 @@ final class TxnStore extends Store.Randomized {
         List<Long> values =
             part.substring(2).chars().mapToObj(digit -> (long) digit - '0').toList();
         boolean write = part.charAt(1) == '=';
-        Object shown = kind == Kind.LISTS ? values : values.isEmpty() ? Nil.NIL : values.getLast();
         asked.add(write ? List.of(kind.write, key, values.getFirst()) : List.of("r", key, Nil.NIL));
-        done.add(write ? asked.getLast() : List.of("r", key, shown));
+        done.add(write ? asked.getLast() : List.of("r", key, kind.shown(values)));
       }
       return new Script.Told(
           process == null ? script.process() : process,

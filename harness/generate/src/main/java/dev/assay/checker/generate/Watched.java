@@ -3,29 +3,36 @@ package dev.assay.checker.generate;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keys and folders with one-shot watches. Who waits for a change is told at once, and then has to
  * look again.
  */
-final class Watched {
+abstract class Watched extends Store.Randomized implements Service {
+  private static final Map<String, Object> CHANGED = Map.of("change", "data-changed");
+
+  final int keys;
+
+  /** The next fresh value. */
+  long changes;
+
   private final Sessions sessions;
-  private final Map<String, Shown> keys = new HashMap<>();
+  private final Map<String, Shown> values = new HashMap<>();
   private final Map<String, Folder> folders = new HashMap<>();
   private final Map<Watch, Set<Integer>> waiting = new HashMap<>();
-  private final Map<Integer, Set<Watch>> watches = new HashMap<>();
   private final Map<Integer, ArrayDeque<Request>> due = new HashMap<>();
 
-  Watched(Sessions sessions) {
-    this.sessions = sessions;
+  Watched(How how, SplittableRandom random) {
+    super(random);
+    this.keys = how.keys();
+    this.sessions = how.sessions();
   }
 
   private record Shown(long value, long version) {}
@@ -48,7 +55,7 @@ final class Watched {
 
   /** After a sync. */
   static Request synced(String key) {
-    return Request.read("observe", key, Fields.of("synced", true));
+    return Request.read("observe", key, Map.of("synced", true));
   }
 
   static Request add(String folder, long child) {
@@ -77,15 +84,16 @@ final class Watched {
 
   /** Whether a process waits for the next change of a key. */
   boolean observes(int process, String key) {
-    return watches.getOrDefault(process, Set.of()).contains(new Watch("observe", key));
+    return waiting.getOrDefault(new Watch("observe", key), Set.of()).contains(process);
   }
 
-  Answer perform(int process, Request request) {
+  @Override
+  public Answer perform(int process, Request request) {
     String key = String.valueOf(request.key());
     return switch (request.f()) {
       case "write" -> write(key, request);
       case "observe" -> {
-        Shown shown = keys.get(key);
+        Shown shown = values.get(key);
         watch(process, new Watch("observe", key));
         yield shown == null ? shown(Nil.NIL, -1) : shown(shown.value(), shown.version());
       }
@@ -95,9 +103,9 @@ final class Watched {
   }
 
   private Answer write(String key, Request request) {
-    Shown before = keys.get(key);
+    Shown before = values.get(key);
     long version = before == null ? 0 : before.version() + 1;
-    keys.put(key, new Shown(request.number(), version));
+    values.put(key, new Shown(request.number(), version));
     fire(new Watch("observe", key), before == null ? "created" : "data-changed");
     return written(request, version);
   }
@@ -122,125 +130,110 @@ final class Watched {
 
   private void watch(int process, Watch watch) {
     waiting.computeIfAbsent(watch, _ -> new LinkedHashSet<>()).add(process);
-    watches.computeIfAbsent(process, _ -> new HashSet<>()).add(watch);
   }
 
   private void fire(Watch watch, String change) {
     Set<Integer> told = waiting.remove(watch);
     for (int process : told == null ? Set.<Integer>of() : told) {
-      watches.getOrDefault(process, new HashSet<>()).remove(watch);
-      Map<String, Object> value = Fields.of("change", change);
+      Map<String, Object> value = Map.of("change", change);
       sessions.tell(new Sessions.Notice(process, "watch", watch.key(), value));
       due.computeIfAbsent(process, _ -> new ArrayDeque<>())
           .add(Request.read(watch.f(), watch.key(), null));
     }
   }
 
-  /** With a session its watches end. */
-  void ended(int process) {
+  /** Watches end with their session. */
+  @Override
+  public void ended(int process) {
     due.remove(process);
-    Set<Watch> all = watches.remove(process);
-    for (Watch watch : all == null ? Set.<Watch>of() : all) {
-      Set<Integer> others = waiting.getOrDefault(watch, new HashSet<>());
-      others.remove(process);
-      if (others.isEmpty()) {
-        waiting.remove(watch);
-      }
+    waiting.values().removeIf(processes -> processes.remove(process) && processes.isEmpty());
+  }
+
+  /** The violations of watches; each is shown on keys of its own. */
+  @Override
+  public List<Plant> plants() {
+    return List.of(
+        Plant.of("before-data", "who is told of a change does not see it", this::beforeData),
+        Plant.of("missed", "a change is seen of which nobody told", this::missed),
+        new Plant(
+            "missed-before-another",
+            "missed",
+            "a later change is seen of something else, and nobody told of the first",
+            this::missedBeforeAnother),
+        Plant.of("ordered", "a later change is told of first", this::ordered),
+        Plant.of("twice", "an event comes for which nobody asked", this::twice));
+  }
+
+  /** A key that was written once. */
+  private record Key(String name, int writer, long value) {
+    Answer first() {
+      return shown(value, 0);
+    }
+
+    Request observe() {
+      return Watched.observe(name);
     }
   }
 
-  /**
-   * What can go wrong with watches; each is shown on keys of its own.
-   *
-   * @param values gives one that was never written
-   */
-  record WatchPlants(LongSupplier values) {
-    private static final Map<String, Object> CHANGED = Fields.of("change", "data-changed");
+  private Key key(Script script) {
+    long value = changes++;
+    Key key = new Key("w" + value, script.process(), value);
+    Request write = write(key.name(), value);
+    script.was(key.writer(), write, written(write, 0));
+    return key;
+  }
 
-    List<Plant> all() {
-      return List.of(
-          Plant.of("before-data", "who is told of a change does not see it", this::beforeData),
-          Plant.of("missed", "a change is seen of which nobody told", this::missed),
-          new Plant(
-              "missed-before-another",
-              "missed",
-              "a later change is seen of something else, and nobody told of the first",
-              this::missedBeforeAnother),
-          Plant.of("ordered", "a later change is told of first", this::ordered),
-          Plant.of("twice", "an event comes for which nobody asked", this::twice));
-    }
+  /** Writes it again; what an observation shows then. */
+  private Answer changed(Script script, Key key) {
+    Request write = write(key.name(), changes++);
+    script.was(key.writer(), write, written(write, 1));
+    return shown(write.number(), 1);
+  }
 
-    /** A key that was written once. */
-    private record Key(String name, int writer, long value) {
-      Answer first() {
-        return Watched.shown(value, 0);
-      }
+  private static int observer(Script script, Key key) {
+    int observer = script.process();
+    script.was(observer, key.observe(), key.first());
+    return observer;
+  }
 
-      Request observe() {
-        return Watched.observe(name);
-      }
-    }
+  private void beforeData(Script script) {
+    Key key = key(script);
+    int observer = observer(script, key);
+    changed(script, key);
+    script.tells(observer, "watch", key.name(), CHANGED);
+    script.says(observer, key.observe(), key.first());
+  }
 
-    private Key key(Script script) {
-      long value = values.getAsLong();
-      Key key = new Key("w" + value, script.process(), value);
-      Request write = Watched.write(key.name(), value);
-      script.was(key.writer(), write, Watched.written(write, 0));
-      return key;
-    }
+  private void missed(Script script) {
+    Key key = key(script);
+    int observer = observer(script, key);
+    script.says(observer, key.observe(), changed(script, key));
+  }
 
-    /** Writes it again; what an observation shows then. */
-    private Answer changed(Script script, Key key) {
-      Request write = Watched.write(key.name(), values.getAsLong());
-      script.was(key.writer(), write, Watched.written(write, 1));
-      return Watched.shown(write.number(), 1);
-    }
+  private void missedBeforeAnother(Script script) {
+    Key key = key(script);
+    int observer = observer(script, key);
+    changed(script, key);
+    Key other = key(script);
+    script.says(observer, other.observe(), other.first());
+  }
 
-    private static int observer(Script script, Key key) {
-      int observer = script.process();
-      script.was(observer, key.observe(), key.first());
-      return observer;
-    }
+  private void ordered(Script script) {
+    Key first = key(script);
+    Key second = key(script);
+    int observer = observer(script, first);
+    script.was(observer, second.observe(), second.first());
+    changed(script, first);
+    changed(script, second);
+    script.claims(observer, "watch", second.name(), CHANGED);
+    script.tells(observer, "watch", first.name(), CHANGED);
+  }
 
-    private void beforeData(Script script) {
-      Key key = key(script);
-      int observer = observer(script, key);
-      changed(script, key);
-      script.tells(observer, "watch", key.name(), CHANGED);
-      script.says(observer, key.observe(), key.first());
-    }
-
-    private void missed(Script script) {
-      Key key = key(script);
-      int observer = observer(script, key);
-      script.says(observer, key.observe(), changed(script, key));
-    }
-
-    private void missedBeforeAnother(Script script) {
-      Key key = key(script);
-      int observer = observer(script, key);
-      changed(script, key);
-      Key other = key(script);
-      script.says(observer, other.observe(), other.first());
-    }
-
-    private void ordered(Script script) {
-      Key first = key(script);
-      Key second = key(script);
-      int observer = observer(script, first);
-      script.was(observer, second.observe(), second.first());
-      changed(script, first);
-      changed(script, second);
-      script.claims(observer, "watch", second.name(), CHANGED);
-      script.tells(observer, "watch", first.name(), CHANGED);
-    }
-
-    private void twice(Script script) {
-      Key key = key(script);
-      int observer = observer(script, key);
-      changed(script, key);
-      script.tells(observer, "watch", key.name(), CHANGED);
-      script.claims(observer, "watch", key.name(), CHANGED);
-    }
+  private void twice(Script script) {
+    Key key = key(script);
+    int observer = observer(script, key);
+    changed(script, key);
+    script.tells(observer, "watch", key.name(), CHANGED);
+    script.claims(observer, "watch", key.name(), CHANGED);
   }
 }

@@ -4,7 +4,6 @@ import dev.assay.checker.history.Hint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,20 +54,12 @@ final class ZnodeStore extends Store.Randomized {
 
   @Override
   public boolean losable(int process, Request request) {
-    return !parent(path(request)).isEmpty();
+    return !parent(Fields.text(request, "path")).isEmpty();
   }
 
   @Override
   public Hint hint(long effects) {
     return new Hint("zxid", "tree", Long.toString(zxid));
-  }
-
-  private static Map<?, ?> asked(Request request) {
-    return (Map<?, ?>) Objects.requireNonNull(request.value());
-  }
-
-  private static String path(Request request) {
-    return String.valueOf(asked(request).get("path"));
   }
 
   private static String parent(String path) {
@@ -78,11 +69,10 @@ final class ZnodeStore extends Store.Randomized {
   @Override
   public Answer perform(int process, Request request) {
     String f = request.f();
-    String path = path(request);
+    String path = Fields.text(request, "path");
     Znode node = nodes.get(path);
     boolean create = f.equals("create");
-    Map<String, Object> result = new HashMap<>();
-    asked(request).forEach((name, value) -> result.put(String.valueOf(name), value));
+    Map<String, Object> result = new HashMap<>(Fields.all(request));
     if (f.equals("exists")) {
       result.put("version", node == null ? -1L : node.version());
     } else if (create ? !isThere(parent(path)) : node == null) {
@@ -130,7 +120,7 @@ final class ZnodeStore extends Store.Randomized {
 
   @Override
   public List<Plant> plants() {
-    return ZnodePlants.all();
+    return ZnodePlants.ALL;
   }
 
   /** The violations of a tree of znodes; each has a node of its own below the root. */
@@ -216,10 +206,6 @@ final class ZnodeStore extends Store.Randomized {
                 (script, path) -> listed(script, path, List.of("child"))));
 
     private ZnodePlants() {}
-
-    static List<Plant> all() {
-      return ALL;
-    }
 
     /** A new process has a number of its own, and so has the node that is named after it. */
     private static Plant missing(
