@@ -32,9 +32,8 @@ final class UniqueWrites {
   private final IntStack requires;
   private final IntStack produces;
 
-  /** The positions that occur, in order; empty if they are dense enough to be used as they are. */
-  private final int[] positions;
-
+  private int[] call;
+  private int[] ret;
   private int values;
 
   private UniqueWrites(Problem problem, EffectSteps steps) {
@@ -44,7 +43,11 @@ final class UniqueWrites {
     this.original = new IntStack(problem.size() + 1);
     this.requires = new IntStack(problem.size() + 1);
     this.produces = new IntStack(problem.size() + 1);
-    this.positions = sparsePositions(problem);
+    this.call = problem.call();
+    this.ret = problem.ret();
+    if (problem.mandatory() > 0 && call[problem.mandatory() - 1] > SPARSE * (long) call.length) {
+      rankPositions();
+    }
   }
 
   /** Null if nothing can be said by zones. */
@@ -81,22 +84,26 @@ final class UniqueWrites {
     return true;
   }
 
-  /** Zones take time for each position, and one key of many has few of the history's positions. */
-  private static int[] sparsePositions(Problem problem) {
-    int size = problem.size();
-    if (size == 0 || problem.call()[Math.max(0, problem.mandatory() - 1)] < SPARSE * (long) size) {
-      return new int[0];
+  /**
+   * Replaces positions by their ranks: zones take time for each position, and one key of many has
+   * few of the history's positions.
+   */
+  private void rankPositions() {
+    long[] events = new long[2 * call.length];
+    for (int operation = 0; operation < call.length; operation++) {
+      events[operation] = (long) call[operation] << Integer.SIZE | 2L * operation;
+      events[call.length + operation] =
+          (long) ret[operation] << Integer.SIZE | (2L * operation + 1);
     }
-    int[] positions = Arrays.copyOf(problem.call(), 2 * size);
-    System.arraycopy(problem.ret(), 0, positions, size, size);
-    Arrays.sort(positions);
-    return positions;
-  }
-
-  private int rank(int position) {
-    return positions.length == 0 || position == RegisterHistory.NEVER
-        ? position
-        : Arrays.binarySearch(positions, position);
+    Arrays.sort(events);
+    call = call.clone();
+    ret = ret.clone();
+    for (int rank = 0;
+        rank < events.length && events[rank] >> Integer.SIZE != RegisterHistory.NEVER;
+        rank++) {
+      int event = (int) events[rank];
+      (event % 2 == 0 ? call : ret)[event / 2] = rank;
+    }
   }
 
   private RegisterHistory history() {
@@ -104,8 +111,8 @@ final class UniqueWrites {
     int[] end = new int[original.size()];
     int last = 0;
     for (int at = 0; at < start.length; at++) {
-      start[at] = rank(problem.call()[original.at(at)]);
-      end[at] = rank(problem.ret()[original.at(at)]);
+      start[at] = call[original.at(at)];
+      end[at] = ret[original.at(at)];
       last = Math.max(last, end[at] == RegisterHistory.NEVER ? start[at] : end[at]);
     }
     return new RegisterHistory(
@@ -136,8 +143,8 @@ final class UniqueWrites {
     int[] triples = new int[3 * others.size()];
     for (int at = 0; at < others.size(); at++) {
       int operation = others.at(at);
-      triples[3 * at] = rank(problem.call()[operation]);
-      triples[3 * at + 1] = rank(problem.ret()[operation]);
+      triples[3 * at] = call[operation];
+      triples[3 * at + 1] = ret[operation];
       triples[3 * at + 2] = steps.excludes(problem.kind()[operation]);
     }
     int[] order = ZoneOrder.find(history, triples);

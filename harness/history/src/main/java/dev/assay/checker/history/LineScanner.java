@@ -128,6 +128,11 @@ public final class LineScanner {
   /** The next byte that is no blank. */
   private byte peek() {
     byte unit = bytes[at];
+    return unit > ',' || unit == '"' ? unit : afterBlanks();
+  }
+
+  private byte afterBlanks() {
+    byte unit = bytes[at];
     while (unit == ' ' || unit == '\t' || (unit == ',' && edn)) {
       unit = bytes[++at];
     }
@@ -135,9 +140,11 @@ public final class LineScanner {
   }
 
   private boolean take(char expected) {
-    boolean found = peek() == expected;
-    at += found ? 1 : 0;
-    return found;
+    if (bytes[at] != expected && peek() != expected) {
+      return false;
+    }
+    at++;
+    return true;
   }
 
   private boolean separated(char closing) {
