@@ -44,7 +44,7 @@ public final class Remarks {
 
   private static final Pattern NUMBER = Pattern.compile("\\s*[+-]?\\d{1,18}(\\.0+)?\\s*");
   private static final int MOST_VALUES = 100_000;
-  private static final int MOST_OPERATIONS = 20_000;
+  private static final int MOST_OPERATIONS = 5_000;
   private static final int LONGEST_VALUE = 40;
 
   private Remarks() {}

@@ -413,6 +413,9 @@ public final class CheckCommand extends Subcommand.WithJson {
 
   /** The text for a terminal, with line numbers instead of indexes. */
   private static String shown(String text) {
+    if (!text.contains("index ")) {
+      return TerminalText.line(text);
+    }
     return TerminalText.line(
         INDEX.matcher(text).replaceAll(index -> "line " + (Long.parseLong(index.group(1)) + 1)));
   }

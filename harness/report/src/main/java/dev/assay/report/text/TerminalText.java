@@ -9,6 +9,13 @@ public final class TerminalText {
    * others or would be obeyed: controls and escapes, marks of direction, half surrogates.
    */
   public static String line(String text) {
+    int plain = 0;
+    while (plain < text.length() && text.charAt(plain) >= ' ' && text.charAt(plain) <= '~') {
+      plain++;
+    }
+    if (plain == text.length()) {
+      return text.stripTrailing();
+    }
     return Wording.visible(text.stripTrailing().replaceAll("\\s*\\R\\s*", " ").replace('\t', ' '));
   }
 }
