@@ -57,7 +57,7 @@ public final class ResultsPage {
   private Map<String, Supplier<String>> parts() {
     Map<String, Supplier<String>> parts = Page.parts("Assay · all runs", STYLES, this::body);
     parts.put("requests", () -> served ? OWN_REQUESTS : NO_REQUESTS);
-    
+
     Page.script(served ? List.of("results", "live") : List.of("results"), parts);
     return parts;
   }
@@ -174,7 +174,8 @@ public final class ResultsPage {
   }
 
   private void compare() {
-    html.open("p", "id", "compare", "class", "repeat", "hidden", "hidden").with("data-command", PastedCommand.of("compare"), "data-results", root.toString());
+    html.open("p", "id", "compare", "class", "repeat", "hidden", "hidden")
+        .with("data-command", PastedCommand.of("compare"), "data-results", root.toString());
     html.leaf("span", "Compare", "class", "repeat-title");
     if (served) {
       html.leaf("a", "the two chosen runs", "id", "compare-link", "href", "compare");
@@ -212,8 +213,6 @@ public final class ResultsPage {
       case RUNNING, OPEN, UNREADABLE -> folder;
     };
   }
-
-  
 
   /**
    * How the runs of one workload on one system went, from the oldest to the newest: a mark for
