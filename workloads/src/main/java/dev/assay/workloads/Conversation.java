@@ -274,7 +274,7 @@ final class Conversation {
 
   /** What follows when another client has changed or created the node first. */
   static Map<Refusal, Runnable> overtaken(Runnable next) {
-    return Map.of(Refusal.BAD_VERSION, next, Refusal.NODE_EXISTS, next);
+    return Maps.with(Map.of(Refusal.BAD_VERSION, next), Refusal.NODE_EXISTS, next);
   }
 
   void ok(@Nullable Object value, @Nullable String zxid) {

@@ -5,8 +5,8 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Generator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +17,10 @@ final class QueueConvergence implements Convergence {
   private final Map<String, Backlog> queues = new LinkedHashMap<>();
 
   private static final class Backlog {
-    final Set<Object> waiting = new HashSet<>();
+    final Set<Object> waiting = new LinkedHashSet<>();
 
     /** Elements that came out while they were not waiting, perhaps before their acknowledgement. */
-    final Set<Object> early = new HashSet<>();
+    final Set<Object> early = new LinkedHashSet<>();
 
     /** Dequeues of unknown outcome that name no element; each may have taken any one. */
     int unknownTakes;

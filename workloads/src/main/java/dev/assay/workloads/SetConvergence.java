@@ -7,7 +7,7 @@ import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads each node until it returns every element that was acknowledged or read anywhere. */
 final class SetConvergence implements Convergence {
-  private final Set<Object> known = new HashSet<>();
+  private final Set<Object> known = new LinkedHashSet<>();
 
   @Override
   public void completed(Entry entry) {
@@ -35,6 +35,6 @@ final class SetConvergence implements Convergence {
   }
 
   private boolean isComplete(@Nullable Entry read) {
-    return read != null && new HashSet<>(SetModel.elements(read)).containsAll(known);
+    return read != null && new LinkedHashSet<>(SetModel.elements(read)).containsAll(known);
   }
 }

@@ -110,7 +110,7 @@ final class NamespaceIT {
     user.addAll(List.of(AssayProcess.java(), "--enable-native-access=ALL-UNNAMED", "-cp", "lib/*"));
     user.add("dev.assay.cli.Main");
     user.addAll(List.of(store(look, "--faults", "none", "--time-limit", "1s")));
-    assertThat(Program.run("", user)).contains("\nvalid: ");
+    assertThat(Program.run("", user)).contains("\nvalid, but thin: ");
     assertThat(latest("nodes/n2/server.log"))
         .contains("uid=" + (uid == 0 ? NOBODY : uid) + " n2 10.77.0.13 n3", "src 10.77.0.12")
         .doesNotContain("default", "inet6");

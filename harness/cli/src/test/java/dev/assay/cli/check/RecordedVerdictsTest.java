@@ -169,7 +169,7 @@ final class RecordedVerdictsTest {
           total-queue | enqueue 1; dequeue > !:exhausted | invalid
           total-queue --failed-ops drop | enqueue 1; dequeue > !:exhausted | unknown
           g-counter | add 1; read > 0; read > 1 | valid
-          g-counter | add 1; read > 1; read > 0 | invalid
+          g-counter | add 1; read > 1; read > 0 | unknown
           """)
   void modelsThatAllowLagTakeTheOptions(String model, String operations, String verdict)
       throws IOException {
