@@ -41,6 +41,9 @@ final class Release {
           "--output=" + home.resolve("runtime"),
           "--no-header-files",
           "--no-man-pages",
+          // Windows and fonts, which a headless harness never loads.
+          "--exclude-files=**/libawt_xawt.so,**/libsplashscreen.so,"
+              + "**/libfontmanager.so,**/libfreetype.so",
           "--strip-java-debug-attributes");
       run(home.resolve("runtime", "bin", "java"), "-Xshare:dump", "-Xlog:disable");
       linkServer(home, stage);
@@ -111,7 +114,8 @@ final class Release {
       throws IOException, InterruptedException {
     run(
         "tar",
-        "-czf",
+        "--use-compress-program=gzip -9",
+        "-cf",
         archive,
         "--sort=name",
         "--owner=0",

@@ -60,8 +60,8 @@ class OtherServersIT {
     for (var kind :
         Map.of(
                 "registers",
-                // A write that this read misses looks lost, unless another operation shows it.
-                "(stale-read|lost-write).* nothing explains the read of",
+                // The anomaly's name depends on timing: among overlapping writes it has none.
+                "Not linearizable .* nothing explains the (read|compare-and-set)",
                 "kv",
                 "is lost",
                 "queue",
