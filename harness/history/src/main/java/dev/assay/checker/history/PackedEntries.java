@@ -12,8 +12,8 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries packed into pages of bytes, about 25 bytes each, with every text stored once. {@link
- * #get} decodes a new {@link Entry}. Filled by one thread, then read by any.
+ * Entries packed into pages of bytes, with every text stored once. {@link #get} decodes a new
+ * {@link Entry}. Filled by one thread, then read by any.
  *
  * <p>An entry is a row of variable-length numbers: its type with a bit for each field that it has,
  * then those fields. Rows beat columns here: a checker visits one key's operations, which lie all
