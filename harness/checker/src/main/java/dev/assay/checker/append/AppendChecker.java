@@ -259,7 +259,7 @@ public final class AppendChecker implements Checker {
       if (after == null || after.index() < before.index()) {
         return;
       }
-      tally.violation(anomaly(after, before, shown), () -> told(after, before, shown));
+      tally.violation(anomaly(after, before, shown), () -> counterexample(after, before, shown));
     }
 
     private static String anomaly(Bound after, Bound before, boolean shown) {
@@ -272,7 +272,7 @@ public final class AppendChecker implements Checker {
       return before.ofRead() ? PHANTOM : OUT_OF_ORDER;
     }
 
-    private Story told(Bound after, Bound before, boolean shown) {
+    private Story counterexample(Bound after, Bound before, boolean shown) {
       String name = Appended.name(before.element());
       String other = Appended.name(after.element());
       String element = name + Words.of(list.key());

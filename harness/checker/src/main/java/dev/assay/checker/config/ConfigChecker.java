@@ -126,7 +126,7 @@ public final class ConfigChecker implements Checker {
         tally.violation(
             FORKED,
             () ->
-                told(
+                counterexample(
                     before,
                     sight,
                     "to all the same version has the same value, and a value is written once"));
@@ -145,7 +145,9 @@ public final class ConfigChecker implements Checker {
           && before.operation().returnIndex() < sight.operation().invoke().index()) {
         tally.violation(
             WENT_BACK,
-            () -> told(before, sight, "in session %s time does not go back".formatted(session)));
+            () ->
+                counterexample(
+                    before, sight, "in session %s time does not go back".formatted(session)));
       }
     }
 
@@ -167,11 +169,14 @@ public final class ConfigChecker implements Checker {
             if (!sight.isLook() && sight.version() <= before.version()) {
               tally.violation(
                   OUT_OF_ORDER,
-                  () -> told(before, sight, "a change has a version above all before it"));
+                  () ->
+                      counterexample(before, sight, "a change has a version above all before it"));
             } else if (sight.synced() && sight.version() < before.version()) {
               tally.violation(
                   STALE,
-                  () -> told(before, sight, "it began after that, and was brought up to date"));
+                  () ->
+                      counterexample(
+                          before, sight, "it began after that, and was brought up to date"));
             }
           });
     }
@@ -193,7 +198,7 @@ public final class ConfigChecker implements Checker {
           .broken(look.operation(), "it shows %s, which cannot be there", value);
     }
 
-    private Story told(Sight before, Sight sight, String why) {
+    private Story counterexample(Sight before, Sight sight, String why) {
       OperationRecord first = before.operation();
       OperationRecord then = sight.operation();
       return Story.of(

@@ -123,10 +123,10 @@ public final class CounterChecker implements Checker {
     boolean back = from != null && count(read) < before;
     tally.violation(
         !few ? PHANTOM_INCREMENT : back ? WENT_BACK : LOST_INCREMENT,
-        () -> told(of, conflict, before, between));
+        () -> counterexample(of, conflict, before, between));
   }
 
-  private static Story told(
+  private static Story counterexample(
       String of, UniqueCounter.Conflict conflict, long before, List<OperationRecord> between) {
     OperationRecord from = conflict.from();
     OperationRecord read = conflict.to();

@@ -110,7 +110,7 @@ record EphemeralFindings(Terms terms) {
             "Let session %s, whose timeout is %d ms, ask at %s to %s %s, acknowledged.",
             life.name, timeout, Words.begin(own), terms.doesOwn(), own.invoke().value())
         .then(
-            "However, it was told at %s, %d ms later, that it had expired.",
+            "However, it learned at %s, %d ms later, that it had expired.",
             expired.moment(), millis)
         .known(own, "the session lives for %d ms", timeout)
         .broken(expired, "over after %d ms", millis);

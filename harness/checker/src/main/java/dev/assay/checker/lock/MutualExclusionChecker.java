@@ -101,7 +101,7 @@ public final class MutualExclusionChecker implements Checker {
     }
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
-        certain == 0, "Of no holder it is known that its session was alive after it was told so.");
+        certain == 0, "No holder is known to have had a live session after it was notified.");
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
         "Of %d holders none became one while another one surely was it.".formatted(acquired));

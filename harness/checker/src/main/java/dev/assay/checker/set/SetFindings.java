@@ -45,9 +45,9 @@ final class SetFindings {
 
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s is shown by %s, and nobody had added it", element, read)
-        .then("%s is shown by %s, and nobody had added it.", element, read)
-        .broken(read, "it shows %s, which nobody added", text(value));
+    return Story.of("%s is shown by %s, and no client had added it", element, read)
+        .then("%s is shown by %s, and no client had added it.", element, read)
+        .broken(read, "it shows %s, which no client added", text(value));
   }
 
   static Story resurrected(String key, Object value, OperationRecord add, OperationRecord read) {

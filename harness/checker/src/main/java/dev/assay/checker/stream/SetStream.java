@@ -35,7 +35,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   private static final long ELEMENT_BYTES = 150;
   private static final long OWN_BYTES = 1000;
   private static final String PHANTOM =
-      "%2$s is shown by %1$s, and nobody had added it, or its add had failed";
+      "%2$s is shown by %1$s, and no client had added it, or its add had failed";
 
   /** Begun before everything. */
   private static final long EVER = -1;

@@ -40,7 +40,8 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
     }
     int writer = history.writer[shown];
     if (writer == TxnHistory.NONE) {
-      anomalies.add(AnomalyKind.PHANTOM_READ, what(op, shown) + ", which nobody wrote", txn);
+      anomalies.add(
+          AnomalyKind.PHANTOM_READ, what(op, shown) + ", which no transaction wrote", txn);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,

@@ -78,7 +78,7 @@ public final class WatchChecker implements Checker {
               : "Each change that a session saw it was told of first";
       tally.doubtIf(
           looks == 0,
-          ("No session was told of a change and looked again, so that nothing was exercised"
+          ("No session read again after a notification, so that nothing was exercised"
                   + " (%d registrations, %d events).")
               .formatted(registered, events));
       tally.add("registrations", registered);

@@ -286,7 +286,7 @@ class LockCheckersTest {
                     2 - ok acquire - {'token':6}
                     """)
                 .reason())
-        .contains("Of no holder it is known");
+        .contains("No holder is known");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
     assertThat(exclusion("1 - invoke read -").reason())

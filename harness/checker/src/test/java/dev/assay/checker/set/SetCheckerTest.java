@@ -134,7 +134,7 @@ class SetCheckerTest {
   void anElementThatNobodyAddedIsAPhantom() {
     add(1, EntryType.OK);
     finalPhase().read("n1", 1L, 7L);
-    expect("phantom", "Element 7", "nobody had added it");
+    expect("phantom", "Element 7", "no client had added it");
   }
 
   @Test

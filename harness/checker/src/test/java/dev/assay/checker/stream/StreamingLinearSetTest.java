@@ -140,7 +140,7 @@ class StreamingLinearSetTest {
     Lines seen = new Lines().invoke(0, "add", 1L).did(1, "read", List.of(1L));
     isInvalid(seen.line(EntryType.FAIL, 0, "add", 1L), "failed");
     Lines over = new Lines().invoke(0, "add", 1L).line(EntryType.FAIL, 0, "add", 1L);
-    isInvalid(over.did(1, "read", List.of(1L)), "nobody had added it");
+    isInvalid(over.did(1, "read", List.of(1L)), "no client had added it");
   }
 
   @Test
