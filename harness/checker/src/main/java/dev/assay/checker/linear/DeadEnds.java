@@ -7,18 +7,13 @@ import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jgrapht.Graph;
-import org.jgrapht.alg.shortestpath.BFSShortestPath;
-import org.jgrapht.graph.AsSubgraph;
-import org.jgrapht.graph.DirectedPseudograph;
 
 /**
  * Tries every order of a few operations and says where each one stops. What it comes to is a graph
@@ -35,10 +30,21 @@ final class DeadEnds<S, C> {
 
   private static final int MOST_STATES = 3;
 
-  /** A way to begin an order, and the state that it leads to. */
-  private record Place<S>(List<Integer> taken, S state) {}
-
-  private record Configuration<S>(Set<Integer> taken, S state) {}
+  /**
+   * The start of an order, and the state that it leads to.
+   *
+   * @param parent the number of the configuration from which it was first reached
+   */
+  private record Place<S>(List<Integer> taken, S state, int parent) {
+    /** One bit for each operation that is taken. */
+    int bits() {
+      int bits = 0;
+      for (int at : taken) {
+        bits |= 1 << at;
+      }
+      return bits;
+    }
+  }
 
   /** An operation that leads from one configuration to another, by their numbers. */
   private record Move(int from, int to, int operation) {}
@@ -46,9 +52,9 @@ final class DeadEnds<S, C> {
   private final Model<S, C> model;
   private final Order order;
   private final List<NamedOperation<C>> operations;
-  private final Map<Configuration<S>, Integer> known = new HashMap<>();
+  private final Map<Map.Entry<Integer, S>, Integer> known = new HashMap<>();
   private final List<Place<S>> places = new ArrayList<>();
-  private final Graph<Integer, Move> graph = new DirectedPseudograph<>(Move.class);
+  private final List<Move> moves = new ArrayList<>();
   private final List<Place<S>> ends = new ArrayList<>();
 
   private DeadEnds(Model<S, C> model, Order order, List<NamedOperation<C>> operations) {
@@ -62,23 +68,22 @@ final class DeadEnds<S, C> {
       Model<S, C> model, Order order, List<NamedOperation<C>> operations) {
     DeadEnds<S, C> found = new DeadEnds<>(model, order, operations);
     if (operations.size() <= MOST_OPERATIONS) {
-      found.explore(new Place<>(List.of(), model.initial()));
-      found.ends.sort(Comparator.comparingInt((Place<S> end) -> -end.taken().size()));
+      found.explore(new Place<>(List.of(), model.initial(), UNEXPLORED));
+      found.ends.sort((one, other) -> other.taken().size() - one.taken().size());
     }
     return found;
   }
 
   /** One sentence for each way to begin an order, those that come furthest first. */
   List<String> sentences() {
-    List<String> sentences = new ArrayList<>(told().stream().map(this::sentence).toList());
+    List<String> sentences = new ArrayList<>(furthest().stream().map(this::sentence).toList());
     if (ends.size() > MOST_SENTENCES) {
       sentences.add("(%d other beginnings stop earlier.)".formatted(ends.size() - MOST_SENTENCES));
     }
     return sentences;
   }
 
-  /** Those that come furthest. */
-  private List<Place<S>> told() {
+  private List<Place<S>> furthest() {
     return ends.subList(0, Math.min(MOST_SENTENCES, ends.size()));
   }
 
@@ -92,11 +97,16 @@ final class DeadEnds<S, C> {
     List<Integer> kept = List.copyOf(drawn);
     List<FailureGraph.Node> nodes = kept.stream().map(at -> node(places.get(at))).toList();
     List<FailureGraph.Edge> edges = new ArrayList<>();
-    for (Move move : new AsSubgraph<>(graph, drawn).edgeSet()) {
-      NamedOperation<C> named = operations.get(move.operation());
-      String label =
-          "%s: %s by %s".formatted(named.name(), named.words(), Words.who(named.operation()));
-      edges.add(new FailureGraph.Edge(kept.indexOf(move.from()), kept.indexOf(move.to()), label));
+    List<String> labels =
+        operations.stream()
+            .map(each -> each.name() + ": " + each.words() + " by " + Words.who(each.operation()))
+            .toList();
+    for (Move move : moves) {
+      if (drawn.contains(move.from()) && drawn.contains(move.to())) {
+        int from = kept.indexOf(move.from());
+        edges.add(
+            new FailureGraph.Edge(from, kept.indexOf(move.to()), labels.get(move.operation())));
+      }
     }
     String left =
         kept.size() == places.size()
@@ -108,12 +118,13 @@ final class DeadEnds<S, C> {
 
   /** The numbers of the configurations that are drawn. */
   private Set<Integer> drawn() {
-    if (places.size() <= MOST_NODES) {
-      return new TreeSet<>(graph.vertexSet());
-    }
-    var ways = new BFSShortestPath<>(graph).getPaths(0);
     Set<Integer> drawn = new TreeSet<>();
-    told().forEach(end -> drawn.addAll(ways.getPath(places.indexOf(end)).getVertexList()));
+    for (Place<S> end : places.size() <= MOST_NODES ? places : furthest()) {
+      int at = Objects.requireNonNull(known.get(Map.entry(end.bits(), end.state())));
+      while (at != UNEXPLORED && drawn.add(at)) {
+        at = places.get(at).parent();
+      }
+    }
     return drawn;
   }
 
@@ -127,16 +138,20 @@ final class DeadEnds<S, C> {
                 .map(at -> operations.get(at).name())
                 .collect(Collectors.joining(", ")));
     lines.add("state " + state(place));
-    boolean end = ends.contains(place);
+    boolean end =
+        ends.stream()
+            .anyMatch(each -> each.bits() == place.bits() && each.state().equals(place.state()));
     for (int at = 0; end && at < operations.size(); at++) {
       if (!taken.contains(at)) {
         NamedOperation<C> named = operations.get(at);
-        int first = waitsFor(at, taken);
+        int first = waitsFor(at, place.bits());
         lines.add(
             first < 0
-                ? "%s (%s) is not possible in this state".formatted(named.name(), named.words())
-                : "%s comes after %s, which was over before it began"
-                    .formatted(named.name(), operations.get(first).name()));
+                ? named.name() + " (" + named.words() + ") is not possible in this state"
+                : named.name()
+                    + " comes after "
+                    + operations.get(first).name()
+                    + ", which was over before it began");
       }
     }
     return new FailureGraph.Node(lines, end);
@@ -164,7 +179,7 @@ final class DeadEnds<S, C> {
   }
 
   private String whyNot(int at, Place<S> furthest) {
-    int first = waitsFor(at, Set.copyOf(furthest.taken()));
+    int first = waitsFor(at, furthest.bits());
     return first < 0
         ? "not possible in state " + state(furthest)
         : "comes after " + operations.get(first).name() + ", which cannot come";
@@ -172,7 +187,7 @@ final class DeadEnds<S, C> {
 
   private String after(int at) {
     List<String> states =
-        graph.edgeSet().stream()
+        moves.stream()
             .filter(move -> move.operation() == at)
             .map(move -> state(places.get(move.to())))
             .distinct()
@@ -187,8 +202,7 @@ final class DeadEnds<S, C> {
 
   /** The number of the configuration; negative for one that was left out. */
   private int explore(Place<S> place) {
-    Configuration<S> configuration =
-        new Configuration<>(new HashSet<>(place.taken()), place.state());
+    Map.Entry<Integer, S> configuration = Map.entry(place.bits(), place.state());
     Integer before = known.get(configuration);
     if (before != null) {
       return before;
@@ -199,17 +213,16 @@ final class DeadEnds<S, C> {
     int number = known.size();
     known.put(configuration, number);
     places.add(place);
-    graph.addVertex(number);
     boolean end = true;
-    for (int next : mayFollow(configuration.taken())) {
+    for (int next : mayFollow(place.bits())) {
       S after = model.step(place.state(), operations.get(next).call());
       if (after != null) {
         end = false;
         List<Integer> taken = new ArrayList<>(place.taken());
         taken.add(next);
-        int to = explore(new Place<>(taken, after));
+        int to = explore(new Place<>(taken, after, number));
         if (to != UNEXPLORED) {
-          graph.addEdge(number, to, new Move(number, to, next));
+          moves.add(new Move(number, to, next));
         }
       }
     }
@@ -219,10 +232,10 @@ final class DeadEnds<S, C> {
     return number;
   }
 
-  private List<Integer> mayFollow(Set<Integer> taken) {
+  private List<Integer> mayFollow(int taken) {
     List<Integer> candidates = new ArrayList<>();
     for (int at = 0; at < operations.size(); at++) {
-      if (!taken.contains(at) && waitsFor(at, taken) < 0) {
+      if ((taken >> at & 1) == 0 && waitsFor(at, taken) < 0) {
         candidates.add(at);
       }
     }
@@ -230,10 +243,10 @@ final class DeadEnds<S, C> {
   }
 
   /** An operation that is missing and must come before; negative if there is none. */
-  private int waitsFor(int at, Set<Integer> taken) {
+  private int waitsFor(int at, int taken) {
     NamedOperation<C> operation = operations.get(at);
     for (int other = 0; other < operations.size(); other++) {
-      if (!taken.contains(other)
+      if ((taken >> other & 1) == 0
           && operations
               .get(other)
               .mustPrecede(operation, order, !model.readOnly(operation.call()))) {
@@ -245,9 +258,9 @@ final class DeadEnds<S, C> {
 
   private String sentence(Place<S> end) {
     List<String> blocked =
-        mayFollow(new HashSet<>(end.taken())).stream()
+        mayFollow(end.bits()).stream()
             .map(operations::get)
-            .map(told -> "%s (%s)".formatted(told.name(), told.words()))
+            .map(next -> next.name() + " (" + next.words() + ")")
             .toList();
     List<String> taken = end.taken().stream().map(at -> operations.get(at).name()).toList();
     String state = state(end);

@@ -333,7 +333,7 @@ final class Explainer<S, C> {
         return null;
       }
       for (NamedOperation<C> other : told) {
-        if (!other.equals(last)
+        if (!other.name().equals(last.name())
             && other.mandatory()
             && compares(other.call())
             && wanted.equals(required(other.call()))
@@ -403,7 +403,9 @@ final class Explainer<S, C> {
     private boolean producedAfter(NamedOperation<C> change, S wanted) {
       return told.stream()
           .anyMatch(each ->
-              !each.equals(change) && wanted.equals(produced(each.call())) && !each.before(change));
+              !each.name().equals(change.name())
+                  && wanted.equals(produced(each.call()))
+                  && !each.before(change));
     }
 
     /**

@@ -214,13 +214,15 @@ final class ProblemBuilder<S, C> {
       for (int before = -1; kept.length != before && kept.length > 0; ) {
         before = kept.length;
         BitSet required = marked((BitSet) alwaysRequired.clone(), requires, kept);
-        kept =
-            Arrays.stream(kept)
-                .filter(item -> produces[item] != NONE && produces[item] != requires[item])
-                .filter(item ->
-                    required.get(produces[item])
-                        || exclusions > (excluded.get(produces[item]) ? 1 : 0))
-                .toArray();
+        IntStack useful = new IntStack();
+        for (int item : kept) {
+          int state = produces[item];
+          boolean changes = state != NONE && state != requires[item];
+          if (changes && (required.get(state) || exclusions > (excluded.get(state) ? 1 : 0))) {
+            useful.push(item);
+          }
+        }
+        kept = useful.toArray();
       }
       return kept;
     }

@@ -5,6 +5,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
+import dev.assay.checker.model.RegisterLike;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,10 +163,10 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   /** The operations without these, or null if leaving them out proves nothing. */
   private @Nullable List<OperationRecord> without(
       List<OperationRecord> operations, Collection<List<OperationRecord>> parts) {
-    Set<OperationRecord> removed = new HashSet<>();
+    List<OperationRecord> removed = new ArrayList<>();
     parts.forEach(removed::addAll);
     List<OperationRecord> rest = new ArrayList<>(operations);
-    rest.removeAll(removed);
+    rest.removeAll(removed.size() == 1 ? removed : new HashSet<>(removed));
     boolean observe = true;
     for (OperationRecord operation : removed) {
       C call = model.interpret(operation);
@@ -201,6 +201,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     private final Model<S, C> model;
     private final Order order;
     private final List<OperationRecord> rest;
+    private final List<@Nullable C> calls = new ArrayList<>();
     private boolean closed = true;
 
     /** For each required state, before which position what is left out must be over. */
@@ -218,9 +219,11 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       this.model = model;
       this.order = order;
       this.rest = rest;
-      collectShields(rest);
-      for (OperationRecord operation : rest) {
-        C call = model.interpret(operation);
+      rest.forEach(operation -> calls.add(model.interpret(operation)));
+      collectShields();
+      for (int at = 0; at < rest.size(); at++) {
+        OperationRecord operation = rest.get(at);
+        C call = calls.get(at);
         Effect<S> effect = call == null ? null : model.effect(call);
         if (call == null) {
           continue;
@@ -243,10 +246,11 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       }
     }
 
-    private void collectShields(List<OperationRecord> rest) {
+    private void collectShields() {
       List<OperationRecord> shields = new ArrayList<>();
-      for (OperationRecord operation : rest) {
-        C call = model.interpret(operation);
+      for (int at = 0; at < rest.size(); at++) {
+        OperationRecord operation = rest.get(at);
+        C call = calls.get(at);
         if (call != null && !model.readOnly(call) && operation.outcome() != EntryType.INFO) {
           shields.add(operation);
         }
@@ -275,8 +279,13 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     }
 
     boolean mayRemove(Collection<OperationRecord> operations) {
-      return operations.stream().allMatch(this::mayRemove)
-          || model.separable(calls(operations), calls(rest));
+      for (OperationRecord operation : operations) {
+        if (!mayRemove(operation)) {
+          return !(model instanceof RegisterLike)
+              && model.separable(calls(operations), calls(rest));
+        }
+      }
+      return true;
     }
 
     private List<C> calls(Collection<OperationRecord> operations) {

@@ -130,8 +130,8 @@ final class UniqueWrites {
         yield new Decision.Impossible(history.model(), operations);
       }
       case Zones.Answer.NotUnique _ -> null;
-      case Zones.Answer.Possible _ -> {
-        int[] order = order(register);
+      case Zones.Answer.Possible(Zones zones) -> {
+        int[] order = order(register, zones);
         yield order == null
             ? null
             : history.explained(problem.places(order), /* configurations */ 0);
@@ -139,7 +139,7 @@ final class UniqueWrites {
     };
   }
 
-  private int @Nullable [] order(RegisterHistory history) {
+  private int @Nullable [] order(RegisterHistory history, Zones zones) {
     int[] triples = new int[3 * others.size()];
     for (int at = 0; at < others.size(); at++) {
       int operation = others.at(at);
@@ -147,7 +147,7 @@ final class UniqueWrites {
       triples[3 * at + 1] = ret[operation];
       triples[3 * at + 2] = steps.excludes(problem.kind()[operation]);
     }
-    int[] order = ZoneOrder.find(history, triples);
+    int[] order = ZoneOrder.find(zones, triples);
     if (order == null) {
       return null;
     }

@@ -268,11 +268,10 @@ public record UnknownBeginning(
       }
       Map<String, Touch> seen = new LinkedHashMap<>();
       for (Touch touch : touches) {
-        long since = offered.getOrDefault(List.of(touch.place(), touch.value()), Long.MAX_VALUE);
-        long over = changed.getOrDefault(touch.place(), Long.MAX_VALUE);
         if (!touch.write()
-            && touch.by().returnIndex() < since
-            && touch.by().invoke().index() < over) {
+            && touch.by().invoke().index() < changed.getOrDefault(touch.place(), Long.MAX_VALUE)
+            && touch.by().returnIndex()
+                < offered.getOrDefault(List.of(touch.place(), touch.value()), Long.MAX_VALUE)) {
           seen.putIfAbsent(touch.place(), touch);
         }
       }

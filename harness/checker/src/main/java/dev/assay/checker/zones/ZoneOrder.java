@@ -24,10 +24,10 @@ public final class ZoneOrder {
   private final IntStack moments = new IntStack();
   private final IntStack held = new IntStack();
 
-  private ZoneOrder(RegisterHistory history) {
-    this.history = history;
-    this.chains = Chains.of(history);
-    this.zones = Zones.of(history, chains);
+  private ZoneOrder(Zones zones) {
+    this.history = zones.history;
+    this.chains = zones.chains;
+    this.zones = zones;
   }
 
   /**
@@ -37,10 +37,11 @@ public final class ZoneOrder {
    *     value; they are numbered from {@code history.size()} on
    * @return null if the others do not fit in; there may be another order in which they do
    */
-  public static int @Nullable [] find(RegisterHistory history, int[] others) {
-    ZoneOrder order = new ZoneOrder(history);
+  public static int @Nullable [] find(Zones zones, int[] others) {
+    ZoneOrder order = new ZoneOrder(zones);
     order.chains();
-    return new Fitting(history, order.chains, order.order, order.moments, order.held, others).fit();
+    return new Fitting(zones.history, order.chains, order.order, order.moments, order.held, others)
+        .fit();
   }
 
   private void chains() {

@@ -7,8 +7,8 @@ import dev.assay.checker.arrays.IntStack;
 
 /** Decides by zones, as the package says. Used once, by one thread. */
 public final class Zones {
-  private final RegisterHistory history;
-  private final Chains chains;
+  final RegisterHistory history;
+  final Chains chains;
 
   /** By the first value of a chain: the first end, and the last beginning, in all the chain. */
   final int[] zoneEnd;
@@ -24,8 +24,8 @@ public final class Zones {
 
   /** What can be said. */
   public sealed interface Answer {
-    /** There is an order. */
-    record Possible() implements Answer {}
+    /** There is an order, which {@link ZoneOrder} builds from the zones. */
+    record Possible(Zones zones) implements Answer {}
 
     /**
      * There is none.
@@ -45,15 +45,15 @@ public final class Zones {
     if (!chains.unique) {
       return new Answer.NotUnique();
     }
+    Zones zones = new Zones(history, chains);
     if (chains.why().isEmpty()) {
-      Zones zones = new Zones(history, chains);
       zones.measure();
       if (chains.why().isEmpty()) {
         zones.sweep();
       }
     }
     return chains.why().isEmpty()
-        ? new Answer.Possible()
+        ? new Answer.Possible(zones)
         : new Answer.Impossible(chains.why(), justified(history, chains));
   }
 
@@ -78,13 +78,6 @@ public final class Zones {
       }
     }
     return shown.toArray();
-  }
-
-  /** The zones of a history that is known to have an order. */
-  static Zones of(RegisterHistory history, Chains chains) {
-    Zones zones = new Zones(history, chains);
-    zones.measure();
-    return zones;
   }
 
   /** Whether a value is the first of a chain that has operations. */
