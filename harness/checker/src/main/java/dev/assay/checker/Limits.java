@@ -6,8 +6,9 @@ package dev.assay.checker;
  * @param timeoutMillis wall clock time, in milliseconds
  * @param memoryBytes about how much memory the search may hold
  * @param allKeys whether the other keys are checked too once one has a violation
+ * @param explains whether a history without a valid order is reduced to a counterexample
  */
-public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys) {
+public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys, boolean explains) {
   /** 60 s and 2 GiB, for all keys. */
   public static final Limits DEFAULT = new Limits(60_000, 2L << 30);
 
@@ -18,7 +19,12 @@ public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys) {
     }
   }
 
-  /** Limits under which all keys are checked. */
+  /** Limits under which violations are explained. */
+  public Limits(long timeoutMillis, long memoryBytes, boolean allKeys) {
+    this(timeoutMillis, memoryBytes, allKeys, true);
+  }
+
+  /** Limits under which all keys are checked, and violations are explained. */
   public Limits(long timeoutMillis, long memoryBytes) {
     this(timeoutMillis, memoryBytes, true);
   }

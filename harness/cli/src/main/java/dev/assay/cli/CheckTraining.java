@@ -53,6 +53,7 @@ public final class CheckTraining {
     }
     Path log = Files.writeString(folder.resolve("jepsen.log"), LOG);
     run(List.of("check", "--model", "cas-register", log.toString()));
+    run(List.of("check", "--model", "cas-register", "--no-counterexample", log.toString()));
     Main.main(new String[] {"check", "--model", "register", folder.resolve("a.jsonl").toString()});
   }
 

@@ -281,6 +281,10 @@ public final class OrderChecker<S, C> implements Checker {
     long millis = Math.min(EXPLAIN_MILLIS, limits.timeoutMillis());
     Budget budget = Budget.start(new Limits(millis, limits.memoryBytes()));
     return switch (first.why()) {
+      case Decision.Impossible _ when !limits.explains() -> {
+        String reason = "Not " + name + " on " + keyName(first.key().key()) + ".";
+        yield Guarantee.invalid(name, "non-" + name, reason, List.of(), List.of());
+      }
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
           new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
       case Decision.Contradicted(Finding reason) ->

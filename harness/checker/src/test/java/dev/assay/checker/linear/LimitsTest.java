@@ -71,6 +71,18 @@ class LimitsTest {
   }
 
   @Test
+  void withoutExplanationsTheVerdictStaysAndNamesTheKey() {
+    HistoryBuilder history = new HistoryBuilder().did(0, "write", 1L).did(0, "write", 2L);
+    OrderChecker<?, ?> checker = OrderChecker.linearizable(REGISTER);
+    Limits brief = new Limits(60_000, 1 << 30, true, false);
+    assertThat(checker.check(history.build(), brief).getFirst().verdict()).isEqualTo(Verdict.VALID);
+    Guarantee stale = checker.check(history.did(1, "read", 1L).build(), brief).getFirst();
+    assertThat(stale.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(stale.reason()).isEqualTo("Not linearizable on key x.");
+    assertThat(stale.evidence()).isEmpty();
+  }
+
+  @Test
   void aHopelessKeyDoesNotHideAViolationElsewhere() {
     HistoryBuilder history = hopeless();
     // The memory ends it, however slow the machine is.

@@ -176,6 +176,8 @@ public final class CheckCommand extends Subcommand.WithJson {
         command.json = true;
       } else if (word.equals("--independent")) {
         command.options.independent = true;
+      } else if (word.equals("--no-counterexample")) {
+        command.options.noCounterexample = true;
       } else if (!hasValue || !command.options.set(word, arguments[++at])) {
         return null;
       }

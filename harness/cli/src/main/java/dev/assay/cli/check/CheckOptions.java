@@ -121,6 +121,11 @@ final class CheckOptions implements Cloneable {
   @Option(names = "--all-keys", description = "Goes on with the other keys after a violation.")
   private boolean allKeys;
 
+  @Option(
+      names = "--no-counterexample",
+      description = "Reports that a key has no valid order, without reducing it to the cause.")
+  boolean noCounterexample;
+
   /** The settings that {@link #completedBy} added, in words. */
   private String fromFolder = "";
 
@@ -244,7 +249,7 @@ final class CheckOptions implements Cloneable {
 
   /** A quarter of the memory is left for the history and the virtual machine. */
   Limits limits() {
-    return new Limits(timeout.toMillis(), memory / 4 * 3, allKeys);
+    return new Limits(timeout.toMillis(), memory / 4 * 3, allKeys, !noCounterexample);
   }
 
   /** Refuses what cannot be meant, before a file is read. */
