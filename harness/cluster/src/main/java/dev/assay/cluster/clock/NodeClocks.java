@@ -48,7 +48,6 @@ public final class NodeClocks implements AutoCloseable {
     this.library = library;
   }
 
-  /** What can be done to clocks. */
   public static Set<ActionKind> actions() {
     return ClockFaults.KINDS;
   }
@@ -85,7 +84,6 @@ public final class NodeClocks implements AutoCloseable {
     return Optional.ofNullable(library).map(ClockLibrary::file);
   }
 
-  /** The faults of these clocks. */
   public List<FaultFamily> faults(NodeFaults processes) {
     if (library == null) {
       return List.of();

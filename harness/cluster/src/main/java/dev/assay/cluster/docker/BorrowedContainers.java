@@ -97,24 +97,11 @@ final class BorrowedContainers implements NodeContainers {
       int number = plans.size() + 1;
       String name = "n" + number;
       Path own = Files.createDirectories(folder.resolve("nodes", name));
+      int port = users.clientPort();
       plans.add(
-          new NodePlan(
-              name,
-              number,
-              own,
-              users.clientPort(),
-              Map.of(),
-              Map.of(),
-              numbers,
-              hosts,
-              0,
-              Map.of()));
+          new NodePlan(name, number, own, port, Map.of(), Map.of(), numbers, hosts, 0, Map.of()));
       routes.add(
-          new Route(
-              new Link(FaultAction.CLIENTS, name),
-              RealCluster.CLIENT_PORT,
-              address,
-              users.clientPort()));
+          new Route(new Link(FaultAction.CLIENTS, name), RealCluster.CLIENT_PORT, address, port));
     }
     return routes;
   }
@@ -149,7 +136,7 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   private ContainerNetwork place(String id) throws IOException {
-    InspectContainerResponse seen = inspect(id);
+    InspectContainerResponse seen = engine.inspect(id);
     Map<String, ContainerNetwork> networks = seen.getNetworkSettings().getNetworks();
     String policy = seen.getHostConfig().getRestartPolicy().getName();
     if (networks.size() != 1 || networks.containsKey("host") || networks.containsKey("none")) {
@@ -173,20 +160,14 @@ final class BorrowedContainers implements NodeContainers {
    * Nodes still reach the other containers of a network that the user has made, such as a database.
    */
   private void bringNeighbours(String network, RunNetwork own) throws IOException {
-    Network theirs = engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec());
+    Network theirs = engine.network(network);
     if (theirs.getName().equals("bridge")) {
       return;
     }
     int number = users.ids().size();
     for (String id : theirs.getContainers().keySet()) {
-      join(
-          id,
-          own,
-          ++number,
-          inspect(id)
-              .getNetworkSettings()
-              .getNetworks()
-              .getOrDefault(theirs.getName(), new ContainerNetwork()));
+      Map<String, ContainerNetwork> places = engine.inspect(id).getNetworkSettings().getNetworks();
+      join(id, own, ++number, places.getOrDefault(theirs.getName(), new ContainerNetwork()));
     }
   }
 
@@ -204,27 +185,17 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   private void connect(String id, String network, ContainerNetwork place) throws IOException {
-    var _ =
-        engine.ask(client ->
-            client
-                .connectToNetworkCmd()
-                .withContainerId(id)
-                .withNetworkId(network)
-                .withContainerNetwork(place)
-                .exec());
-  }
-
-  private InspectContainerResponse inspect(String id) throws IOException {
-    return engine.ask(client -> client.inspectContainerCmd(id).exec());
-  }
-
-  private boolean runs(String id) throws IOException {
-    return Boolean.TRUE.equals(inspect(id).getState().getRunning());
+    engine.run(client ->
+        client
+            .connectToNetworkCmd()
+            .withContainerId(id)
+            .withNetworkId(network)
+            .withContainerNetwork(place));
   }
 
   private void start(String id) throws IOException {
-    if (!runs(id)) {
-      var _ = engine.ask(client -> client.startContainerCmd(id).exec());
+    if (!engine.runs(id)) {
+      engine.run(client -> client.startContainerCmd(id));
     }
   }
 
@@ -232,9 +203,8 @@ final class BorrowedContainers implements NodeContainers {
     Parallel.each(
         users.ids(),
         id -> {
-          if (runs(id)) {
-            var _ =
-                engine.ask(client -> client.stopContainerCmd(id).withTimeout(STOP_SECONDS).exec());
+          if (engine.runs(id)) {
+            engine.run(client -> client.stopContainerCmd(id).withTimeout(STOP_SECONDS));
           }
         });
   }

@@ -43,16 +43,8 @@ public final class ComposeFile {
     List<String> compose = program();
     Path resolved = Files.createTempFile("assay-compose-", ".json");
     try {
-      run(
-          compose,
-          "",
-          "-f",
-          file.toString(),
-          "config",
-          "--format",
-          "json",
-          "-o",
-          resolved.toString());
+      List<String> onFile = with(compose, "-f", file.toString());
+      run(onFile, "", "config", "--format", "json", "-o", resolved.toString());
       return new ComposeFile(compose, JSON.readTree(resolved));
     } catch (IOException refused) {
       throw new IllegalArgumentException(file + ": " + lastLine(refused), refused);
@@ -76,7 +68,11 @@ public final class ComposeFile {
 
   private static String run(List<String> compose, String input, String... arguments)
       throws IOException, InterruptedException {
-    return Program.run(input, Stream.concat(compose.stream(), Stream.of(arguments)).toList());
+    return Program.run(input, with(compose, arguments));
+  }
+
+  private static List<String> with(List<String> words, String... more) {
+    return Stream.concat(words.stream(), Stream.of(more)).toList();
   }
 
   private static String lastLine(IOException failed) {
@@ -132,9 +128,8 @@ public final class ComposeFile {
           .forEachEntry((name, each) -> {
             if (each.path("external").asBoolean(false)) {
               throw new IllegalArgumentException(
-                  name
-                      + " is external, and a run must not change what others use: let the file"
-                      + " create it");
+                  "%s is external, and a run must not change what others use: let the file create it"
+                      .formatted(name));
             }
             labels.forEach(((ObjectNode) each).withObjectProperty("labels")::put);
             ((ObjectNode) each).remove("name");
@@ -147,9 +142,7 @@ public final class ComposeFile {
   private void makePrivate(String name, JsonNode each, Map<String, String> labels) {
     if (each.path("network_mode").asString("").equals("host")) {
       throw new IllegalArgumentException(
-          name
-              + " uses the host's network, whose links a run cannot cut: remove its"
-              + " network_mode");
+          name + " uses the host's network, whose links a run cannot cut: remove its network_mode");
     }
     ObjectNode service = (ObjectNode) each;
     JsonNode alias = service.remove("container_name");
@@ -180,27 +173,14 @@ public final class ComposeFile {
     String mark = RunRecord.markOf(runFolder);
     // The copy goes through standard input: it may hold secrets from the user's environment.
     String copy = privateCopy(ContainerReaper.labels(mark)).toString();
-    String name = "assay-" + mark;
+    List<String> onCopy = with(compose, "-p", "assay-" + mark, "-f", "-");
     BorrowedContainers.Undo down =
-        () ->
-            run(
-                compose,
-                copy,
-                "-p",
-                name,
-                "-f",
-                "-",
-                "down",
-                "--volumes",
-                "--rmi",
-                "local",
-                "--timeout",
-                "0");
+        () -> run(onCopy, copy, "down", "--volumes", "--rmi", "local", "--timeout", "0");
     List<String> ids = new ArrayList<>();
     try {
-      run(compose, copy, "-p", name, "-f", "-", "up", "--detach");
+      run(onCopy, copy, "up", "--detach");
       for (String service : nodeServices()) {
-        run(compose, copy, "-p", name, "-f", "-", "ps", "--all", "--quiet", service)
+        run(onCopy, copy, "ps", "--all", "--quiet", service)
             .lines()
             .filter(line -> line.matches("\\p{XDigit}{64}"))
             .forEach(ids::add);

@@ -1,7 +1,10 @@
 package dev.assay.cluster.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.model.Info;
+import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
@@ -104,6 +107,23 @@ public final class ContainerEngine implements AutoCloseable {
       // The library's own exceptions have no type in common but this one.
       throw new IOException("the container engine: " + e.getMessage(), e);
     }
+  }
+
+  /** Executes a command whose answer is not needed. */
+  void run(Function<DockerClient, SyncDockerCmd<?>> command) throws IOException {
+    var _ = ask(docker -> command.apply(docker).exec());
+  }
+
+  InspectContainerResponse inspect(String container) throws IOException {
+    return ask(docker -> docker.inspectContainerCmd(container).exec());
+  }
+
+  boolean runs(String container) throws IOException {
+    return Boolean.TRUE.equals(inspect(container).getState().getRunning());
+  }
+
+  Network network(String id) throws IOException {
+    return ask(docker -> docker.inspectNetworkCmd().withNetworkId(id).exec());
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.assay.cluster.docker;
 
 import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.WaitResponse;
@@ -69,11 +68,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     String make(NodePlan plan, int published) throws IOException;
   }
 
-  /**
-   * A node without a container.
-   *
-   * @param first its plan until it is upgraded
-   */
+  /** The node has no container yet. {@code first} is its plan until it is upgraded. */
   ContainerNode(
       ContainerEngine engine,
       NodePlan plan,
@@ -146,8 +141,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     if (now.isEmpty()) {
       return "";
     }
-    ContainerConfig made =
-        engine.ask(client -> client.inspectContainerCmd(now.get().container()).exec().getConfig());
+    ContainerConfig made = engine.inspect(now.get().container()).getConfig();
     String[] words = Objects.requireNonNullElse(made.getCmd(), new String[0]);
     return made.getImage() + " " + String.join(" ", words);
   }
@@ -185,9 +179,8 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     container = id;
     ports.release(published);
     collect(id);
-    var _ = engine.ask(client -> client.startContainerCmd(id).exec());
-    ContainerState state = engine.ask(client -> client.inspectContainerCmd(id).exec().getState());
-    Long pid = state.getPidLong();
+    engine.run(client -> client.startContainerCmd(id));
+    Long pid = engine.inspect(id).getState().getPidLong();
     Life started =
         new Life(id, pid == null ? 0 : pid, new CompletableFuture<>(), new AtomicBoolean());
     life = started;

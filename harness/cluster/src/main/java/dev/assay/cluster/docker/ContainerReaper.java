@@ -1,11 +1,8 @@
 package dev.assay.cluster.docker;
 
-import com.github.dockerjava.api.command.InspectVolumeResponse;
 import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.Network;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Removes containers and networks whose harness is dead. Those of a run that lives stay. */
@@ -26,6 +23,7 @@ public final class ContainerReaper {
   private static final String OWNER = "dev.assay.owner";
 
   private static final Path NAMESPACE = Path.of("/proc/self/ns/pid");
+  private static final List<String> RUNS = List.of(RUN);
   private static final int FIELDS = 3;
   private static final Duration OTHERS_TIME = Duration.ofSeconds(20);
 
@@ -34,8 +32,8 @@ public final class ContainerReaper {
   /** What everything of a run carries, so that it can be found and judged. */
   static Map<String, String> labels(String mark) throws IOException {
     long pid = ProcessHandle.current().pid();
-    long start = ProcessTable.find(pid).map(ProcessState::startTicks).orElse(0L);
-    return Map.of(RUN, mark, OWNER, namespace() + " " + pid + " " + start);
+
+    return Map.of(RUN, mark, OWNER, namespace() + " " + pid + " " + ProcessTable.ownStartTicks());
   }
 
   /** A pid means nothing in another namespace: whether its owner is dead cannot be known there. */
@@ -43,18 +41,24 @@ public final class ContainerReaper {
     return Files.readSymbolicLink(NAMESPACE).toString();
   }
 
-  private static String owner(@Nullable Map<String, String> labels) {
-    return labels == null ? "" : labels.getOrDefault(OWNER, "");
+  /** A container, a network or a volume of some run. */
+  private record Item(String id, String name, @Nullable Map<String, String> labels) {
+    String owner() {
+      return labels == null ? "" : labels.getOrDefault(OWNER, "");
+    }
   }
 
-  private static boolean ownedBy(long pid, @Nullable Map<String, String> labels)
-      throws IOException {
-    return owner(labels).startsWith(namespace() + " " + pid + " ");
+  private interface Listing {
+    List<Item> of(ContainerEngine engine) throws IOException;
+  }
+
+  private interface Remover {
+    void remove(ContainerEngine engine, String id) throws IOException;
   }
 
   /** Whether the harness that made something is surely gone. */
-  private static boolean ownerIsDead(@Nullable Map<String, String> labels) throws IOException {
-    String[] fields = owner(labels).split(" ", -1);
+  private static boolean ownerIsDead(Item item) throws IOException {
+    String[] fields = item.owner().split(" ", -1);
     if (fields.length != FIELDS || !fields[0].equals(namespace())) {
       return false;
     }
@@ -74,31 +78,9 @@ public final class ContainerReaper {
   public static List<String> clean(boolean needed) throws IOException {
     List<String> done = new ArrayList<>();
     try (ContainerEngine engine = ContainerEngine.open()) {
-      for (Container container : containers(engine)) {
-        if (ownerIsDead(container.getLabels())) {
-          String id = container.getId();
-          beside(
-              () -> remove(engine, id),
-              () -> containers(engine).stream().noneMatch(each -> each.getId().equals(id)),
-              OTHERS_TIME);
-          String names = String.join(" ", container.getNames());
-          done.add("removed container " + names + " of a dead run");
-        }
-      }
-      for (Network network : networks(engine)) {
-        if (ownerIsDead(network.getLabels())) {
-          String id = network.getId();
-          beside(
-              () -> {
-                release(engine, id);
-                removeNetwork(engine, id);
-              },
-              () -> networks(engine).stream().noneMatch(each -> each.getId().equals(id)),
-              OTHERS_TIME);
-          done.add("removed network " + network.getName() + " of a dead run");
-        }
-      }
-      removeVolumes(engine, done);
+      sweep(engine, "container", ContainerReaper::containers, ContainerReaper::remove, done);
+      sweep(engine, "network", ContainerReaper::networks, ContainerReaper::releaseAndRemove, done);
+      sweep(engine, "volume", ContainerReaper::volumes, ContainerReaper::removeVolume, done);
     } catch (EnvironmentException e) {
       if (needed) {
         throw e;
@@ -107,29 +89,20 @@ public final class ContainerReaper {
     return done;
   }
 
-  /** Those of Compose projects. */
-  private static void removeVolumes(ContainerEngine engine, List<String> done) throws IOException {
-    for (InspectVolumeResponse volume : volumes(engine)) {
-      if (ownerIsDead(volume.getLabels())) {
-        String name = volume.getName();
+  private static void sweep(
+      ContainerEngine engine, String kind, Listing all, Remover remover, List<String> done)
+      throws IOException {
+    for (Item item : all.of(engine)) {
+      if (ownerIsDead(item)) {
         beside(
-            () -> engine.ask(client -> client.removeVolumeCmd(name).exec()),
-            () -> volumes(engine).stream().noneMatch(each -> each.getName().equals(name)),
+            () -> remover.remove(engine, item.id()),
+            () -> all.of(engine).stream().noneMatch(each -> each.id().equals(item.id())),
             OTHERS_TIME);
-        done.add("removed volume " + name + " of a dead run");
+        done.add("removed " + kind + " " + item.name() + " of a dead run");
       }
     }
   }
 
-  private static List<InspectVolumeResponse> volumes(ContainerEngine engine) throws IOException {
-    return Objects.requireNonNullElse(
-        engine
-            .ask(client -> client.listVolumesCmd().withFilter("label", List.of(RUN)).exec())
-            .getVolumes(),
-        List.of());
-  }
-
-  /** What takes a thing away. */
   interface Removal {
     void run() throws IOException;
   }
@@ -156,59 +129,64 @@ public final class ContainerReaper {
 
   /** The names of all containers and networks that a harness on this machine has now. */
   public static List<String> ownedBy(ContainerEngine engine, long pid) throws IOException {
-    List<String> names = new ArrayList<>();
-    for (Container container : containers(engine)) {
-      if (ownedBy(pid, container.getLabels())) {
-        names.add(String.join(" ", container.getNames()));
-      }
-    }
-    for (Network network : networks(engine)) {
-      if (ownedBy(pid, network.getLabels())) {
-        names.add(network.getName());
-      }
-    }
-    return names;
+    String owner = namespace() + " " + pid + " ";
+    return Stream.concat(containers(engine).stream(), networks(engine).stream())
+        .filter(item -> item.owner().startsWith(owner))
+        .map(Item::name)
+        .toList();
   }
 
-  static List<Container> containers(ContainerEngine engine) throws IOException {
-    return engine.ask(client ->
-        client.listContainersCmd().withShowAll(true).withLabelFilter(List.of(RUN)).exec());
+  private static List<Item> containers(ContainerEngine engine) throws IOException {
+    List<Container> all =
+        engine.ask(
+            client -> client.listContainersCmd().withShowAll(true).withLabelFilter(RUNS).exec());
+    return all.stream()
+        .map(each -> new Item(each.getId(), String.join(" ", each.getNames()), each.getLabels()))
+        .toList();
   }
 
-  static List<Network> networks(ContainerEngine engine) throws IOException {
-    return engine.ask(client -> client.listNetworksCmd().withFilter("label", List.of(RUN)).exec());
+  private static List<Item> networks(ContainerEngine engine) throws IOException {
+    return engine.ask(client -> client.listNetworksCmd().withFilter("label", RUNS).exec()).stream()
+        .map(each -> new Item(each.getId(), each.getName(), each.getLabels()))
+        .toList();
+  }
+
+  /** Only Compose projects have volumes. */
+  private static List<Item> volumes(ContainerEngine engine) throws IOException {
+    var answer = engine.ask(client -> client.listVolumesCmd().withFilter("label", RUNS).exec());
+    return Stream.ofNullable(answer.getVolumes())
+        .flatMap(List::stream)
+        .map(each -> new Item(each.getName(), each.getName(), each.getLabels()))
+        .toList();
+  }
+
+  private static void removeVolume(ContainerEngine engine, String name) throws IOException {
+    engine.run(client -> client.removeVolumeCmd(name));
   }
 
   /** With its anonymous volumes, whatever state it is in. */
   static void remove(ContainerEngine engine, String container) throws IOException {
-    var _ =
-        engine.ask(client ->
-            client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true).exec());
+    engine.run(
+        client -> client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true));
   }
 
   static void removeNetwork(ContainerEngine engine, String network) throws IOException {
-    var _ = engine.ask(client -> client.removeNetworkCmd(network).exec());
+    engine.run(client -> client.removeNetworkCmd(network));
   }
 
   /** Containers that a run had borrowed are not its to remove. */
-  private static void release(ContainerEngine engine, String network) throws IOException {
-    Network seen = engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec());
-    for (String container : seen.getContainers().keySet()) {
+  private static void releaseAndRemove(ContainerEngine engine, String network) throws IOException {
+    for (String container : engine.network(network).getContainers().keySet()) {
       disconnect(engine, container, network);
     }
+    removeNetwork(engine, network);
   }
 
   static void disconnect(ContainerEngine engine, String container, String network)
       throws IOException {
     // Of a stopped container the engine knows the networks by name only.
-    String name =
-        engine.ask(client -> client.inspectNetworkCmd().withNetworkId(network).exec().getName());
-    var _ =
-        engine.ask(client ->
-            client
-                .disconnectFromNetworkCmd()
-                .withContainerId(container)
-                .withNetworkId(name)
-                .exec());
+    String name = engine.network(network).getName();
+    engine.run(
+        client -> client.disconnectFromNetworkCmd().withContainerId(container).withNetworkId(name));
   }
 }

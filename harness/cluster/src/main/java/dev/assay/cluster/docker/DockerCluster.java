@@ -1,6 +1,5 @@
 package dev.assay.cluster.docker;
 
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.UpdateContainerCmd;
 import com.sun.security.auth.module.UnixSystem;
 import dev.assay.cluster.Capabilities;
@@ -34,10 +33,11 @@ import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,23 +100,6 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     this.dispatcher = new FaultDispatcher(families);
   }
 
-  private static DockerCluster of(
-      SystemUnderTest system,
-      ContainerLayout layout,
-      RunRecord run,
-      NodeVersions versions,
-      Set<ActionKind> planned)
-      throws IOException {
-    NodeClocks clocks = NodeClocks.open(planned, layout.plans());
-    NodeDisks disks = NodeDisks.open(planned, layout.plans(), run.mark(), true);
-    try {
-      return new DockerCluster(system, layout, disks, clocks, versions, planned);
-    } catch (IOException e) {
-      disks.close();
-      throw e;
-    }
-  }
-
   /**
    * Lays a cluster out, and builds the image if it is not there; nothing is started yet.
    *
@@ -138,24 +121,20 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     Path folder = runFolder.toAbsolutePath().normalize();
     Files.createDirectories(folder);
     ContainerEngine engine = ContainerEngine.open();
+    Deque<Runnable> undo = new ArrayDeque<>(List.of(engine::close));
     try {
       Map<Image, String> images = images(engine, system, versions, planned, folder);
       RunRecord run = RunRecord.open(folder);
-      try {
-        ContainerLayout layout =
-            ContainerLayout.of(system, count, folder, versions.present(), engine, images, run);
-        try {
-          return of(system, layout, run, versions, planned);
-        } catch (IOException e) {
-          layout.close(List.of());
-          throw e;
-        }
-      } catch (IOException e) {
-        run.close();
-        throw e;
-      }
+      undo.push(run::close);
+      ContainerLayout layout =
+          ContainerLayout.of(system, count, folder, versions.present(), engine, images, run);
+      undo.push(() -> layout.close(List.of()));
+      NodeClocks clocks = NodeClocks.open(planned, layout.plans());
+      NodeDisks disks = NodeDisks.open(planned, layout.plans(), run.mark(), true);
+      undo.push(disks::close);
+      return new DockerCluster(system, layout, disks, clocks, versions, planned);
     } catch (IOException e) {
-      engine.close();
+      undo.forEach(Runnable::run);
       throw e;
     }
   }
@@ -282,15 +261,9 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
    * The engine keeps a container's limits, and puts them on again when it is started again. It
    * knows no word for memory without a limit.
    */
-  static final class ContainerLimiter implements ResourceLimiter {
+  private record ContainerLimiter(ContainerEngine engine, Map<String, ContainerNode> nodes)
+      implements ResourceLimiter {
     private static final long PERIOD_MICROS = 100_000;
-    private final ContainerEngine engine;
-    private final Map<String, ContainerNode> nodes;
-
-    ContainerLimiter(ContainerEngine engine, Map<String, ContainerNode> nodes) {
-      this.engine = engine;
-      this.nodes = new LinkedHashMap<>(nodes);
-    }
 
     @Override
     public void cpu(String node, long percent) throws IOException {
@@ -310,7 +283,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       if (id.isEmpty()) {
         throw new IOException(node + " has no container");
       }
-      var _ = engine.ask(client -> limits.apply(client.updateContainerCmd(id)).exec());
+      engine.run(client -> limits.apply(client.updateContainerCmd(id)));
     }
   }
 
@@ -318,21 +291,14 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
    * SIGKILL, SIGTERM, and the engine's pause, which freezes a container's processes by their
    * cgroup.
    */
-  static final class ContainerControl implements ProcessControl {
-    private final ContainerEngine engine;
-
-    ContainerControl(ContainerEngine engine) {
-      this.engine = engine;
-    }
+  private record ContainerControl(ContainerEngine engine) implements ProcessControl {
 
     private static String container(Life life) {
       return ((ContainerNode.Life) life).container();
     }
 
     private boolean paused(Life life) throws IOException {
-      ContainerState state =
-          engine.ask(client -> client.inspectContainerCmd(container(life)).exec().getState());
-      return Boolean.TRUE.equals(state.getPaused());
+      return Boolean.TRUE.equals(engine.inspect(container(life)).getState().getPaused());
     }
 
     @Override
@@ -346,11 +312,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
               end(life, "SIG" + signal);
             } else if (paused(life) != stop) {
               String id = container(life);
-              var _ =
-                  engine.ask(client ->
-                      stop
-                          ? client.pauseContainerCmd(id).exec()
-                          : client.unpauseContainerCmd(id).exec());
+              engine.run(
+                  client -> stop ? client.pauseContainerCmd(id) : client.unpauseContainerCmd(id));
             }
           });
     }
@@ -361,13 +324,9 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
      */
     private void end(Life life, String signal) throws IOException {
       try {
-        var _ =
-            engine.ask(
-                client -> client.killContainerCmd(container(life)).withSignal(signal).exec());
+        engine.run(client -> client.killContainerCmd(container(life)).withSignal(signal));
       } catch (IOException refused) {
-        ContainerState state =
-            engine.ask(client -> client.inspectContainerCmd(container(life)).exec().getState());
-        if (Boolean.TRUE.equals(state.getRunning())) {
+        if (engine.runs(container(life))) {
           throw refused;
         }
       }

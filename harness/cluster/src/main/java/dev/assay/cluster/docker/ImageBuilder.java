@@ -23,9 +23,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,45 +97,31 @@ public final class ImageBuilder {
                   .exec(output)
                   .awaitImageId());
     } catch (IOException e) {
-      throw new IOException(e.getMessage() + "; it said: " + output.end(), e);
+      throw new IOException(
+          e.getMessage() + "; it said: " + output.end.strip().replaceAll("\\s+", " "), e);
     }
   }
 
   /** Hears what the commands of a build print. */
   private static final class Output extends BuildImageResultCallback {
     private static final int MOST = 600;
-    private final StringBuilder end = new StringBuilder();
+    private volatile String end = "";
 
     @Override
     public void onNext(BuildResponseItem item) {
-      String text = item.getStream();
-      if (text != null) {
-        synchronized (end) {
-          end.append(text);
-          end.delete(0, Math.max(0, end.length() - MOST));
-        }
-      }
+      String text = end + Objects.requireNonNullElse(item.getStream(), "");
+      end = text.substring(Math.max(0, text.length() - MOST));
       super.onNext(item);
-    }
-
-    String end() {
-      synchronized (end) {
-        return end.toString().strip().replaceAll("\\s+", " ");
-      }
     }
   }
 
   /** Each build of the server makes an image; the newest stay, and those that are in use. */
   private static void removeOld(ContainerEngine engine, String name) throws IOException {
-    List<com.github.dockerjava.api.model.Image> old =
-        engine.ask(client -> client.listImagesCmd().withReferenceFilter(name).exec()).stream()
-            .sorted(
-                Comparator.comparing(com.github.dockerjava.api.model.Image::getCreated).reversed())
-            .skip(KEPT)
-            .toList();
-    for (com.github.dockerjava.api.model.Image each : old) {
+    var all = engine.ask(client -> client.listImagesCmd().withReferenceFilter(name).exec());
+    for (var each :
+        all.stream().sorted(Comparator.comparing(one -> -one.getCreated())).skip(KEPT).toList()) {
       try {
-        var _ = engine.ask(client -> client.removeImageCmd(each.getId()).exec());
+        engine.run(client -> client.removeImageCmd(each.getId()));
       } catch (IOException inUse) {
         LOG.debug("the image {} stays: {}", each.getId(), inUse.toString());
       }
@@ -185,7 +171,7 @@ public final class ImageBuilder {
    * library with its loader. They are written as the engine's builder wants them. (The import of a
    * bare tar file over its API ends in "unexpected EOF".)
    */
-  static final class RootFileSystem {
+  record RootFileSystem(Image image, Path runtime) {
     /** A library that the loader has found: {@code => /lib/libc.so.6 (0x...)}, or alone. */
     private static final Pattern FOUND = Pattern.compile("(/\\S+) \\(0x[0-9a-f]+\\)");
 
@@ -197,13 +183,6 @@ public final class ImageBuilder {
 
     private static final int EXECUTABLE = 0755;
     private static final int STICKY = 01777;
-    private final Image image;
-    private final Path runtime;
-
-    private RootFileSystem(Image image, Path runtime) {
-      this.image = image;
-      this.runtime = runtime;
-    }
 
     /**
      * Writes it as a tar file, with the recipe beside it.
@@ -284,7 +263,7 @@ public final class ImageBuilder {
     static List<Path> files(Path folder) throws IOException {
       try (Stream<Path> tree = Files.walk(folder)) {
         return tree.filter(file -> Files.isRegularFile(file) && !file.endsWith(NOT_NEEDED))
-            .sorted(Comparator.naturalOrder())
+            .sorted()
             .toList();
       } catch (UncheckedIOException e) {
         throw e.getCause();
@@ -311,14 +290,12 @@ public final class ImageBuilder {
 
     /** The libraries that {@code ldd} says were found, but for those below a folder. */
     static Set<String> found(String said, String except) {
-      Set<String> libraries = new TreeSet<>();
-      Matcher matcher = FOUND.matcher(said);
-      while (matcher.find()) {
-        if (!matcher.group(1).startsWith(except)) {
-          libraries.add(matcher.group(1));
-        }
-      }
-      return libraries;
+      return FOUND
+          .matcher(said)
+          .results()
+          .map(library -> library.group(1))
+          .filter(library -> !library.startsWith(except))
+          .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static void put(TarArchiveOutputStream archive, Path file, String name)

@@ -38,57 +38,41 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
 
   /** The group that a process is in; empty when it has ended, or there are no such groups here. */
   public static Optional<Cgroup> of(long pid) {
-    Path cpu = null;
-    Path memory = null;
-    Path unified = null;
-    try {
-      for (String line : KernelText.lines(Path.of("/proc", Long.toString(pid), "cgroup"))) {
-        List<String> fields = List.of(line.split(":", 3));
-        List<String> controllers = List.of(fields.get(1).split(",", -1));
-        String path = fields.get(2).substring(1);
-        if (controllers.contains(CPU)) {
-          cpu = hierarchy(CPU).map(root -> root.resolve(path)).orElse(null);
-        }
-        if (controllers.contains(MEMORY)) {
-          memory = hierarchy(MEMORY).map(root -> root.resolve(path)).orElse(null);
-        }
-        if (fields.get(0).equals("0")) {
-          unified = ROOT.resolve(path);
-        }
-      }
-    } catch (IOException _) {
-      return Optional.empty();
-    }
-    if (cpu != null && memory != null) {
-      return Optional.of(new Cgroup(cpu, memory, false));
-    }
-    return Optional.ofNullable(unified)
-        .filter(_ -> isUnified())
-        .map(at -> new Cgroup(at, at, true));
+    Optional<Path> cpu = folder(pid, CPU);
+    Optional<Path> memory = folder(pid, MEMORY);
+    return cpu.isPresent() && memory.isPresent()
+        ? Optional.of(new Cgroup(cpu.get(), memory.get(), false))
+        : folder(pid, "").map(at -> new Cgroup(at, at, true));
   }
 
   /** Whether the kernel has frozen the group of a process; false as well when it has ended. */
   public static boolean frozen(long pid) {
+    Optional<Path> state =
+        folder(pid, FREEZER)
+            .map(at -> at.resolve("freezer.state"))
+            .or(() -> folder(pid, "").map(at -> at.resolve("cgroup.events")));
     try {
-      for (String line : KernelText.lines(Path.of("/proc", Long.toString(pid), "cgroup"))) {
-        List<String> fields = List.of(line.split(":", 3));
-        String path = fields.get(2).substring(1);
-        if (List.of(fields.get(1).split(",", -1)).contains(FREEZER)) {
-          Optional<Path> freezer = hierarchy(FREEZER);
-          if (freezer.isPresent()) {
-            return Files.readString(freezer.get().resolve(path).resolve("freezer.state"))
-                .startsWith("FROZEN");
-          }
-        }
-        if (fields.get(0).equals("0") && isUnified()) {
-          return Files.readAllLines(ROOT.resolve(path).resolve("cgroup.events"))
-              .contains("frozen 1");
-        }
-      }
+      return state.isPresent()
+          && Files.readAllLines(state.get()).stream()
+              .anyMatch(line -> line.matches("FROZEN|frozen 1"));
     } catch (IOException _) {
-      // It has ended meanwhile.
+      return false;
     }
-    return false;
+  }
+
+  /** A process's folder for a controller of version 1; for the empty name, that of version 2. */
+  private static Optional<Path> folder(long pid, String controller) {
+    Optional<Path> root =
+        controller.isEmpty() ? Optional.of(ROOT).filter(_ -> isUnified()) : hierarchy(controller);
+    try {
+      return KernelText.lines(Path.of("/proc", Long.toString(pid), "cgroup")).stream()
+          .map(line -> line.split(":", 3))
+          .filter(fields -> List.of(fields[1].split(",", -1)).contains(controller))
+          .findFirst()
+          .flatMap(fields -> root.map(at -> at.resolve(fields[2].substring(1))));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -106,7 +90,6 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         .findFirst();
   }
 
-  /** The same on this machine. */
   static Optional<Path> hierarchy(String controller) {
     try {
       return hierarchy(controller, Mounts.table());
@@ -138,10 +121,8 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
       if (!handed.containsAll(List.of(CPU, MEMORY))) {
         return "it needs cpu and memory in " + ROOT.resolve("cgroup.subtree_control");
       }
-      return Files.isWritable(ROOT) ? "" : "it needs root, to make a control group in " + ROOT;
     }
-    return hierarchy(CPU).filter(Files::isWritable).isPresent()
-            && hierarchy(MEMORY).filter(Files::isWritable).isPresent()
+    return parents().stream().allMatch(Files::isWritable)
         ? ""
         : "it needs root, to make a control group in " + ROOT;
   }
@@ -171,14 +152,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
   public static Map<Path, Boolean> removeAll(String prefix)
       throws IOException, InterruptedException {
     Map<Path, Boolean> gone = new TreeMap<>();
-    List<Path> parents =
-        isUnified()
-            ? List.of(ROOT)
-            : Stream.of(CPU, MEMORY)
-                .flatMap(controller -> hierarchy(controller).stream())
-                .distinct()
-                .toList();
-    for (Path parent : parents) {
+    for (Path parent : parents()) {
       try (DirectoryStream<Path> groups = Files.newDirectoryStream(parent, prefix + "*")) {
         for (Path group : groups) {
           gone.put(group, Deadline.in(REMOVAL_LIMIT).poll(() -> removed(group)));
@@ -186,6 +160,13 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
       }
     }
     return gone;
+  }
+
+  /** The folders in which groups are made. */
+  private static List<Path> parents() {
+    return isUnified()
+        ? List.of(ROOT)
+        : Stream.of(CPU, MEMORY).flatMap(name -> hierarchy(name).stream()).distinct().toList();
   }
 
   private static boolean removed(Path group) {
@@ -219,7 +200,6 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
   }
 
-  /** Whether processor time is limited. */
   public boolean cpuLimited() throws IOException {
     return unified
         ? !Files.readString(cpu.resolve("cpu.max")).startsWith("max")
@@ -242,7 +222,6 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     Files.writeString(memory.resolve(unified ? "memory.max" : "memory.limit_in_bytes"), most);
   }
 
-  /** Whether memory is limited. */
   public boolean memoryLimited() throws IOException {
     String most =
         Files.readString(memory.resolve(unified ? "memory.max" : "memory.limit_in_bytes")).strip();

@@ -2,11 +2,6 @@ package dev.assay.cluster.linux;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -64,36 +59,17 @@ public final class NetworkNamespace {
     }
   }
 
-  private static void enter(long pid) throws Throwable {
+  private static void enter(long pid) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment path = arena.allocateFrom("/proc/" + pid + "/ns/net");
-      FunctionDescriptor opening =
-          FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
-      int file = (int) Libc.function("open", opening).invokeExact(path, READ_ONLY_CLOSED_ON_EXEC);
+      long path = arena.allocateFrom("/proc/" + pid + "/ns/net").address();
+      int file = Libc.call("open", path, READ_ONLY_CLOSED_ON_EXEC);
       if (file < 0) {
         throw new IOException("no process " + pid + ", or its network may not be entered");
       }
-      FunctionDescriptor two =
-          FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-      int entered = (int) Libc.function("setns", two).invokeExact(file, CLONE_NEWNET);
-      FunctionDescriptor one = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
-      int closed = (int) Libc.function("close", one).invokeExact(file);
-      if (entered != 0 || closed != 0) {
+      int entered = Libc.call("setns", file, CLONE_NEWNET);
+      if (Libc.call("close", file) != 0 || entered != 0) {
         throw new IOException("the network of process " + pid + " may not be entered");
       }
-    }
-  }
-
-  /** Functions of the C library. */
-  static final class Libc {
-    private Libc() {}
-
-    @SuppressWarnings("restricted")
-    static MethodHandle function(String name, FunctionDescriptor shape) {
-      Linker linker = Linker.nativeLinker();
-      return linker.downcallHandle(
-          linker.defaultLookup().find(name).orElseThrow(() -> new IllegalStateException(name)),
-          shape);
     }
   }
 }

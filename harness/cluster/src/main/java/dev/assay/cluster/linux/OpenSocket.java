@@ -1,15 +1,10 @@
 package dev.assay.cluster.linux;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import dev.assay.cluster.linux.NetworkNamespace.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -56,42 +51,30 @@ public record OpenSocket(long pid, int descriptor, long inode) {
    * last one, which a copy of the descriptor can read. True where no copy can be made.
    */
   public boolean mayHaveReceived() {
-    FunctionDescriptor four =
-        FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
-    MethodHandle syscall = Libc.function("syscall", four);
+    int process = Libc.call("syscall", PIDFD_OPEN, pid);
+    int copy = Libc.call("syscall", PIDFD_GETFD, process, descriptor);
     try {
-      long process = (long) syscall.invokeExact(PIDFD_OPEN, pid, 0L, 0L);
-      long copy = (long) syscall.invokeExact(PIDFD_GETFD, process, (long) descriptor, 0L);
-      try {
-        // A socket that was closed meanwhile, such as that of a name lookup, receives nothing.
-        return (copy < 0 || hasReceived((int) copy)) && of(pid).contains(this);
-      } finally {
-        int _ = (int) SocketDiag.CLOSE.invokeExact((int) copy);
-        int _ = (int) SocketDiag.CLOSE.invokeExact((int) process);
-      }
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
+      // A socket that was closed meanwhile, such as that of a name lookup, receives nothing.
+      return (copy < 0 || hasReceived(copy)) && of(pid).contains(this);
+    } finally {
+      Libc.call("close", copy);
+      Libc.call("close", process);
     }
   }
 
-  private static boolean hasReceived(int socket) throws Throwable {
-    MethodHandle ioctl =
-        Libc.function("ioctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS));
-    MethodHandle option =
-        Libc.function(
-            "getsockopt",
-            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS));
+  private static boolean hasReceived(int socket) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment value = arena.allocate(16, 8);
-      MemorySegment length = arena.allocateFrom(JAVA_INT, Integer.BYTES);
+      long length = arena.allocateFrom(JAVA_INT, Integer.BYTES).address();
       for (int name : OWN_TIMESTAMPS) {
-        if ((int) option.invokeExact(socket, SOL_SOCKET, name, value, length) == 0
+        if (Libc.call("getsockopt", socket, SOL_SOCKET, name, value.address(), length) == 0
             && value.get(JAVA_INT, 0) != 0) {
           return true;
         }
       }
-      return ((int) ioctl.invokeExact(socket, FIONREAD, value) == 0 && value.get(JAVA_INT, 0) > 0)
-          || (int) ioctl.invokeExact(socket, SIOCGSTAMP, value) == 0;
+      return (Libc.call("ioctl", socket, FIONREAD, value.address()) == 0
+              && value.get(JAVA_INT, 0) > 0)
+          || Libc.call("ioctl", socket, SIOCGSTAMP, value.address()) == 0;
     }
   }
 }

@@ -1,13 +1,7 @@
 package dev.assay.cluster.linux;
 
-import dev.assay.cluster.linux.NetworkNamespace.Libc;
 import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -19,42 +13,22 @@ import java.util.List;
  * what still waits when the queues are closed. For one thread at a time. Needs root.
  */
 public final class PacketQueue implements AutoCloseable {
-  /** So many packets wait in each queue at most. */
-  public static final int LENGTH = 1_024;
+  /** The most packets that wait in each queue. */
+  private static final int LENGTH = 1_024;
 
-  private static final int NETLINK = 16;
-  private static final int RAW_AND_CLOSED_ON_EXEC = 3 | 0x80000;
   private static final int NETFILTER = 12;
-  private static final int SOCKET_LEVEL = 1;
-  private static final int FORCE_RECEIVE_BUFFER = 33;
   private static final int RECEIVE_BUFFER_BYTES = 4 << 20;
-  private static final int WITHOUT_WAITING = 0x40;
-  private static final short READABLE = 1;
   private static final int ANSWER_MILLIS = 2_000;
-  private static final int READ_BYTES = 64 << 10;
   private static final int READS_AT_ONCE = 256;
 
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
-
-  private final Arena arena = Arena.ofShared();
-  private final MemorySegment readBuffer = arena.allocate(READ_BYTES, 8);
-  private final MemorySegment writeBuffer = arena.allocate(256, 8);
-  private final MemorySegment pollEntry = arena.allocate(8, 8);
-  private final MethodHandle send;
-  private final MethodHandle receive;
-  private final MethodHandle poll;
-  private final MethodHandle close;
-  private final int socket;
-  private boolean closed;
+  private final Netlink socket = new Netlink(NETFILTER);
 
   private PacketQueue() throws IOException {
-    FunctionDescriptor transfer = FunctionDescriptor.of(LONG, INT, ValueLayout.ADDRESS, LONG, INT);
-    send = Libc.function("send", transfer);
-    receive = Libc.function("recv", transfer);
-    poll = Libc.function("poll", FunctionDescriptor.of(INT, ValueLayout.ADDRESS, LONG, INT));
-    close = Libc.function("close", FunctionDescriptor.of(INT, INT));
-    socket = openSocket();
+    if (!socket.isOpen()) {
+      throw new IOException("the kernel has no netfilter socket");
+    }
+    // A smaller buffer works too: packets that do not fit pass.
+    socket.growReceiveBuffer(RECEIVE_BUFFER_BYTES);
   }
 
   /**
@@ -78,34 +52,6 @@ public final class PacketQueue implements AutoCloseable {
     }
   }
 
-  private static int openSocket() throws IOException {
-    try (Arena local = Arena.ofConfined()) {
-      FunctionDescriptor three = FunctionDescriptor.of(INT, INT, INT, INT);
-      int socket =
-          (int)
-              Libc.function("socket", three)
-                  .invokeExact(NETLINK, RAW_AND_CLOSED_ON_EXEC, NETFILTER);
-      if (socket < 0) {
-        throw new IOException("the kernel has no netfilter socket");
-      }
-      FunctionDescriptor option =
-          FunctionDescriptor.of(INT, INT, INT, INT, ValueLayout.ADDRESS, INT);
-      MemorySegment bytes = local.allocateFrom(INT, RECEIVE_BUFFER_BYTES);
-      // A smaller buffer does as well: what it has no room for passes.
-      int _ =
-          (int)
-              Libc.function("setsockopt", option)
-                  .invokeExact(socket, SOCKET_LEVEL, FORCE_RECEIVE_BUFFER, bytes, INT_BYTES);
-      return socket;
-    } catch (IOException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static final int INT_BYTES = Integer.BYTES;
-
   private void bind(int queue) throws IOException {
     write(QueueMessages.bind(queue, LENGTH));
     List<Integer> errors = await(ANSWER_MILLIS) ? read().errors() : List.of();
@@ -114,16 +60,9 @@ public final class PacketQueue implements AutoCloseable {
     }
   }
 
-  /** Waits for packets, no longer than so many milliseconds. */
+  /** Waits until packets have arrived. */
   public boolean await(int millis) {
-    pollEntry.set(INT, 0, socket);
-    pollEntry.set(ValueLayout.JAVA_SHORT, 4, READABLE);
-    pollEntry.set(ValueLayout.JAVA_SHORT, 6, (short) 0);
-    try {
-      return (int) poll.invokeExact(pollEntry, 1L, millis) > 0;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
+    return socket.await(millis);
   }
 
   /** The packets that have come; does not wait. */
@@ -140,51 +79,24 @@ public final class PacketQueue implements AutoCloseable {
   }
 
   private QueueMessages.Received read() {
-    try {
-      long count =
-          (long) receive.invokeExact(socket, readBuffer, (long) READ_BYTES, WITHOUT_WAITING);
-      return QueueMessages.parse(readBuffer.asSlice(0, Math.max(0, count)).asByteBuffer());
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
+    return QueueMessages.parse(socket.receive());
   }
 
-  /** Lets a packet pass. */
-  public void accept(QueuedPacket packet) throws IOException {
-    write(QueueMessages.verdict(packet.queue(), packet.id(), QueueMessages.ACCEPT));
-  }
-
-  /** Throws a packet away. */
-  public void drop(QueuedPacket packet) throws IOException {
-    write(QueueMessages.verdict(packet.queue(), packet.id(), QueueMessages.DROP));
+  /** Lets a packet pass, or drops it. */
+  public void decide(QueuedPacket packet, boolean passes) throws IOException {
+    int verdict = passes ? QueueMessages.ACCEPT : QueueMessages.DROP;
+    write(QueueMessages.verdict(packet.queue(), packet.id(), verdict));
   }
 
   private void write(byte[] message) throws IOException {
-    MemorySegment.copy(message, 0, writeBuffer, ValueLayout.JAVA_BYTE, 0, message.length);
-    long sent;
-    try {
-      sent = (long) send.invokeExact(socket, writeBuffer, (long) message.length, 0);
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
-    if (sent != message.length) {
+    if (!socket.send(message)) {
       throw new IOException("the kernel takes no word about its packet queues");
     }
   }
 
   @Override
   public void close() {
-    if (closed) {
-      return;
-    }
-    closed = true;
-    try {
-      int _ = (int) close.invokeExact(socket);
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    } finally {
-      arena.close();
-    }
+    socket.close();
   }
 
   /**
@@ -192,16 +104,10 @@ public final class PacketQueue implements AutoCloseable {
    *
    * @param queue the queue's number
    * @param id its number in the queue
+   * @param bytes its length
+   * @param flow the same for all packets of one connection in one direction
    */
-  public record QueuedPacket(int queue, int id, Content content) {
-    /**
-     * What it is.
-     *
-     * @param bytes its length
-     * @param flow the same for all packets of one connection in one direction
-     */
-    public record Content(int bytes, long flow) {}
-  }
+  public record QueuedPacket(int queue, int id, int bytes, long flow) {}
 
   /**
    * The messages of the kernel's packet queues, NFQUEUE ({@code
@@ -220,11 +126,10 @@ public final class PacketQueue implements AutoCloseable {
     private static final short PACKET = SUBSYSTEM;
     private static final short VERDICT = SUBSYSTEM | 1;
     private static final short CONFIG = SUBSYSTEM | 2;
-    private static final short ERROR = 2;
+
     private static final int REQUEST = 1;
     private static final int ACKNOWLEDGE = 4;
     private static final int HEADERS = 20;
-    private static final int NETLINK_HEADER = 16;
 
     private static final int BIND = 1;
     private static final int COPY_PACKET = 2;
@@ -251,7 +156,7 @@ public final class PacketQueue implements AutoCloseable {
       ByteBuffer attributes = ByteBuffer.allocate(64);
       begin(attributes, CONFIG_COMMAND, 4).put((byte) BIND).put((byte) 0).putShort((short) 0);
       begin(attributes, CONFIG_PARAMETERS, 5).putInt(SHOWN_BYTES).put((byte) COPY_PACKET);
-      pad(attributes);
+      attributes.position(Netlink.aligned(attributes.position()));
       begin(attributes, CONFIG_LENGTH, 4).putInt(length);
       begin(attributes, CONFIG_MASK, 4).putInt(FAIL_OPEN);
       begin(attributes, CONFIG_FLAGS, 4).putInt(FAIL_OPEN);
@@ -273,14 +178,6 @@ public final class PacketQueue implements AutoCloseable {
           .order(ByteOrder.BIG_ENDIAN);
     }
 
-    private static void pad(ByteBuffer buffer) {
-      buffer.position(aligned(buffer.position()));
-    }
-
-    private static int aligned(int length) {
-      return Math.ceilDiv(length, 4) * 4;
-    }
-
     private static byte[] message(short type, int flags, int queue, ByteBuffer attributes) {
       int length = HEADERS + attributes.position();
       ByteBuffer message = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
@@ -298,63 +195,43 @@ public final class PacketQueue implements AutoCloseable {
      */
     record Received(List<QueuedPacket> packets, List<Integer> errors) {}
 
-    /** Reads messages; what is neither a packet nor an answer is passed over. */
+    /** Ignores messages that are neither a packet nor an answer. */
     static Received parse(ByteBuffer from) {
-      ByteBuffer buffer = from.slice();
-      List<QueuedPacket> packets = new ArrayList<>();
-      List<Integer> errors = new ArrayList<>();
-      int at = 0;
-      while (buffer.limit() - at >= NETLINK_HEADER) {
-        buffer.order(ByteOrder.nativeOrder());
-        int length = buffer.getInt(at);
-        if (length < NETLINK_HEADER || length > buffer.limit() - at) {
-          break;
+      Received received = new Received(new ArrayList<>(), new ArrayList<>());
+      for (Netlink.Part message : Netlink.messages(from)) {
+        if (message.type() == Netlink.ERROR && message.body().limit() >= 4) {
+          received.errors().add(message.body().getInt(0));
+        } else if (message.type() == PACKET && message.body().limit() >= 4) {
+          received.packets().add(packet(message.body()));
         }
-        short type = buffer.getShort(at + 4);
-        if (type == ERROR && length >= HEADERS) {
-          errors.add(buffer.getInt(at + NETLINK_HEADER));
-        } else if (type == PACKET && length >= HEADERS) {
-          packet(buffer.slice(at + NETLINK_HEADER, length - NETLINK_HEADER), packets);
-        }
-        at += aligned(length);
       }
-      return new Received(packets, errors);
+      return received;
     }
 
-    private static void packet(ByteBuffer message, List<QueuedPacket> packets) {
+    private static QueuedPacket packet(ByteBuffer message) {
       int queue = Short.toUnsignedInt(message.order(ByteOrder.BIG_ENDIAN).getShort(2));
       int id = 0;
-      QueuedPacket.Content content = new QueuedPacket.Content(0, 0);
-      int at = 4;
-      while (message.limit() - at >= 4) {
-        message.order(ByteOrder.nativeOrder());
-        int length = Short.toUnsignedInt(message.getShort(at));
-        int attribute = message.getShort(at + 2) & 0x3fff;
-        if (length < 4 || length > message.limit() - at) {
-          break;
-        }
-        ByteBuffer value = message.slice(at + 4, length - 4).order(ByteOrder.BIG_ENDIAN);
-        if (attribute == PACKET_HEADER && value.limit() >= 4) {
+      int bytes = 0;
+      long flow = 0;
+      for (Netlink.Part attribute : Netlink.attributes(message, 4)) {
+        ByteBuffer value = attribute.body().order(ByteOrder.BIG_ENDIAN);
+        if (attribute.type() == PACKET_HEADER && value.limit() >= 4) {
           id = value.getInt(0);
-        } else if (attribute == PAYLOAD) {
-          content = content(value);
+        } else if (attribute.type() == PAYLOAD && value.limit() >= 20) {
+          bytes = Short.toUnsignedInt(value.getShort(2));
+          flow = flow(value);
         }
-        at += aligned(length);
       }
-      packets.add(new QueuedPacket(queue, id, content));
+      return new QueuedPacket(queue, id, bytes, flow);
     }
 
-    /** Of an IPv4 packet: how long it is, and between which ports. */
-    private static QueuedPacket.Content content(ByteBuffer packet) {
-      if (packet.limit() < 20) {
-        return new QueuedPacket.Content(0, 0);
-      }
+    /** The protocol and the ports of an IPv4 packet. */
+    private static long flow(ByteBuffer packet) {
       int header = (packet.get(0) & 0xf) * 4;
       int protocol = Byte.toUnsignedInt(packet.get(9));
       boolean hasPorts = (protocol == TCP || protocol == UDP) && packet.limit() >= header + 4;
       long ports = hasPorts ? Integer.toUnsignedLong(packet.getInt(header)) : 0;
-      return new QueuedPacket.Content(
-          Short.toUnsignedInt(packet.getShort(2)), ((long) protocol << 32) | ports);
+      return ((long) protocol << 32) | ports;
     }
   }
 }

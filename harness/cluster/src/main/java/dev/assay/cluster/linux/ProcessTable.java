@@ -26,7 +26,11 @@ public final class ProcessTable {
     return find(pid).filter(now -> now.startTicks() == startTicks && !now.dead()).isPresent();
   }
 
-  /** All processes. */
+  /** When this process started, in clock ticks since boot. */
+  public static long ownStartTicks() {
+    return find(ProcessHandle.current().pid()).map(ProcessState::startTicks).orElse(0L);
+  }
+
   public static List<ProcessState> all() {
     return numbered(PROC);
   }
@@ -44,7 +48,6 @@ public final class ProcessTable {
         .toList();
   }
 
-  /** The threads of a process. */
   public static List<ProcessState> threads(long pid) {
     return numbered(PROC.resolve(Long.toString(pid)).resolve("task"));
   }

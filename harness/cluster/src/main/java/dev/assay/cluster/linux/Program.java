@@ -6,10 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs programs of this machine that end by themselves. */
@@ -46,7 +44,12 @@ public final class Program {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
-    if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+    return succeeded(process, words, limit);
+  }
+
+  private static boolean succeeded(Process process, List<String> words, Duration limit)
+      throws IOException, InterruptedException {
+    if (!process.waitFor(limit)) {
       process.destroyForcibly();
       throw new IOException(String.join(" ", words) + " did not end");
     }
@@ -71,7 +74,7 @@ public final class Program {
    */
   public static String run(String input, List<String> words, Map<String, String> environment)
       throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(words)).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
     builder.environment().putAll(environment);
     Process process;
     try {
@@ -82,11 +85,7 @@ public final class Program {
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-      process.destroyForcibly();
-      throw new IOException(String.join(" ", words) + " did not end");
-    }
-    if (process.exitValue() != 0) {
+    if (!succeeded(process, words, LIMIT)) {
       throw new IOException(String.join(" ", words) + " failed: " + said.strip());
     }
     return said;

@@ -1,16 +1,9 @@
 package dev.assay.cluster.linux;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static dev.assay.cluster.linux.Netlink.HEADER;
 
 import dev.assay.cluster.linux.KernelSocket.State;
-import dev.assay.cluster.linux.NetworkNamespace.Libc;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -32,29 +25,15 @@ public final class SocketDiag {
   private static final int INET6 = 10;
   private static final int TCP = 6;
   private static final int UDP = 17;
-  private static final int NETLINK = 16;
-  private static final int RAW_CLOSE_ON_EXEC = 3 | 0x80000;
   private static final int SOCK_DIAG = 4;
-  private static final int DONT_WAIT = 0x40;
   private static final short BY_FAMILY = 20;
   private static final short DUMP_REQUEST = 0x301;
-  private static final short ERROR = 2;
   private static final short DONE = 3;
-  private static final int HEADER = 16;
   private static final int SHOW_NAME_AND_PEERS = 1 | 4 | 8;
   private static final short NAME = 0;
   private static final short PEER = 2;
   private static final short WAITING_PEERS = 3;
   private static final int TIME_WAIT = 1 << State.TIME_WAIT_NUMBER;
-
-  private static final FunctionDescriptor TRANSFER =
-      FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
-  private static final MethodHandle SEND = Libc.function("send", TRANSFER);
-  private static final MethodHandle RECEIVE = Libc.function("recv", TRANSFER);
-  private static final MethodHandle SOCKET =
-      Libc.function("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-  static final MethodHandle CLOSE =
-      Libc.function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
   private SocketDiag() {}
 
@@ -86,7 +65,7 @@ public final class SocketDiag {
       ByteBuffer request = request(56).put(HEADER, (byte) family);
       request.put(HEADER + 1, (byte) (tcp ? TCP : UDP)).putInt(HEADER + 4, states);
       if (!dump(request, message -> sockets.add(parseInet(tcp, message)))) {
-        return SocketTable.sockets(tcp, states);
+        return SocketTable.sockets("self", tcp, states);
       }
     }
     return sockets;
@@ -119,15 +98,18 @@ public final class SocketDiag {
   private static KernelSocket.Unix parseUnix(ByteBuffer message) {
     String name = "";
     List<Long> peers = new ArrayList<>();
-    for (int at = 16; at + 4 <= message.limit(); at += aligned(Math.max(4, message.getShort(at)))) {
-      short type = message.getShort(at + 2);
-      if (type == NAME) {
-        byte[] bytes = new byte[message.getShort(at) - 4];
-        message.get(at + 4, bytes);
-        name = new String(bytes, StandardCharsets.UTF_8).replaceAll("\0+$", "").replace('\0', '@');
-      } else if (type == PEER || type == WAITING_PEERS) {
-        for (int next = 4; next < message.getShort(at); next += 4) {
-          peers.add(Integer.toUnsignedLong(message.getInt(at + next)));
+    for (Netlink.Part attribute : Netlink.attributes(message, 16)) {
+      ByteBuffer value = attribute.body();
+      if (attribute.type() == NAME) {
+        name =
+            StandardCharsets.UTF_8
+                .decode(value)
+                .toString()
+                .replaceAll("\0+$", "")
+                .replace('\0', '@');
+      } else if (attribute.type() == PEER || attribute.type() == WAITING_PEERS) {
+        while (value.remaining() >= Integer.BYTES) {
+          peers.add(Integer.toUnsignedLong(value.getInt()));
         }
       }
     }
@@ -136,53 +118,28 @@ public final class SocketDiag {
     return new KernelSocket.Unix(message.get(1) == 2, State.of(message.get(2)), name, inode, peers);
   }
 
-  private static int aligned(int length) {
-    return Math.ceilDiv(length, 4) * 4;
-  }
-
-  private interface Reader {
-    void read(ByteBuffer message) throws IOException;
-  }
-
   /**
    * Returns false if the kernel refuses the request. It never blocks: the kernel queues the next
    * part of a dump within the call that takes the previous one.
    */
   private static boolean dump(ByteBuffer request, Reader reader) throws IOException {
-    try (Arena arena = Arena.ofConfined()) {
-      int socket = (int) SOCKET.invokeExact(NETLINK, RAW_CLOSE_ON_EXEC, SOCK_DIAG);
-      if (socket < 0) {
-        return false;
+    try (Netlink socket = new Netlink(SOCK_DIAG)) {
+      boolean more = socket.send(request.array());
+      while (more) {
+        List<Netlink.Part> messages = Netlink.messages(socket.receive());
+        for (Netlink.Part message : messages) {
+          if (message.type() == DONE || message.type() == Netlink.ERROR) {
+            return message.type() == DONE && message.body().getInt(0) == 0;
+          }
+          reader.read(message.body());
+        }
+        more = !messages.isEmpty();
       }
-      try {
-        MemorySegment buffer = arena.allocate(32 << 10, 8);
-        buffer.asByteBuffer().put(request.duplicate());
-        return (long) SEND.invokeExact(socket, buffer, (long) request.limit(), 0) > 0
-            && read(socket, buffer, reader);
-      } finally {
-        int _ = (int) CLOSE.invokeExact(socket);
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
+      return false;
     }
   }
 
-  private static boolean read(int socket, MemorySegment buffer, Reader reader) throws Throwable {
-    ByteBuffer bytes = buffer.asByteBuffer().order(ByteOrder.nativeOrder());
-    while (true) {
-      long count = (long) RECEIVE.invokeExact(socket, buffer, buffer.byteSize(), DONT_WAIT);
-      if (count < HEADER) {
-        return false;
-      }
-      for (int at = 0; at + HEADER <= count; at += aligned(bytes.getInt(at))) {
-        short type = bytes.getShort(at + 4);
-        if (type == DONE || type == ERROR) {
-          return type == DONE && bytes.getInt(at + HEADER) == 0;
-        }
-        reader.read(bytes.slice(at + HEADER, bytes.getInt(at) - HEADER).order(bytes.order()));
-      }
-    }
+  private interface Reader {
+    void read(ByteBuffer message) throws IOException;
   }
 }

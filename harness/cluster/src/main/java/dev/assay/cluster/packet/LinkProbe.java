@@ -28,11 +28,7 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
   private static final long TOKEN = 0x61737361795f3031L;
 
   /** One end of a link: a process in the node's network namespace, and the node's address. */
-  record End(long pid, String address) {
-    private InetAddress host() {
-      return InetAddress.ofLiteral(address);
-    }
-  }
+  record End(long pid, InetAddress host) {}
 
   /**
    * Sends a token from one end to the other over a new connection.
@@ -110,15 +106,14 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
       return arrived == SENT;
     }
 
-    static DatagramLossProbe of(Link link, LinkProbe.End from, LinkProbe.End to)
+    static DatagramLossProbe of(Link link, End from, End to)
         throws IOException, InterruptedException {
-      InetAddress host = InetAddress.ofLiteral(to.address());
+
       try (DatagramSocket receiver = open(to);
           DatagramSocket sender = open(from)) {
         receiver.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
         DatagramPacket packet =
-            new DatagramPacket(
-                new byte[8], 8, new InetSocketAddress(host, receiver.getLocalPort()));
+            new DatagramPacket(new byte[8], 8, receiver.getLocalSocketAddress());
         int arrived = 0;
         for (int i = 0; i < SENT; i++) {
           sender.send(packet);
@@ -130,9 +125,9 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
       }
     }
 
-    private static DatagramSocket open(LinkProbe.End end) throws IOException, InterruptedException {
-      InetSocketAddress address = new InetSocketAddress(InetAddress.ofLiteral(end.address()), 0);
-      return NetworkNamespace.call(end.pid(), () -> new DatagramSocket(address));
+    private static DatagramSocket open(End end) throws IOException, InterruptedException {
+
+      return NetworkNamespace.call(end.pid(), () -> new DatagramSocket(0, end.host()));
     }
 
     /** Takes no more than so many, and waits no longer. */

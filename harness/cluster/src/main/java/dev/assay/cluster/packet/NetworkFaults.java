@@ -7,7 +7,6 @@ import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
 import dev.assay.cluster.packet.LinkRules.Effect;
-import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.cluster.proxy.TokenBucket;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -16,8 +15,6 @@ import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +45,7 @@ public final class NetworkFaults implements FaultFamily {
   private final NodeTraffic traffic;
   private final Set<ActionKind> kinds;
 
-  /**
-   * The family.
-   *
-   * @param kinds those that this machine allows
-   */
+  /** {@code kinds} are those that this machine allows. */
   public NetworkFaults(NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds) {
     this.network = network;
     this.clients = clients;
@@ -210,18 +203,18 @@ public final class NetworkFaults implements FaultFamily {
    */
   private Evidence reset(FaultAction action) throws IOException, InterruptedException {
     List<Link> links = action.links();
-    EstablishedConnections before = EstablishedConnections.of(network, links);
+    Set<ConnectionEnd> before = established(links);
     long refused;
     network.begin(action.id(), new LinkRules.Effect.Resetting(links));
     try {
       network.destroySockets(links);
-      var _ = Deadline.in(RESET_LIMIT).poll(() -> before.left(network) == 0);
+      var _ = Deadline.in(RESET_LIMIT).poll(() -> left(before, links) == 0);
       refused = network.stopped(links).all();
     } finally {
       network.heal(action.id());
     }
-    int count = before.count();
-    int gone = count - before.left(network);
+    int count = before.size();
+    int gone = count - left(before, links);
     return new Evidence(
         gone > 0 && (gone == count || refused > 0),
         "%d of %d ends of connections of %s are gone; %d packets refused"
@@ -238,7 +231,11 @@ public final class NetworkFaults implements FaultFamily {
     while (true) {
       var _ = deadline.poll(() -> network.someRuns(links));
       Map<String, Long> before = network.lives();
-      Evidence evidence = alone(proof);
+      Evidence evidence;
+      // One proof at a time.
+      synchronized (this) {
+        evidence = proof.run();
+      }
       boolean undisturbed = before.equals(network.lives()) && network.someRuns(links);
       if (evidence.proven() || undisturbed || deadline.passed()) {
         return evidence;
@@ -246,52 +243,27 @@ public final class NetworkFaults implements FaultFamily {
     }
   }
 
-  /** Only one proof at a time. */
-  private synchronized Evidence alone(Proof proof) throws IOException, InterruptedException {
-    return proof.run();
-  }
-
   private interface Proof {
     Evidence run() throws IOException, InterruptedException;
   }
 
-  /** The established connections over some links, as the kernels of both ends held them once. */
-  record EstablishedConnections(Map<Link, Set<SocketTable.Pair>> ends) {
-    EstablishedConnections {
-      ends = Map.copyOf(ends);
-    }
+  /** An established connection in the namespace of a link's receiver. */
+  private record ConnectionEnd(Link link, SocketTable.Pair ports) {}
 
-    /** The ends in the namespace of each link's receiver. */
-    static EstablishedConnections of(NodeNetworks network, Collection<Link> links)
-        throws IOException {
-      Map<Link, Set<SocketTable.Pair>> ends = new HashMap<>();
-      for (Link link : links) {
-        ends.put(link, now(network, link));
-      }
-      return new EstablishedConnections(ends);
-    }
-
-    private static Set<SocketTable.Pair> now(NodeNetworks network, Link link) throws IOException {
+  private Set<ConnectionEnd> established(List<Link> links) throws IOException {
+    Set<ConnectionEnd> ends = new HashSet<>();
+    for (Link link : links) {
       OptionalLong pid = network.node(link.to()).namespace();
-      return pid.isEmpty()
-          ? Set.of()
-          : SocketTable.established(pid.getAsLong(), network.node(link.from()).address());
-    }
-
-    int count() {
-      return ends.values().stream().mapToInt(Set::size).sum();
-    }
-
-    /** How many of them are there still. */
-    int left(NodeNetworks network) throws IOException {
-      int left = 0;
-      for (Map.Entry<Link, Set<SocketTable.Pair>> entry : ends.entrySet()) {
-        Set<SocketTable.Pair> still = new HashSet<>(entry.getValue());
-        still.retainAll(now(network, entry.getKey()));
-        left += still.size();
+      if (pid.isPresent()) {
+        SocketTable.established(pid.getAsLong(), network.node(link.from()).address())
+            .forEach(ports -> ends.add(new ConnectionEnd(link, ports)));
       }
-      return left;
     }
+    return ends;
+  }
+
+  private int left(Set<ConnectionEnd> before, List<Link> links) throws IOException {
+    return (int) established(links).stream().filter(before::contains).count();
   }
 
   /**
@@ -299,19 +271,13 @@ public final class NetworkFaults implements FaultFamily {
    * bandwidth} of links between nodes, and their proofs: what was measured before and in effect,
    * and what the kernel counted. A link with an end that is down cannot be measured.
    */
-  static final class LinkQuality {
+  record LinkQuality(NodeNetworks network) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     /** A node may be killed meanwhile, and a machine that has too much to do may take its time. */
     private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
 
     private static final int SIZES_PER_SECOND = 10;
-
-    private final NodeNetworks network;
-
-    LinkQuality(NodeNetworks network) {
-      this.network = network;
-    }
 
     /** What was measured before. */
     record Before(List<LinkProbe> probes, List<DatagramLossProbe> volleys) {
@@ -352,8 +318,7 @@ public final class NetworkFaults implements FaultFamily {
     /** What a link takes at the least. */
     private static long leastNanos(FaultAction action) {
       if (action.kind() == ActionKind.DELAY) {
-        LinkDelay delay = LinkFaults.delayOf(action);
-        return delay.leastNanos();
+        return LinkFaults.delayOf(action).leastNanos();
       }
       return TokenBucket.nanos(size(action) - PacketLine.burst(rate(action)), rate(action));
     }

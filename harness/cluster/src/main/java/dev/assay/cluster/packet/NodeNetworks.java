@@ -6,6 +6,7 @@ import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,7 +41,6 @@ public final class NodeNetworks implements AutoCloseable {
     this.rules = new LinkRules(addresses());
   }
 
-  /** The address of each node. */
   Map<String, String> addresses() {
     Map<String, String> addresses = new TreeMap<>();
     nodes.forEach((name, node) -> addresses.put(name, node.address()));
@@ -252,7 +252,8 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   private LinkProbe.End end(String name, Map<String, Long> lives) {
-    return new LinkProbe.End(lives.getOrDefault(name, 0L), node(name).address());
+    return new LinkProbe.End(
+        lives.getOrDefault(name, 0L), InetAddress.ofLiteral(node(name).address()));
   }
 
   NetworkedNode node(String name) {

@@ -50,11 +50,9 @@ final class PacketLine {
     private int packets;
   }
 
-  /** What becomes of packets. */
+  /** Receives the decision to let a packet pass or to drop it. */
   interface Fate {
-    void pass(QueuedPacket packet);
-
-    void drop(QueuedPacket packet);
+    void decide(QueuedPacket packet, boolean passes);
   }
 
   PacketLine(long nowNanos) {
@@ -104,18 +102,18 @@ final class PacketLine {
       if (leaving == null || (!buckets.isEmpty() && leaving.dueNanos() - nowNanos > 0)) {
         return;
       }
-      fate.pass(leaving.packet());
+      fate.decide(leaving.packet(), true);
       leaving = null;
     }
   }
 
   private void queue(QueuedPacket packet, Fate fate) {
-    Flow flow = flows.computeIfAbsent(packet.content().flow(), _ -> new Flow());
+    Flow flow = flows.computeIfAbsent(packet.flow(), _ -> new Flow());
     if (!buckets.isEmpty() && flow.packets >= MOST_OF_A_FLOW) {
-      fate.drop(packet);
+      fate.decide(packet, false);
       return;
     }
-    flow.tag = Math.max(virtual, flow.tag) + packet.content().bytes();
+    flow.tag = Math.max(virtual, flow.tag) + packet.bytes();
     flow.packets++;
     waiting.add(new Tagged(packet, flow.tag, number++));
   }
@@ -126,11 +124,10 @@ final class PacketLine {
       return null;
     }
     virtual = first.tag();
-    flows.computeIfPresent(
-        first.packet().content().flow(), (_, flow) -> --flow.packets == 0 ? null : flow);
+    flows.computeIfPresent(first.packet().flow(), (_, flow) -> --flow.packets == 0 ? null : flow);
     long due = nowNanos;
     for (TokenBucket bucket : buckets.values()) {
-      due = Math.max(due, bucket.take(first.packet().content().bytes(), nowNanos));
+      due = Math.max(due, bucket.take(first.packet().bytes(), nowNanos));
     }
     return new Held(first.packet(), due);
   }

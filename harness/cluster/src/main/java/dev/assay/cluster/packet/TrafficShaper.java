@@ -6,7 +6,9 @@ import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import dev.assay.cluster.proxy.LinkDelay;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -40,13 +42,10 @@ final class TrafficShaper implements AutoCloseable {
   record Shape(Map<Integer, LinkDelay> delays, Map<Integer, Long> rates) {}
 
   /** Takes the queues of a node's process; nothing is held yet. */
-  static TrafficShaper open(long pid, Iterable<Integer> queues)
+  static TrafficShaper open(long pid, List<Integer> queues)
       throws IOException, InterruptedException {
-    Map<Integer, PacketLine> lines = new TreeMap<>();
-    queues.forEach(number -> lines.put(number, new PacketLine(MonotonicClock.nanos())));
-    TrafficShaper shaper =
-        new TrafficShaper(pid, PacketQueue.open(pid, lines.keySet().stream().toList()));
-    shaper.lines.putAll(lines);
+    TrafficShaper shaper = new TrafficShaper(pid, PacketQueue.open(pid, queues));
+    queues.forEach(number -> shaper.lines.put(number, new PacketLine(MonotonicClock.nanos())));
     shaper.thread.start();
     return shaper;
   }
@@ -68,11 +67,7 @@ final class TrafficShaper implements AutoCloseable {
   }
 
   private PacketLine line(int number) {
-    PacketLine line = lines.get(number);
-    if (line == null) {
-      throw new IllegalArgumentException("no such queue: " + number);
-    }
-    return line;
+    return Objects.requireNonNull(lines.get(number), () -> "no such queue: " + number);
   }
 
   private void run() {
@@ -85,7 +80,7 @@ final class TrafficShaper implements AutoCloseable {
     } catch (RuntimeException e) {
       LOG.error("packets to process {} are not held any more", pid, e);
     } finally {
-      close(queue);
+      release();
     }
   }
 
@@ -102,39 +97,26 @@ final class TrafficShaper implements AutoCloseable {
       held.merge(packet.queue(), 1L, Long::sum);
       line(packet.queue()).arrive(packet, MonotonicClock.nanos());
     }
-    Verdicts verdicts = new Verdicts();
+
     long now = MonotonicClock.nanos();
-    lines.values().forEach(line -> line.advance(now, verdicts));
+    lines.values().forEach(line -> line.advance(now, this::decide));
   }
 
-  private synchronized void close(PacketQueue open) {
-    Verdicts verdicts = new Verdicts();
-    lines.values().forEach(line -> line.release(verdicts::pass));
-    open.close();
+  private synchronized void release() {
+    lines.values().forEach(line -> line.release(packet -> decide(packet, true)));
+    queue.close();
     if (dropped > 0) {
       LOG.debug("{} packets to process {} found no room", dropped, pid);
     }
   }
 
-  /** Tells the kernel; of a packet that it knows no more it needs no word. */
-  private final class Verdicts implements PacketLine.Fate {
-    @Override
-    public void pass(QueuedPacket packet) {
-      try {
-        queue.accept(packet);
-      } catch (IOException e) {
-        LOG.debug("no word about {}: {}", packet, e.toString());
-      }
-    }
-
-    @Override
-    public void drop(QueuedPacket packet) {
-      dropped++;
-      try {
-        queue.drop(packet);
-      } catch (IOException e) {
-        LOG.debug("no word about {}: {}", packet, e.toString());
-      }
+  /** The kernel needs no verdict for a packet that it has forgotten. */
+  private void decide(QueuedPacket packet, boolean passes) {
+    dropped += passes ? 0 : 1;
+    try {
+      queue.decide(packet, passes);
+    } catch (IOException e) {
+      LOG.debug("no word about {}: {}", packet, e.toString());
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** One connection through a route: two sockets, two pumps, two threads. */
@@ -21,8 +20,7 @@ final class Connection {
   private final Route target;
   private final boolean probe;
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final AtomicReference<@Nullable Thread> first = new AtomicReference<>();
-  private final AtomicReference<@Nullable Thread> second = new AtomicReference<>();
+  private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
   /** The socket between the proxy and the target, once there is one. */
   private volatile LinkProxy.@Nullable Ends ends;
@@ -47,7 +45,7 @@ final class Connection {
 
   /** Serves the connection until it has ended. */
   void run() {
-    first.set(Thread.currentThread());
+    threads.add(Thread.currentThread());
     try {
       if (connect()) {
         converse();
@@ -81,7 +79,7 @@ final class Connection {
 
   private void converse() throws InterruptedException {
     Thread other = Thread.ofVirtual().name("link-back").start(this::answer);
-    second.set(other);
+    threads.add(other);
     if (closed.get()) {
       other.interrupt();
     }
@@ -118,8 +116,9 @@ final class Connection {
     dooms.forEach(doom -> doom.cancel(false));
     close(near, abort);
     close(far, abort);
-    interrupt(first.get());
-    interrupt(second.get());
+    threads.stream()
+        .filter(other -> !other.equals(Thread.currentThread()))
+        .forEach(Thread::interrupt);
   }
 
   /** What will end it, and need not any more once it has ended. */
@@ -146,13 +145,8 @@ final class Connection {
     return closed.get() ? null : ends;
   }
 
-  private static void interrupt(@Nullable Thread thread) {
-    if (thread != null && !thread.equals(Thread.currentThread())) {
-      thread.interrupt();
-    }
-  }
-
-  private static void close(Socket socket, boolean abort) {
+  /** With {@code abort} the peer sees a reset. */
+  static void close(Socket socket, boolean abort) {
     try (socket) {
       if (abort) {
         socket.setSoLinger(true, 0);

@@ -10,12 +10,10 @@ public record LinkDelay(long nanos, long jitterNanos) {
     }
   }
 
-  /** The least that it may come to. */
   public long leastNanos() {
     return Math.max(0, nanos - jitterNanos);
   }
 
-  /** The most. */
   public long mostNanos() {
     return nanos + jitterNanos;
   }

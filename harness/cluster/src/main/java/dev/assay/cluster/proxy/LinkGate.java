@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * One directed link. Several faults may hold it shut, slow, narrow or lossy at once; it is whole
@@ -28,22 +29,7 @@ public final class LinkGate {
 
   private record Narrow(TokenBucket bucket, int slice) {}
 
-  private static final class Lossy {
-    private final PacketLoss loss;
-    private final SplittableRandom random;
-    private long stalls;
-
-    Lossy(PacketLoss loss, SplittableRandom random) {
-      this.loss = loss;
-      this.random = random;
-    }
-
-    long draw() {
-      long stall = loss.drawStall(random);
-      stalls += stall > 0 ? 1 : 0;
-      return stall;
-    }
-  }
+  private record Lossy(PacketLoss loss, SplittableRandom random, LongAdder stalls) {}
 
   synchronized void cut(int fault) {
     cuts.add(fault);
@@ -54,7 +40,7 @@ public final class LinkGate {
   }
 
   synchronized void lose(int fault, PacketLoss loss, SplittableRandom random) {
-    losses.put(fault, new Lossy(loss, random));
+    losses.put(fault, new Lossy(loss, random, new LongAdder()));
   }
 
   synchronized void narrow(int fault, long bytesPerSecond) {
@@ -98,7 +84,7 @@ public final class LinkGate {
   /** How many segments a fault has lost here. */
   synchronized long stalls(int fault) {
     Lossy lossy = losses.get(fault);
-    return lossy == null ? 0 : lossy.stalls;
+    return lossy == null ? 0 : lossy.stalls.sum();
   }
 
   /**
@@ -138,18 +124,16 @@ public final class LinkGate {
       sum += late.delay().draw(late.random());
     }
     for (Lossy lossy : losses.values()) {
-      sum += lossy.draw();
+      long stall = lossy.loss.drawStall(lossy.random);
+      lossy.stalls.add(stall > 0 ? 1 : 0);
+      sum += stall;
     }
     return sum;
   }
 
   /** Of so many bytes, how many may go at once; at least one. */
   synchronized int portion(int length) {
-    int least = length;
-    for (Narrow narrow : narrows.values()) {
-      least = Math.min(least, narrow.slice());
-    }
-    return least;
+    return narrows.values().stream().mapToInt(Narrow::slice).reduce(length, Math::min);
   }
 
   /**

@@ -41,12 +41,21 @@ public final class LinkProxy implements AutoCloseable {
   private final List<RouteListener> loops = new ArrayList<>();
 
   private final ProbeEcho echo = new ProbeEcho();
-  private final ConnectionLifetimes lives = new ConnectionLifetimes();
+
+  /** Resets connections over lossy links after random lifetimes. */
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("connection-lives").daemon().factory());
+
+  /** The number of connections that each fault has reset. */
+  private final Map<Integer, Long> ended = new ConcurrentHashMap<>();
 
   /** Ports that connections of our own come from. */
   private final Set<Integer> probes = ConcurrentHashMap.newKeySet();
 
-  private LinkProxy() throws IOException {}
+  private LinkProxy() throws IOException {
+    timer.setRemoveOnCancelPolicy(true);
+  }
 
   /** A socket pair of a connection: the proxy's end and the target's end. */
   public record Ends(int proxyPort, int targetPort) {}
@@ -75,18 +84,39 @@ public final class LinkProxy implements AutoCloseable {
     Route to = probe ? new Route(route.link(), route.port(), echo.port()) : route;
     Connection connection =
         new Connection(socket, gate(route.link()), gate(route.back()), to, probe);
-    lives.begin(connection);
+    Set<Integer> faults = new TreeSet<>(connection.forward().lossFaults());
+    faults.addAll(connection.backward().lossFaults());
+    faults.forEach(fault -> limitLife(connection, fault));
     return connection;
+  }
+
+  /** Resets a connection after a random time, if the fault is still in effect then. */
+  private void limitLife(Connection connection, int fault) {
+    LinkGate forward = connection.forward();
+    LinkGate backward = connection.backward();
+    OptionalLong there = forward.drawLife(fault);
+    OptionalLong life = there.isPresent() ? there : backward.drawLife(fault);
+    Runnable end =
+        () -> {
+          if (forward.losesFor(fault) || backward.losesFor(fault)) {
+            ended.merge(fault, 1L, Long::sum);
+            connection.reset();
+          }
+        };
+    try {
+      life.ifPresent(nanos -> connection.doom(timer.schedule(end, nanos, TimeUnit.NANOSECONDS)));
+    } catch (RejectedExecutionException _) {
+      // The proxy is being closed.
+    }
   }
 
   /** The port to connect to for a route. */
   public int port(Link link, String port) {
-    for (Map.Entry<Route, RouteListener> entry : entrances.entrySet()) {
-      if (entry.getKey().link().equals(link) && entry.getKey().port().equals(port)) {
-        return entry.getValue().port();
-      }
-    }
-    throw new IllegalArgumentException("no such route: " + link + " " + port);
+    return entrances.values().stream()
+        .filter(each -> each.route().link().equals(link) && each.route().port().equals(port))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no such route: " + link + " " + port))
+        .port();
   }
 
   /**
@@ -160,7 +190,7 @@ public final class LinkProxy implements AutoCloseable {
     links.forEach(link -> gate(link).lose(fault, loss, random.split()));
     Set<Connection> crossing = new LinkedHashSet<>(connections(links, false));
     crossing.addAll(connections(links, true));
-    crossing.forEach(connection -> lives.end(connection, fault));
+    crossing.forEach(connection -> limitLife(connection, fault));
   }
 
   /** From now on no more than so much gets over each of these links; the rest waits. */
@@ -179,7 +209,7 @@ public final class LinkProxy implements AutoCloseable {
   /** Asked before the fault is mended. */
   public Lost lost(int fault) {
     long segments = gates.values().stream().mapToLong(gate -> gate.stalls(fault)).sum();
-    return new Lost(segments, lives.ended(fault));
+    return new Lost(segments, ended.getOrDefault(fault, 0L));
   }
 
   /** Takes all that a fault does to links away. What was held back is delivered. */
@@ -240,7 +270,6 @@ public final class LinkProxy implements AutoCloseable {
     return Probe.open(entrance(route).port(), echo, probes);
   }
 
-  /** What is known of one link. */
   public LinkGate gate(Link link) {
     LinkGate gate = gates.get(link);
     if (gate == null) {
@@ -257,60 +286,6 @@ public final class LinkProxy implements AutoCloseable {
     loops.forEach(RouteListener::close);
     entrances.values().forEach(RouteListener::close);
     echo.close();
-    lives.close();
-  }
-
-  /** Ends connections over lossy links after random lifetimes. */
-  static final class ConnectionLifetimes implements AutoCloseable {
-    private final ScheduledThreadPoolExecutor timer;
-    private final Map<Integer, Long> ended = new ConcurrentHashMap<>();
-
-    ConnectionLifetimes() {
-      timer =
-          new ScheduledThreadPoolExecutor(
-              1, Thread.ofPlatform().name("connection-lives").daemon().factory());
-      timer.setRemoveOnCancelPolicy(true);
-      timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    }
-
-    /** For a new connection: it lives as long as all faults of its links let it. */
-    void begin(Connection connection) {
-      Set<Integer> faults = new TreeSet<>(connection.forward().lossFaults());
-      faults.addAll(connection.backward().lossFaults());
-      faults.forEach(fault -> end(connection, fault));
-    }
-
-    /** Ends it some time from now, if the fault is still there then. */
-    void end(Connection connection, int fault) {
-      LinkGate forward = connection.forward();
-      LinkGate backward = connection.backward();
-      OptionalLong there = forward.drawLife(fault);
-      OptionalLong life = there.isPresent() ? there : backward.drawLife(fault);
-      if (life.isEmpty()) {
-        return;
-      }
-      Runnable end =
-          () -> {
-            if (forward.losesFor(fault) || backward.losesFor(fault)) {
-              ended.merge(fault, 1L, Long::sum);
-              connection.reset();
-            }
-          };
-      try {
-        connection.doom(timer.schedule(end, life.getAsLong(), TimeUnit.NANOSECONDS));
-      } catch (RejectedExecutionException _) {
-        // All connections are being ended.
-      }
-    }
-
-    /** How many connections a fault has ended. */
-    long ended(int fault) {
-      return ended.getOrDefault(fault, 0L);
-    }
-
-    @Override
-    public void close() {
-      timer.shutdownNow();
-    }
+    timer.shutdownNow();
   }
 }

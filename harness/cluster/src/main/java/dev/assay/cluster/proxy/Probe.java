@@ -22,7 +22,7 @@ public final class Probe implements AutoCloseable {
   private final Socket socket;
   private final ProbeEcho echo;
   private final Set<Integer> registry;
-  private final int localPort;
+
   private long token;
   private int padding;
 
@@ -30,7 +30,6 @@ public final class Probe implements AutoCloseable {
     this.socket = socket;
     this.echo = echo;
     this.registry = registry;
-    this.localPort = socket.getLocalPort();
   }
 
   /** Makes its own port known before it connects, so that it is never taken for a server. */
@@ -61,9 +60,7 @@ public final class Probe implements AutoCloseable {
    * @return the nanoseconds until it arrived at the other end, -1 when it did not within the limit
    */
   public long send(Duration limit) throws InterruptedException {
-    if (token != 0) {
-      echo.forget(token);
-    }
+    echo.forget(token);
     token = echo.expect();
     long sentNanos = MonotonicClock.nanos();
     try {
@@ -152,12 +149,8 @@ public final class Probe implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException _) {
-      // It is closed already.
-    }
+    Connection.close(socket, false);
     echo.forget(token);
-    registry.remove(localPort);
+    registry.remove(socket.getLocalPort());
   }
 }

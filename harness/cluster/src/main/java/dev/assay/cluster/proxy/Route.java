@@ -11,11 +11,10 @@ import dev.assay.core.fault.FaultAction.Link;
  * @param target the node's own port
  */
 public record Route(Link link, String port, String host, int target) {
-  private static final String HERE = "127.0.0.1";
 
   /** To a node on 127.0.0.1. */
   public Route(Link link, String port, int target) {
-    this(link, port, HERE, target);
+    this(link, port, "127.0.0.1", target);
   }
 
   /** The link that answers flow over. */

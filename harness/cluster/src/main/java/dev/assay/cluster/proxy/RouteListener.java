@@ -36,10 +36,9 @@ final class RouteListener implements AutoCloseable {
   }
 
   /** Serves a connection that came in here, or was led here by a {@link SocksGateway}. */
-  void serve(Socket socket) throws IOException {
+  void serve(Socket socket) {
     if (live.size() >= CONNECTIONS_MAXIMUM) {
-      socket.setSoLinger(true, 0);
-      socket.close();
+      Connection.close(socket, true);
       return;
     }
     Connection connection = connections.apply(socket);

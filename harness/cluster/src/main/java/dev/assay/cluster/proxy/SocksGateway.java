@@ -26,9 +26,7 @@ final class SocksGateway implements AutoCloseable {
   private final Map<String, RouteListener> byAddress;
   private final LocalPort listener;
 
-  /**
-   * @param byAddress where what is asked for by {@code host:port} goes to
-   */
+  /** The keys of {@code byAddress} are {@code host:port}. */
   SocksGateway(Map<String, RouteListener> byAddress) throws IOException {
     this.byAddress = Map.copyOf(byAddress);
     listener =
@@ -45,15 +43,15 @@ final class SocksGateway implements AutoCloseable {
     try {
       socket.setSoTimeout(HANDSHAKE_MILLIS);
       RouteListener entrance = shakeHands(socket);
+      socket.setSoTimeout(0);
       if (entrance == null) {
         socket.close();
       } else {
-        socket.setSoTimeout(0);
         entrance.serve(socket);
       }
     } catch (IOException e) {
       LOG.debug("a handshake failed: {}", e.toString());
-      close(socket);
+      Connection.close(socket, false);
     }
   }
 
@@ -94,14 +92,6 @@ final class SocksGateway implements AutoCloseable {
   private static void require(boolean holds, String otherwise) throws IOException {
     if (!holds) {
       throw new IOException(otherwise);
-    }
-  }
-
-  private static void close(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException _) {
-      // It is closed already.
     }
   }
 

@@ -48,11 +48,7 @@ public final class MarkedProcesses {
 
   /** Those that this process has started. */
   public static MarkedProcesses ofThisHarness(Set<String> marks) {
-    return new MarkedProcesses(marks, self().map(ProcessState::startTicks).orElse(0L));
-  }
-
-  private static Optional<ProcessState> self() {
-    return ProcessTable.find(ProcessHandle.current().pid());
+    return new MarkedProcesses(marks, ProcessTable.ownStartTicks());
   }
 
   /** This one belongs to them, whatever its environment says: some write their title over it. */
@@ -75,7 +71,8 @@ public final class MarkedProcesses {
 
   /** What is not in the session of this harness: each node is started in one of its own. */
   private List<ProcessState> candidates() {
-    long own = self().map(ProcessState::session).orElse(0L);
+    long own =
+        ProcessTable.find(ProcessHandle.current().pid()).map(ProcessState::session).orElse(0L);
     return ProcessTable.all().stream()
         .filter(p -> !p.dead() && p.startTicks() >= since && p.session() != own)
         .toList();

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Kills what dead runs left running. */
@@ -27,7 +29,7 @@ public final class Reaper {
   private static final int DEPTH = 3;
 
   private static final Duration LIMIT = Duration.ofSeconds(3);
-  private static final int FIELDS = 4;
+  private static final Pattern FORM = Pattern.compile("([^ ]*) (\\d{1,18}) (\\d{1,18}) ([^ ]*)");
 
   /** A server that starts new processes faster than they are killed does so on purpose. */
   private static final int MOST_ROUNDS = 10;
@@ -36,16 +38,13 @@ public final class Reaper {
 
   private record Line(String name, long pid, long startTicks, String mark) {
     static Optional<Line> parse(String text) {
-      String[] words = text.split(" ", -1);
-      if (words.length != FIELDS) {
+      Matcher words = FORM.matcher(text);
+      if (!words.matches()) {
         return Optional.empty();
       }
-      try {
-        return Optional.of(
-            new Line(words[0], Long.parseLong(words[1]), Long.parseLong(words[2]), words[3]));
-      } catch (NumberFormatException _) {
-        return Optional.empty();
-      }
+      long pid = Long.parseLong(words.group(2));
+      return Optional.of(
+          new Line(words.group(1), pid, Long.parseLong(words.group(3)), words.group(4)));
     }
 
     boolean lives() {

@@ -35,20 +35,16 @@ public final class RunRecord implements AutoCloseable {
   public static RunRecord open(Path runFolder) throws IOException {
     Path file = runFolder.toAbsolutePath().normalize().resolve(FILE);
     String mark = markOf(runFolder);
-    Files.writeString(file, line(HARNESS, ProcessHandle.current().pid(), startTicks(), mark));
+    long pid = ProcessHandle.current().pid();
+    Files.writeString(file, line(HARNESS, pid, ProcessTable.ownStartTicks(), mark));
     return new RunRecord(file, mark);
   }
 
   /** The mark of the run that this process executes in a folder. */
   public static String markOf(Path runFolder) {
     int folder = runFolder.toAbsolutePath().normalize().hashCode();
-    return "%d-%d-%08x".formatted(ProcessHandle.current().pid(), startTicks(), folder);
-  }
-
-  private static long startTicks() {
-    return ProcessTable.find(ProcessHandle.current().pid())
-        .map(ProcessState::startTicks)
-        .orElse(0L);
+    return "%d-%d-%08x"
+        .formatted(ProcessHandle.current().pid(), ProcessTable.ownStartTicks(), folder);
   }
 
   /** For a process in another PID namespace, whose pids mean nothing outside: it writes no file. */

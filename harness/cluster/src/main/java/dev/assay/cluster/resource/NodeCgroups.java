@@ -51,7 +51,6 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     return "assay-" + mark + "-";
   }
 
-  /** Whether there are groups at all. */
   public boolean used() {
     return !groups.isEmpty();
   }

@@ -11,6 +11,7 @@ import dev.assay.core.fault.FaultAction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -72,11 +74,7 @@ public final class ResourceFaults implements FaultFamily {
     this(processes, limiter, life -> Cgroup.of(life.pid()));
   }
 
-  /**
-   * Shortages of nodes.
-   *
-   * @param groups in which group a server is; none when it has ended
-   */
+  /** {@code groups} finds the control group of a server; none once it has ended. */
   ResourceFaults(
       NodeFaults processes,
       ResourceLimiter limiter,
@@ -113,7 +111,7 @@ public final class ResourceFaults implements FaultFamily {
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(PATIENCE);
     while (true) {
-      List<Optional<? extends FaultyNode.Life>> lives = lives(action);
+      List<?> lives = lives(action);
       try {
         return limit(action);
       } catch (IOException refused) {
@@ -125,10 +123,8 @@ public final class ResourceFaults implements FaultFamily {
     }
   }
 
-  private List<Optional<? extends FaultyNode.Life>> lives(FaultAction action) {
-    List<Optional<? extends FaultyNode.Life>> lives = new ArrayList<>();
-    action.nodes().forEach(name -> lives.add(processes.node(name).running()));
-    return lives;
+  private List<?> lives(FaultAction action) {
+    return action.nodes().stream().map(name -> processes.node(name).running()).toList();
   }
 
   private Evidence limit(FaultAction action) throws IOException, InterruptedException {
@@ -300,14 +296,9 @@ public final class ResourceFaults implements FaultFamily {
   private record Felt(Map<String, Long> times) {
     static final long ENDED = -1;
 
-    /** Puts it into words. */
-    interface Words {
-      String of(String node, long times);
-    }
-
-    Evidence evidence(Words words) {
+    Evidence evidence(BiFunction<String, Long, String> words) {
       List<String> seen = new ArrayList<>();
-      times.forEach((name, count) -> seen.add(words.of(name, count)));
+      times.forEach((name, count) -> seen.add(words.apply(name, count)));
       boolean proven = !times.isEmpty() && times.values().stream().noneMatch(count -> count == 0);
       return new Evidence(proven, String.join(", ", seen), new TreeMap<>(times));
     }
@@ -398,17 +389,10 @@ public final class ResourceFaults implements FaultFamily {
      */
     synchronized void set(int fault, String node, long most) throws IOException {
       Map<Integer, Long> limits = byNode.computeIfAbsent(node, _ -> new TreeMap<>());
-      Long before = limits.put(fault, most);
-      try {
-        setting.set(node, tightest(node));
-      } catch (IOException e) {
-        if (before == null) {
-          limits.remove(fault);
-        } else {
-          limits.put(fault, before);
-        }
-        throw e;
-      }
+      Map<Integer, Long> next = new TreeMap<>(limits);
+      next.put(fault, most);
+      setting.set(node, Collections.min(next.values()));
+      limits.put(fault, most);
     }
 
     /** Takes the limit of a fault away, if it has one. */

@@ -60,8 +60,7 @@ final class QueueMessagesTest {
     QueueMessages.Received received = QueueMessages.parse(read());
     assertThat(received.errors()).containsExactly(0);
     assertThat(received.packets())
-        .containsExactly(
-            new QueuedPacket(7, 99, new QueuedPacket.Content(84, (6L << 32) | 0x12340050)));
+        .containsExactly(new QueuedPacket(7, 99, 84, (6L << 32) | 0x12340050));
   }
 
   @Test

@@ -18,24 +18,12 @@ final class PacketLineTest {
   private final PacketLine line = new PacketLine(0);
 
   private static QueuedPacket packet(int id, int bytes, long flow) {
-    return new QueuedPacket(1, id, new QueuedPacket.Content(bytes, flow));
+    return new QueuedPacket(1, id, bytes, flow);
   }
 
   private List<Integer> at(long millis) {
     passed.clear();
-    line.advance(
-        millis * MILLI,
-        new PacketLine.Fate() {
-          @Override
-          public void pass(QueuedPacket packet) {
-            passed.add(packet.id());
-          }
-
-          @Override
-          public void drop(QueuedPacket packet) {
-            dropped.add(packet.id());
-          }
-        });
+    line.advance(millis * MILLI, (packet, passes) -> (passes ? passed : dropped).add(packet.id()));
     return List.copyOf(passed);
   }
 

@@ -1,0 +1,105 @@
+package dev.assay.cluster.linux;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A netlink socket, and the framing of its messages. For one thread at a time. */
+final class Netlink implements AutoCloseable {
+  static final int HEADER = 16;
+  static final int ERROR = 2;
+
+  private static final int FAMILY = 16;
+  private static final int RAW_CLOSE_ON_EXEC = 3 | 0x80000;
+  private static final int SOL_SOCKET = 1;
+  private static final int SO_RCVBUFFORCE = 33;
+  private static final int DONT_WAIT = 0x40;
+  private static final short READABLE = 1;
+  private static final int READ_BYTES = 64 << 10;
+
+  private int socket;
+
+  /** A message or an attribute. The body is in the machine's byte order. */
+  record Part(int type, ByteBuffer body) {}
+
+  /** If the kernel lacks the protocol, the socket is not open and sends nothing. */
+  Netlink(int protocol) {
+    socket = Libc.call("socket", FAMILY, RAW_CLOSE_ON_EXEC, protocol);
+  }
+
+  boolean isOpen() {
+    return socket >= 0;
+  }
+
+  /** The kernel may refuse; the buffer then keeps its size. */
+  void growReceiveBuffer(int bytes) {
+    try (Arena arena = Arena.ofConfined()) {
+      long value = arena.allocateFrom(ValueLayout.JAVA_INT, bytes).address();
+      Libc.call("setsockopt", socket, SOL_SOCKET, SO_RCVBUFFORCE, value, Integer.BYTES);
+    }
+  }
+
+  boolean send(byte[] message) {
+    try (Arena arena = Arena.ofConfined()) {
+      long bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, message).address();
+      return Libc.call("send", socket, bytes, message.length, 0) == message.length;
+    }
+  }
+
+  /** Waits until there is something to receive. */
+  boolean await(int millis) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment entry = arena.allocateFrom(ValueLayout.JAVA_INT, socket, 0);
+      entry.set(ValueLayout.JAVA_SHORT, 4, READABLE);
+      return Libc.call("poll", entry.address(), 1, millis) > 0;
+    }
+  }
+
+  /** Does not wait; the result is empty if nothing has arrived. */
+  ByteBuffer receive() {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment buffer = arena.allocate(READ_BYTES);
+      int count = Libc.call("recv", socket, buffer.address(), READ_BYTES, DONT_WAIT);
+      return ByteBuffer.wrap(buffer.asSlice(0, Math.max(0, count)).toArray(ValueLayout.JAVA_BYTE));
+    }
+  }
+
+  @Override
+  public void close() {
+    Libc.call("close", socket);
+    socket = -1;
+  }
+
+  static List<Part> messages(ByteBuffer received) {
+    return split(received, 0, HEADER);
+  }
+
+  /** The attributes that follow the fixed part of a message's body. */
+  static List<Part> attributes(ByteBuffer body, int offset) {
+    return split(body, offset, 4);
+  }
+
+  /** Both headers begin with a length and a type. Stops at a part that is cut short. */
+  private static List<Part> split(ByteBuffer from, int offset, int header) {
+    ByteBuffer all = from.slice().order(ByteOrder.nativeOrder());
+    List<Part> parts = new ArrayList<>();
+    for (int at = offset; all.limit() - at >= header; ) {
+      int length = header == HEADER ? all.getInt(at) : Short.toUnsignedInt(all.getShort(at));
+      int type = header == HEADER ? all.getShort(at + 4) : all.getShort(at + 2) & 0x3fff;
+      if (length < header || length > all.limit() - at) {
+        break;
+      }
+      parts.add(new Part(type, all.slice(at + header, length - header).order(all.order())));
+      at += aligned(length);
+    }
+    return parts;
+  }
+
+  static int aligned(int length) {
+    return Math.ceilDiv(length, 4) * 4;
+  }
+}
