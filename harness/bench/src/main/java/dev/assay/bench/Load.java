@@ -34,11 +34,10 @@ final class Load implements AutoCloseable {
 
   /** What sessions ask for. */
   enum Work {
-    /** A node's data are set. */
     WRITES,
-    /** A node's data are read. */
+
     READS,
-    /** The same, each after a sync. */
+    /** Each read follows a sync. */
     SYNC_READS;
 
     /** Its name in figures. */

@@ -1,7 +1,6 @@
 package dev.assay.junit;
 
 import dev.assay.cluster.EnvironmentException;
-import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -16,17 +15,11 @@ final class Environment {
   /** The test is skipped, unless the build demands that nothing is missing. */
   static RuntimeException absent(
       EnvironmentException lacking, AssayTest test, ExtensionContext context) {
-    if (required(test, context, System.getenv())) {
+    if (context.getConfigurationParameter(REQUIRE).map(Boolean::valueOf).orElse(false)
+        || "1".equals(System.getenv("ASSAY_REQUIRE"))
+        || (test.cluster().equals("docker") && "1".equals(System.getenv("ASSAY_REQUIRE_DOCKER")))) {
       throw new AssertionFailedError("this must not be missing: " + lacking.getMessage(), lacking);
     }
     return new TestAbortedException(lacking.getMessage(), lacking);
-  }
-
-  private static boolean required(
-      AssayTest test, ExtensionContext context, Map<String, String> environment) {
-    String variable = test.cluster().equals("docker") ? "ASSAY_REQUIRE_DOCKER" : "ASSAY_REQUIRE";
-    return context.getConfigurationParameter(REQUIRE).map(Boolean::valueOf).orElse(false)
-        || "1".equals(environment.get("ASSAY_REQUIRE"))
-        || "1".equals(environment.get(variable));
   }
 }

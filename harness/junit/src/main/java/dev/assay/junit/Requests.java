@@ -75,11 +75,7 @@ record Requests(
   }
 
   private static @Nullable Duration timeLimit(String text) {
-    try {
-      return text.isEmpty() ? null : TimeSpan.parse(text);
-    } catch (IllegalArgumentException none) {
-      throw new UsageException(none);
-    }
+    return text.isEmpty() ? null : UsageException.unlessGiven(() -> TimeSpan.parse(text));
   }
 
   private static Map<String, String> settings(String[] pairs) {
@@ -124,11 +120,8 @@ record Requests(
       String other = test.file().isEmpty() ? "system" : "file";
       throw new UsageException("server and " + other + " both say what is tested");
     }
-    try {
-      return new ChosenRun.Brought(new OwnSystem(made(test.server())), again);
-    } catch (IllegalArgumentException nameless) {
-      throw new UsageException(nameless);
-    }
+    OwnServer server = made(test.server());
+    return new ChosenRun.Brought(UsageException.unlessGiven(() -> new OwnSystem(server)), again);
   }
 
   private static OwnServer made(Class<? extends OwnServer> server) {

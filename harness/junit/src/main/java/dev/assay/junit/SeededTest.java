@@ -1,19 +1,38 @@
 package dev.assay.junit;
 
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.cluster.EnvironmentException;
 import dev.assay.engine.ChosenRun;
+import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.JudgedRun;
+import dev.assay.engine.NotStartedException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 /**
- * One test: the run of one seed.
+ * One test: executes the run of one seed before the method is called, and passes it to the method.
  *
  * @param out the folder of the runs
- * @param again the command that repeats the test, but for the seed, which follows
+ * @param again the command that repeats the test, without the seed, which follows
  */
 record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
-    implements TestTemplateInvocationContext {
+    implements TestTemplateInvocationContext, BeforeTestExecutionCallback, ParameterResolver {
+  private static final Namespace RUNS = Namespace.create(SeededTest.class);
+
   @Override
   public String getDisplayName(int index) {
     return "[" + index + "] seed " + chosen.spec().seed();
@@ -21,6 +40,91 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
 
   @Override
   public List<Extension> getAdditionalExtensions() {
-    return List.of(new RunBeforeTest(this));
+    return List.of(this);
+  }
+
+  @Override
+  public void beforeTestExecution(ExtensionContext context) throws Exception {
+    JudgedRun judged = run(context);
+    AssayRun run = new AssayRun(judged);
+    context.getStore(RUNS).put(AssayRun.class, run);
+    Judgement judgement = judged.judgement();
+    String verdict = judgement.verdict().word();
+    String seed = Long.toString(judged.spec().seed());
+    String report = run.report().toAbsolutePath().toString();
+    System.err.println(
+        "%s: seed %s: %s Report: %s".formatted(verdict, seed, judgement.reason(), report));
+    context.publishReportEntry(Map.of("seed", seed, "verdict", verdict, "report", report));
+    if (judgement.verdict() == Verdict.INVALID) {
+      throw new AssertionFailedError(explain("INVALID: ", judged, report));
+    }
+    if (judgement.verdict() != Verdict.VALID) {
+      String why = explain("unknown, so nothing was decided: ", judged, report);
+      if (test.unknown() == WhenUnknown.ABORT) {
+        throw new TestAbortedException(why);
+      }
+      throw new AssertionFailedError(why);
+    }
+  }
+
+  private JudgedRun run(ExtensionContext context) throws Exception {
+    try {
+      return chosen.run(out, System.err::println);
+    } catch (NotStartedException silent) {
+      throw new AssertionFailedError(silent.getMessage(), silent);
+    } catch (EnvironmentException lacking) {
+      throw Environment.absent(lacking, test, context);
+    } catch (InterruptedRunException interrupted) {
+      throw new TestAbortedException("the run was interrupted", interrupted);
+    }
+  }
+
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    return parameter.getParameter().getType() == AssayRun.class;
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    AssayRun run = context.getStore(RUNS).get(AssayRun.class, AssayRun.class);
+    if (run == null) {
+      throw new ParameterResolutionException(
+          "there is no run yet: it is done after all that stands before the test's method");
+    }
+    return run;
+  }
+
+  /** The guarantees that decided the verdict, and how to repeat the run. */
+  private String explain(String head, JudgedRun judged, String report) {
+    Judgement judgement = judged.judgement();
+    List<String> lines = new ArrayList<>();
+    lines.add(head + judgement.reason());
+    if (!judged.spec().bug().isEmpty()) {
+      lines.add("  the seeded bug " + judged.spec().bug() + " is on");
+    }
+    for (Guarantee guarantee : judgement.guarantees()) {
+      if (guarantee.verdict() == judgement.verdict()) {
+        boolean said = guarantee.reason().equals(judgement.reason());
+        lines.add("  " + guarantee.name() + (said ? "" : ": " + guarantee.reason()));
+        guarantee.story().forEach(sentence -> lines.add("      " + sentence));
+      }
+    }
+    lines.add("  seed:   " + judged.spec().seed());
+    lines.add("  faults: " + faults(judgement));
+    lines.add("  report: " + report);
+    lines.add("  again:  " + again + judged.spec().seed());
+    if (judged.chosen().brought() == null) {
+      lines.add("  or:     " + judged.repeatCommand());
+    }
+    return String.join(System.lineSeparator(), lines);
+  }
+
+  private static String faults(Judgement judgement) {
+    List<String> kinds = judgement.kindsProven();
+    return "%d asked, %d proven%s"
+        .formatted(
+            judgement.faultsBegun(),
+            judgement.faultsProven(),
+            kinds.isEmpty() ? "" : " (" + String.join(", ", kinds) + ")");
   }
 }

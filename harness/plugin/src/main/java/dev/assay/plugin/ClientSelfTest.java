@@ -10,7 +10,7 @@ import java.util.UUID;
  */
 final class ClientSelfTest {
   /** Longer than a program needs to start, and its first operation to be over. */
-  private static final long MILLIS = 10_000;
+  static final long MILLIS = 10_000;
 
   private static final long OPERATION_MILLIS = 4_000;
 
@@ -19,11 +19,7 @@ final class ClientSelfTest {
 
   private ClientSelfTest() {}
 
-  /** Empty, or why the program cannot be used. */
-  static String of(String address, List<String> words) throws IOException, InterruptedException {
-    return of(address, words, MILLIS);
-  }
-
+  /** Empty, or why the program cannot be used. It has {@code millis} to start. */
   static String of(String address, List<String> words, long millis)
       throws IOException, InterruptedException {
     String wrong = "";

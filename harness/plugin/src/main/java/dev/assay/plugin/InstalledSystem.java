@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A system whose server is an installed program, and whose clients are {@link OperationClient}s.
@@ -24,9 +25,13 @@ public abstract class InstalledSystem implements SystemUnderTest {
   protected final InstalledServer program;
   private final Set<String> operations;
 
-  protected InstalledSystem(InstalledServer program, Set<String> operations) {
+  /** Its clients know all operations of these workloads, and no others. */
+  protected InstalledSystem(InstalledServer program, List<String> workloads) {
     this.program = program;
-    this.operations = Set.copyOf(operations);
+    this.operations =
+        workloads.stream()
+            .flatMap(name -> WorkloadCalls.needs(name).stream())
+            .collect(Collectors.toSet());
   }
 
   /**

@@ -30,11 +30,7 @@ public final class OwnSystem implements SystemUnderTest {
   private final OwnServer server;
   private final String name;
 
-  /**
-   * A system.
-   *
-   * @throws IllegalArgumentException when its name is none
-   */
+  /** Throws {@link IllegalArgumentException} if the server's name is not valid. */
   public OwnSystem(OwnServer server) {
     this.server = server;
     this.name = server.name();
@@ -65,7 +61,7 @@ public final class OwnSystem implements SystemUnderTest {
    */
   public static String tryClient(String command, String address)
       throws IOException, InterruptedException {
-    return ClientSelfTest.of(address, ProgramServer.words(command));
+    return ClientSelfTest.of(address, ProgramServer.words(command), ClientSelfTest.MILLIS);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.assay.plugin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,6 +35,11 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final Logger LOG = LoggerFactory.getLogger(ProgramClient.class);
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long TIMEOUT_MILLIS = 4_000;
+  private static final int SHOWN = 200;
+  private static final int LOGGED_ERRORS = 20;
+
+  /** The last error of a program that has ended arrives within this time. */
+  private static final Duration ERRORS_LIMIT = Duration.ofMillis(500);
 
   /** Many programs may start at once, on a machine that has other things to do. */
   private static final long START_MILLIS = 30_000;
@@ -54,7 +59,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   private final Process process;
   private final long timeoutMillis;
-  private final ErrorLines errors;
+  private final Thread errors;
+  private volatile String lastError = "";
   private @Nullable Open open;
   private volatile Greeting greeting = Greeting.NONE;
   private long lastId;
@@ -68,7 +74,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private ProgramClient(Process process, long timeoutMillis, boolean log) {
     this.process = process;
     this.timeoutMillis = timeoutMillis;
-    this.errors = ErrorLines.of(process, log);
+    this.errors = Thread.ofVirtual().name("client-errors").start(() -> readErrors(process, log));
   }
 
   /**
@@ -79,7 +85,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
    * @throws IOException when it cannot be started, or does not answer
    */
   public static ProgramClient start(String address, List<String> words) throws IOException {
-    ProgramClient client = start(address, words, TIMEOUT_MILLIS);
+    ProgramClient client = start(address, words, TIMEOUT_MILLIS, true);
     try {
       client.awaitReady(START_MILLIS);
       return client;
@@ -101,16 +107,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
   }
 
-  static ProgramClient start(String address, List<String> words, long timeoutMillis)
-      throws IOException {
-    return start(address, words, timeoutMillis, true);
-  }
-
-  /**
-   * The same.
-   *
-   * @param log whether what it writes to its standard error goes to the log
-   */
+  /** Does not wait. With {@code log}, the first lines of its standard error are logged. */
   static ProgramClient start(String address, List<String> words, long timeoutMillis, boolean log)
       throws IOException {
     ProgramClient client = new ProgramClient(builder(address, words).start(), timeoutMillis, log);
@@ -154,19 +151,35 @@ public final class ProgramClient implements OwnClient, OperationClient {
     fail(why);
   }
 
+  /** Keeps the last line of the program's standard error, and logs the first ones if asked to. */
+  private void readErrors(Process program, boolean log) {
+    try (LineReader lines = new LineReader(program.getErrorStream())) {
+      int count = 0;
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        lastError = line.substring(0, Math.min(SHOWN, line.length()));
+        if (log && count++ < LOGGED_ERRORS) {
+          LOG.info("client program {}: {}", program.pid(), lastError);
+        }
+      }
+    } catch (IOException e) {
+      LOG.debug("the errors of a client program are no longer read: {}", e.toString());
+    }
+  }
+
+  /** The last error of a program that has ended, in parentheses; or nothing. */
   private String lastError() {
     try {
-      return errors.last();
+      var _ = errors.join(ERRORS_LIMIT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "";
     }
+    return lastError.isBlank() ? "" : " (" + lastError + ")";
   }
 
   private String ended() {
     try {
       return process.waitFor(1, TimeUnit.SECONDS)
-          ? "the client program ended with exit status " + process.exitValue() + errors.last()
+          ? "the client program ended with exit status " + process.exitValue() + lastError()
           : "the client program closed its output";
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -196,11 +209,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
       open = null;
     }
     kill();
-  }
-
-  private Completion ask(String f, String key, @Nullable Object value)
-      throws IOException, InterruptedException {
-    return ask(f, key, value, timeoutMillis);
   }
 
   private Completion ask(String f, String key, @Nullable Object value, long waitMillis)
@@ -256,7 +264,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       var _ = asked.completion().get(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
       why = "the client program answered only when its input had ended";
     } catch (IOException | ExecutionException | TimeoutException _) {
-      why += errors.last();
+      why += lastError();
     }
     synchronized (this) {
       broken = why + ": " + FLUSH;
@@ -278,8 +286,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     if (!broken.isEmpty()) {
       throw new IOException(broken);
     }
-    lastId++;
-    Open next = new Open(lastId, new CompletableFuture<>());
+    Open next = new Open(++lastId, new CompletableFuture<>());
     open = next;
     return next;
   }
@@ -292,7 +299,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, InterruptedException {
-    Completion completion = done(ask(f, key, value));
+    Completion completion = done(ask(f, key, value, timeoutMillis));
     if (!completion.hasValue() && WITH_VALUE.contains(f)) {
       String why = "the client program completed a " + f + " without a value";
       fail(why);
@@ -303,13 +310,13 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   @Override
   public void write(String key, long value) throws IOException, InterruptedException {
-    done(ask("write", key, value));
+    var _ = call("write", key, value);
   }
 
   @Override
   public boolean cas(String key, long expected, long value)
       throws IOException, InterruptedException {
-    Completion completion = ask("cas", key, List.of(expected, value));
+    Completion completion = ask("cas", key, List.of(expected, value), timeoutMillis);
     if (completion.type() == Completion.Type.FAIL && completion.error().equals("mismatch")) {
       return false;
     }
@@ -352,8 +359,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
    * @param error why it was not done, or is not known to be; empty when it said nothing
    */
   record Completion(long id, Type type, boolean hasValue, @Nullable Object value, String error) {
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
-    private static final int SHOWN = 200;
 
     enum Type {
       OK,
@@ -402,55 +407,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
     private static String shown(String text) {
       return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
-    }
-  }
-
-  /** What a program writes to its standard error: the first lines go to the log. */
-  static final class ErrorLines {
-    private static final Logger LOG = LoggerFactory.getLogger(ErrorLines.class);
-    private static final int LOGGED = 20;
-    private static final int SHOWN = 200;
-
-    /** What a program that has ended wrote last is there by then. */
-    private static final long END_MILLIS = 500;
-
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private final int logged;
-    private volatile String last = "";
-
-    private ErrorLines(int logged) {
-      this.logged = logged;
-    }
-
-    /** Reads them from now on; only when asked to it logs them. */
-    static ErrorLines of(Process process, boolean log) {
-      ErrorLines lines = new ErrorLines(log ? LOGGED : 0);
-      Thread.ofVirtual().name("client-errors").start(() -> lines.read(process));
-      return lines;
-    }
-
-    private void read(Process process) {
-      try (LineReader lines = new LineReader(process.getErrorStream())) {
-        int count = 0;
-        String line = lines.next();
-        while (line != null) {
-          last = line.substring(0, Math.min(SHOWN, line.length()));
-          if (count++ < logged) {
-            LOG.info("client program {}: {}", process.pid(), last);
-          }
-          line = lines.next();
-        }
-      } catch (IOException e) {
-        LOG.debug("the errors of a client program are no longer read: {}", e.toString());
-      } finally {
-        ended.countDown();
-      }
-    }
-
-    /** The last one of a program that has ended, to be put behind a sentence; or nothing. */
-    String last() throws InterruptedException {
-      var _ = ended.await(END_MILLIS, TimeUnit.MILLISECONDS);
-      return last.isBlank() ? "" : " (" + last + ")";
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,8 +37,12 @@ interface WorkloadCalls {
           Map.entry("list-append", List.of("txn-lists")),
           Map.entry("rw-register", List.of("txn-registers")));
 
+  static List<String> needs(String workload) {
+    return Objects.requireNonNull(NEEDS.get(workload), workload);
+  }
+
   static WorkloadCalls of(String workload, String scope, int process) {
-    List<String> needs = Objects.requireNonNull(NEEDS.get(workload), workload);
+    List<String> needs = needs(workload);
     return switch (workload) {
       case "lock", "lock-fenced", "election" -> new LockCalls(scope, process, needs);
       case "list-append", "rw-register" -> new Transactions(scope, needs.getFirst());
@@ -124,11 +129,8 @@ interface WorkloadCalls {
     }
 
     private List<@Nullable Object> sent(List<?> step) {
-      List<@Nullable Object> sent = new ArrayList<>();
-      sent.add(step.getFirst());
-      sent.add(scope + "-" + step.get(1));
-      sent.add(step.getLast() == Nil.NIL ? null : step.getLast());
-      return sent;
+      Object value = step.getLast() == Nil.NIL ? null : step.getLast();
+      return Arrays.<@Nullable Object>asList(step.getFirst(), scope + "-" + step.get(1), value);
     }
   }
 }

@@ -28,7 +28,7 @@ class ProgramClientTest {
         done
         """
             .formatted(answer);
-    return ProgramClient.start("127.0.0.1:1", List.of("sh", "-c", loop), timeoutMillis);
+    return ProgramClient.start("127.0.0.1:1", List.of("sh", "-c", loop), timeoutMillis, true);
   }
 
   private static ProgramClient saying(String completion) throws IOException {

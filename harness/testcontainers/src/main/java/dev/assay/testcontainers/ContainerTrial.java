@@ -108,13 +108,8 @@ public final class ContainerTrial {
     public void requireValid() {
       if (judgement.verdict() != Verdict.VALID) {
         throw new AssertionError(
-            judgement.verdict()
-                + ": "
-                + judgement.reason()
-                + " Seed "
-                + seed
-                + ", report "
-                + report);
+            "%s: %s Seed %s, report %s"
+                .formatted(judgement.verdict(), judgement.reason(), seed, report));
       }
     }
   }

@@ -128,8 +128,9 @@ public final class ComposeFile {
           .forEachEntry((name, each) -> {
             if (each.path("external").asBoolean(false)) {
               throw new IllegalArgumentException(
-                  "%s is external, and a run must not change what others use: let the file create it"
-                      .formatted(name));
+                  name
+                      + " is external, and a run must not change what others use: let the file"
+                      + " create it");
             }
             labels.forEach(((ObjectNode) each).withObjectProperty("labels")::put);
             ((ObjectNode) each).remove("name");

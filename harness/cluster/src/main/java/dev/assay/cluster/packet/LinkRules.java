@@ -1,79 +1,70 @@
 package dev.assay.cluster.packet;
 
+import static dev.assay.core.fault.ActionKind.BANDWIDTH;
+import static dev.assay.core.fault.ActionKind.CUT;
+import static dev.assay.core.fault.ActionKind.DELAY;
+import static dev.assay.core.fault.ActionKind.LOSS;
+import static dev.assay.core.fault.ActionKind.RESET;
+
+import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.packet.NetworkFaults.LinkQuality;
 import dev.assay.cluster.proxy.LinkDelay;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What the network namespaces of the nodes must do now, for which faults: a fault that ends takes
  * its own rules away, and no others. Not for several threads.
  */
 final class LinkRules {
-  private final Map<Integer, Effect> byFault = new TreeMap<>();
+  private final Map<Integer, FaultAction> byFault = new TreeMap<>();
   private final Map<String, String> addresses;
-
-  /** What a fault does to links between nodes. */
-  sealed interface Effect {
-    List<Link> links();
-
-    record Cut(List<Link> links) implements Effect {}
-
-    /** Receivers refuse what comes. */
-    record Resetting(List<Link> links) implements Effect {}
-
-    /** So many packets of a hundred are lost. */
-    record Lossy(List<Link> links, int percent) implements Effect {}
-
-    record Slow(List<Link> links, LinkDelay delay) implements Effect {}
-
-    record Narrow(List<Link> links, long bytesPerSecond) implements Effect {}
-  }
 
   LinkRules(Map<String, String> addresses) {
     this.addresses = new TreeMap<>(addresses);
   }
 
-  void begin(int fault, Effect effect) {
-    byFault.put(fault, effect);
+  void begin(FaultAction action) {
+    byFault.put(action.id(), action);
   }
 
   void heal(int fault) {
     byFault.remove(fault);
   }
 
-  private List<Effect> effects(Link link) {
-    return byFault.values().stream().filter(effect -> effect.links().contains(link)).toList();
+  private Stream<FaultAction> faults(Link link, ActionKind... kinds) {
+    return byFault.values().stream()
+        .filter(fault -> List.of(kinds).contains(fault.kind()) && fault.links().contains(link));
+  }
+
+  private boolean has(Link link, ActionKind... kinds) {
+    return faults(link, kinds).findAny().isPresent();
   }
 
   boolean cut(Link link) {
-    return effects(link).stream().anyMatch(Effect.Cut.class::isInstance);
+    return has(link, CUT);
   }
 
-  /** Those of these links that are not lossy, slow or narrow. */
+  /** Those of these links that are not cut, lossy, slow or narrow. */
   List<Link> sound(Collection<Link> links) {
-    return links.stream()
-        .filter(link ->
-            effects(link).stream()
-                .allMatch(e -> e instanceof Effect.Cut || e instanceof Effect.Resetting))
-        .toList();
+    return links.stream().filter(link -> !has(link, CUT, LOSS, DELAY, BANDWIDTH)).toList();
   }
 
-  /** All links between nodes that nothing is wrong with, but these. */
+  /** All other links between nodes that are {@link #sound}. */
   List<Link> soundBeside(Collection<Link> but) {
-    List<Link> open = new ArrayList<>();
+    List<Link> all = new ArrayList<>();
     for (String from : addresses.keySet()) {
-      for (String to : addresses.keySet()) {
-        Link link = new Link(from, to);
-        if (!from.equals(to) && !cut(link) && !but.contains(link)) {
-          open.add(link);
-        }
-      }
+      addresses.keySet().forEach(to -> all.add(new Link(from, to)));
     }
-    return sound(open);
+    all.removeIf(link -> link.from().equals(link.to()) || but.contains(link));
+    return sound(all);
   }
 
   /** The number of the queue for what comes from a node, the same in each namespace. */
@@ -90,24 +81,15 @@ final class LinkRules {
   TrafficShaper.Shape shape(Link link) {
     Map<Integer, LinkDelay> delays = new TreeMap<>();
     Map<Integer, Long> rates = new TreeMap<>();
-    byFault.forEach((fault, effect) -> {
-      if (effect instanceof Effect.Slow slow && slow.links().contains(link)) {
-        delays.put(fault, slow.delay());
-      } else if (effect instanceof Effect.Narrow narrow && narrow.links().contains(link)) {
-        rates.put(fault, narrow.bytesPerSecond());
-      }
-    });
+    faults(link, DELAY).forEach(fault -> delays.put(fault.id(), LinkFaults.delayOf(fault)));
+    faults(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkQuality.rate(fault)));
     return new TrafficShaper.Shape(delays, rates);
   }
 
   /** Whether packets to a node must be held. */
   boolean holds(String node) {
-    return addresses.keySet().stream().anyMatch(from -> holds(new Link(from, node)));
-  }
-
-  private boolean holds(Link link) {
-    return effects(link).stream()
-        .anyMatch(e -> e instanceof Effect.Slow || e instanceof Effect.Narrow);
+    return addresses.keySet().stream()
+        .anyMatch(from -> has(new Link(from, node), DELAY, BANDWIDTH));
   }
 
   /**
@@ -118,19 +100,16 @@ final class LinkRules {
     List<String> rules = new ArrayList<>();
     addresses.forEach((from, address) -> {
       Link link = new Link(from, node);
-      if (effects(link).stream().anyMatch(Effect.Resetting.class::isInstance)) {
+      if (has(link, RESET)) {
         rules.addAll(PacketRules.resetting(address));
       }
       if (cut(link)) {
         boolean both = cut(new Link(node, from));
         rules.addAll(both ? PacketRules.deaf(address) : PacketRules.deafToData(address));
       }
-      for (Effect effect : effects(link)) {
-        if (effect instanceof Effect.Lossy lossy) {
-          rules.addAll(PacketRules.losing(address, lossy.percent()));
-        }
-      }
-      if (holds(link)) {
+      faults(link, LOSS)
+          .forEach(fault -> rules.addAll(PacketRules.losing(address, LinkQuality.percent(fault))));
+      if (has(link, DELAY, BANDWIDTH)) {
         rules.addAll(PacketRules.held(address, queue(from)));
       }
     });

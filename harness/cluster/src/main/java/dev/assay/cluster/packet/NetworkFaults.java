@@ -6,7 +6,6 @@ import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
-import dev.assay.cluster.packet.LinkRules.Effect;
 import dev.assay.cluster.proxy.TokenBucket;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -123,7 +122,7 @@ public final class NetworkFaults implements FaultFamily {
 
   private Evidence cut(FaultAction action) throws IOException, InterruptedException {
     List<Link> links = action.links();
-    network.begin(action.id(), new LinkRules.Effect.Cut(links));
+    network.begin(action);
     return proveOf(
         links,
         () -> {
@@ -174,7 +173,7 @@ public final class NetworkFaults implements FaultFamily {
     return proveOf(
         action.links(),
         () -> {
-          List<Link> open = action.links().stream().filter(network::open).toList();
+          List<Link> open = network.open(action.links());
           Deadline deadline = Deadline.in(LIMIT);
           List<LinkProbe> seen = network.look(open, LIMIT, 0);
           while (!seen.stream().allMatch(LinkProbe::arrived) && !deadline.passed()) {
@@ -205,7 +204,7 @@ public final class NetworkFaults implements FaultFamily {
     List<Link> links = action.links();
     Set<ConnectionEnd> before = established(links);
     long refused;
-    network.begin(action.id(), new LinkRules.Effect.Resetting(links));
+    network.begin(action);
     try {
       network.destroySockets(links);
       var _ = Deadline.in(RESET_LIMIT).poll(() -> left(before, links) == 0);
@@ -291,21 +290,12 @@ public final class NetworkFaults implements FaultFamily {
       return kind == ActionKind.LOSS || kind == ActionKind.DELAY || kind == ActionKind.BANDWIDTH;
     }
 
-    private static int percent(FaultAction action) {
+    static int percent(FaultAction action) {
       return Math.toIntExact(action.figure("lossPercent", 20));
     }
 
-    private static long rate(FaultAction action) {
+    static long rate(FaultAction action) {
       return action.figure("bytesPerSecond", 16_000);
-    }
-
-    /** What an action does to its links. */
-    static Effect effect(FaultAction action) {
-      return switch (action.kind()) {
-        case LOSS -> new Effect.Lossy(action.links(), percent(action));
-        case DELAY -> new Effect.Slow(action.links(), LinkFaults.delayOf(action));
-        default -> new Effect.Narrow(action.links(), rate(action));
-      };
     }
 
     /** How many bytes are sent to measure a link. */
@@ -329,12 +319,12 @@ public final class NetworkFaults implements FaultFamily {
       Deadline deadline = Deadline.in(BEFORE_LIMIT);
       Before before = new Before(List.of(), List.of());
       do {
-        List<Link> links = sound(action.links());
+        List<Link> links = network.sound(action.links());
         List<LinkProbe> seen = lossy ? List.of() : network.look(links, BEFORE_LIMIT, size(action));
         before =
             new Before(shortest(seen, before.probes()), lossy ? network.fire(links) : List.of());
       } while (!before.asEver(action) && !deadline.passed());
-      network.begin(action.id(), effect(action));
+      network.begin(action);
       return before;
     }
 
@@ -357,7 +347,7 @@ public final class NetworkFaults implements FaultFamily {
 
     private Evidence lost(FaultAction action, Before before)
         throws IOException, InterruptedException {
-      List<Link> open = action.links().stream().filter(network::open).toList();
+      List<Link> open = network.open(action.links());
       List<DatagramLossProbe> seen = network.fire(open);
       long dropped = network.stopped(action.links()).all();
       boolean each = !seen.isEmpty() && seen.stream().allMatch(v -> v.arrived() > 0 && !v.whole());
@@ -387,7 +377,7 @@ public final class NetworkFaults implements FaultFamily {
     private Evidence late(FaultAction action, Before before)
         throws IOException, InterruptedException {
       long least = leastNanos(action);
-      List<Link> open = action.links().stream().filter(network::open).toList();
+      List<Link> open = network.open(action.links());
       List<LinkProbe> seen = network.look(open, LIMIT.plusNanos(4 * least), size(action));
       long held = network.held(action.links());
       boolean slow = !seen.isEmpty() && seen.stream().allMatch(probe -> probe.nanos() >= least);
@@ -411,14 +401,9 @@ public final class NetworkFaults implements FaultFamily {
       return probe.arrived() && probe.nanos() < nanos;
     }
 
-    /** Those that nothing is wrong with. */
-    private List<Link> sound(List<Link> links) {
-      return network.sound(links).stream().filter(network::open).toList();
-    }
-
     /** Whether the links are as before; may be asked again. */
     Evidence sound(FaultAction action) throws IOException, InterruptedException {
-      List<Link> links = sound(action.links());
+      List<Link> links = network.sound(action.links());
       boolean lossy = action.kind() == ActionKind.LOSS;
       long bound = Math.max(leastNanos(action), TimeUnit.MILLISECONDS.toNanos(2));
       List<LinkProbe> seen = List.of();

@@ -4,6 +4,7 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,9 +49,8 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   /** Until {@link #heal} is called. */
-  synchronized void begin(int fault, LinkRules.Effect effect)
-      throws IOException, InterruptedException {
-    rules.begin(fault, effect);
+  synchronized void begin(FaultAction action) throws IOException, InterruptedException {
+    rules.begin(action);
     applyAll();
   }
 
@@ -59,8 +59,9 @@ public final class NodeNetworks implements AutoCloseable {
     applyAll();
   }
 
-  synchronized boolean open(Link link) {
-    return !rules.cut(link);
+  /** Those of these links that are not cut. */
+  synchronized List<Link> open(Collection<Link> links) {
+    return links.stream().filter(link -> !rules.cut(link)).toList();
   }
 
   /** Links that nothing is wrong with, beside these. */
@@ -68,7 +69,7 @@ public final class NodeNetworks implements AutoCloseable {
     return rules.soundBeside(links);
   }
 
-  /** Those of these links that are not lossy, slow or narrow. */
+  /** Those of these links that are not cut, lossy, slow or narrow. */
   synchronized List<Link> sound(Collection<Link> links) {
     return rules.sound(links);
   }

@@ -3,8 +3,6 @@ package dev.assay.cluster.packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.fault.LinkFaults;
-import dev.assay.cluster.packet.LinkRules.Effect;
-import dev.assay.cluster.packet.NetworkFaults.LinkQuality;
 import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
@@ -39,15 +37,8 @@ final class LinkRulesTest {
     return all.subList(0, 1 + dice.nextInt(all.size()));
   }
 
-  private static void begin(LinkRules rules, FaultAction action) {
-    switch (action.kind()) {
-      case CUT -> rules.begin(action.id(), new Effect.Cut(action.links()));
-      case RESET -> rules.begin(action.id(), new Effect.Resetting(action.links()));
-      default -> {
-        assertThat(LinkQuality.knows(action.kind())).as(action.kind().word()).isTrue();
-        rules.begin(action.id(), LinkQuality.effect(action));
-      }
-    }
+  private static FaultAction fault(int id, ActionKind kind, String key, long value, Link... links) {
+    return new FaultAction(id, kind, List.of(), List.of(links), Map.of(key, value));
   }
 
   /** What each node does with what comes. */
@@ -65,7 +56,7 @@ final class LinkRulesTest {
   private static LinkRules with(FaultAction... actions) {
     LinkRules rules = new LinkRules(ADDRESSES);
     for (FaultAction action : actions) {
-      begin(rules, action);
+      rules.begin(action);
     }
     return rules;
   }
@@ -73,8 +64,8 @@ final class LinkRulesTest {
   @Test
   void theReceiverLosesAndHoldsWhatComesFromTheSender() {
     LinkRules rules = new LinkRules(ADDRESSES);
-    rules.begin(0, new Effect.Lossy(List.of(LINK), 5));
-    rules.begin(1, new Effect.Slow(List.of(LINK, OTHER), new LinkDelay(7, 0)));
+    rules.begin(fault(0, ActionKind.LOSS, "lossPercent", 5, LINK));
+    rules.begin(fault(1, ActionKind.DELAY, "delayMillis", 7, LINK, OTHER));
     assertThat(rules.of("n1")).isEmpty();
     assertThat(rules.of("n2"))
         .containsExactly(
@@ -89,12 +80,13 @@ final class LinkRulesTest {
   @Test
   void healingOneFaultLeavesWhatAnotherDoesToTheSameLink() {
     LinkRules rules = new LinkRules(ADDRESSES);
-    rules.begin(0, new Effect.Slow(List.of(LINK), new LinkDelay(7, 0)));
-    rules.begin(1, new Effect.Narrow(List.of(LINK), 4_000));
-    rules.begin(2, new Effect.Slow(List.of(LINK), new LinkDelay(9, 0)));
+    rules.begin(fault(0, ActionKind.DELAY, "delayMillis", 7, LINK));
+    rules.begin(fault(1, ActionKind.BANDWIDTH, "bytesPerSecond", 4_000, LINK));
+    rules.begin(fault(2, ActionKind.DELAY, "delayMillis", 9, LINK));
     rules.heal(0);
     assertThat(rules.shape(LINK))
-        .isEqualTo(new TrafficShaper.Shape(Map.of(2, new LinkDelay(9, 0)), Map.of(1, 4_000L)));
+        .isEqualTo(
+            new TrafficShaper.Shape(Map.of(2, new LinkDelay(9_000_000, 0)), Map.of(1, 4_000L)));
     assertThat(rules.of("n2")).hasSize(1);
     rules.heal(1);
     rules.heal(2);

@@ -6,11 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * How long an answer is waited for.
- *
- * @param millis in milliseconds
- */
+/** How long an answer is waited for. */
 record AnswerTimeout(long millis) {
   /** What was not answered in time is given up: it may still take effect. */
   <T> T await(CompletableFuture<T> answer)

@@ -27,6 +27,7 @@ final class Attachment {
 
   private static final long MOVE_MILLIS = 2_500;
   private static final long PULSE_NANOS = 1_000_000_000;
+  private static final AnswerTimeout BRIEF = new AnswerTimeout(CONNECT_MILLIS);
   private static final AnswerTimeout ANSWER = new AnswerTimeout(2_500);
 
   /** The transport tells by it, to the console, what it finds on this machine. */
@@ -50,11 +51,7 @@ final class Attachment {
   private long lastPulse;
   private volatile String session = "";
 
-  /**
-   * Not connected yet.
-   *
-   * @param later has something done by the thread that uses this, after what it does now
-   */
+  /** Does not connect yet. {@code later} queues a task for the thread that uses this object. */
   Attachment(
       Function<String, ClientBuilder> clients,
       String node,
@@ -157,12 +154,8 @@ final class Attachment {
   }
 
   private Client open() {
-    return clients
-        .apply(node)
-        .retryMaxAttempts(0)
-        .waitForReady(true)
-        .interceptor(new KeptLease())
-        .build();
+    ClientBuilder builder = clients.apply(node).retryMaxAttempts(0).waitForReady(true);
+    return builder.interceptor(new KeptLease()).build();
   }
 
   /** Keeps the lease alive when it is time, and takes the connection up again when it is lost. */
@@ -177,12 +170,9 @@ final class Attachment {
       return;
     }
     try {
-      var _ =
-          new AnswerTimeout(CONNECT_MILLIS).await(current.getLeaseClient().keepAliveOnce(lease));
+      var _ = BRIEF.await(current.getLeaseClient().keepAliveOnce(lease));
       watching.open();
-    } catch (TimeoutException _) {
-      disconnect();
-    } catch (ExecutionException | EtcdException | StatusRuntimeException e) {
+    } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException e) {
       if (ErrorMeanings.leaseGone(e)) {
         expire();
       } else {
@@ -270,7 +260,7 @@ final class Attachment {
   private static void giveBack(Client client, long lease) {
     try (client) {
       if (lease != NO_LEASE) {
-        var _ = new AnswerTimeout(CONNECT_MILLIS).await(client.getLeaseClient().revoke(lease));
+        var _ = BRIEF.await(client.getLeaseClient().revoke(lease));
       }
     } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException _) {
       // It expires by itself.

@@ -32,7 +32,8 @@ final class EtcdSession implements Coordination {
     record News(Runnable news) implements Work {}
   }
 
-  private EtcdSession(Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
+  /** Connects with its first request. {@code clients} configures a client of a node. */
+  EtcdSession(Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
     attachment =
         new Attachment(
             clients,
@@ -41,18 +42,7 @@ final class EtcdSession implements Coordination {
             notice -> listener.accept(notice),
             news -> waiting.add(new Work.News(news)));
     worker = Thread.ofVirtual().name("etcd-session").unstarted(this::work);
-  }
-
-  /**
-   * A session that connects with its first request.
-   *
-   * @param clients configures a client of a node
-   */
-  static Coordination open(
-      Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
-    EtcdSession session = new EtcdSession(clients, node, timeoutMillis);
-    session.worker.start();
-    return session;
+    worker.start();
   }
 
   @Override

@@ -11,11 +11,6 @@ import dev.assay.core.spi.Violation;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,9 +59,6 @@ public final class EtcdSystem implements SystemUnderTest {
 
   /** Set for a running cluster with TLS or credentials. */
   private volatile @Nullable SecuredMembers secured;
-
-  /** For {@link java.util.ServiceLoader}. */
-  public EtcdSystem() {}
 
   @Override
   public String name() {
@@ -122,7 +114,6 @@ public final class EtcdSystem implements SystemUnderTest {
     return PROGRAM.missing(settings);
   }
 
-  /** What the program says of itself. */
   @Override
   public String version(Map<String, String> settings) {
     return version(PROGRAM.versionText(settings, willing(System.getProperty("os.arch"))));
@@ -265,7 +256,7 @@ public final class EtcdSystem implements SystemUnderTest {
     if (members != null) {
       return members.status(host, port);
     }
-    return MemberStatus.ask(url(host.contains(":") ? "[" + host + "]" : host, port));
+    return MemberStatus.ask(url(SecuredMembers.bracketed(host), port));
   }
 
   @Override
@@ -276,25 +267,18 @@ public final class EtcdSystem implements SystemUnderTest {
             members == null
                 ? Client.builder().endpoints("http://" + address.apply(node))
                 : members.client(node, address.apply(node));
-    return node -> EtcdSession.open(clients, node, timeoutMillis);
+    return node -> new EtcdSession(clients, node, timeoutMillis);
   }
 
   /** What a member says of itself by the JSON form of its maintenance service. */
   static final class MemberStatus {
     private static final Duration LIMIT = Duration.ofSeconds(1);
-    private static final HttpClient CLIENT =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
 
     private MemberStatus() {}
 
     static NodeStatus ask(String url) {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(url + "/v3/maintenance/status"))
-              .timeout(LIMIT)
-              .POST(BodyPublishers.ofString("{}"))
-              .build();
       try {
-        return of(CLIENT.send(request, BodyHandlers.ofString()).body());
+        return of(Members.send(url, "maintenance/status", "{}", LIMIT).body());
       } catch (IOException e) {
         return new NodeStatus(false, "", -1, e.toString());
       } catch (InterruptedException _) {

@@ -84,14 +84,19 @@ final class Members implements Membership {
 
   private static String post(NodePlan asked, String what, String body)
       throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + asked.clientPort() + "/v3/" + what);
-    HttpResponse<String> answer =
-        CLIENT.send(
-            HttpRequest.newBuilder(uri).timeout(LIMIT).POST(BodyPublishers.ofString(body)).build(),
-            BodyHandlers.ofString());
+    HttpResponse<String> answer = send("http://127.0.0.1:" + asked.clientPort(), what, body, LIMIT);
     if (answer.statusCode() != OK) {
       throw new IOException(asked.name() + ": " + what + ": " + answer.body());
     }
     return answer.body();
+  }
+
+  /** Calls a service of etcd's JSON gateway. */
+  static HttpResponse<String> send(String url, String what, String body, Duration limit)
+      throws IOException, InterruptedException {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v3/" + what));
+    return CLIENT.send(
+        request.timeout(limit).POST(BodyPublishers.ofString(body)).build(),
+        BodyHandlers.ofString());
   }
 }

@@ -158,7 +158,7 @@ final class SecuredMembers {
     return (tls == null ? channel.usePlaintext() : channel.sslContext(tls)).build();
   }
 
-  private static String bracketed(String host) {
+  static String bracketed(String host) {
     return host.contains(":") ? "[" + host + "]" : host;
   }
 

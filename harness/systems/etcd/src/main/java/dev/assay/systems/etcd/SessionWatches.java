@@ -43,10 +43,7 @@ final class SessionWatches {
   private record Heard(Change change, long revision) {}
 
   /**
-   * Nothing is watched yet.
-   *
-   * @param listener hears of watches that fire, on the session's thread
-   * @param later has something done by the session's thread, in order
+   * The listener is called on the session's thread; {@code later} queues a task for that thread.
    */
   SessionWatches(Consumer<Notice> listener, Consumer<Runnable> later) {
     this.listener = listener;

@@ -25,24 +25,10 @@ import java.util.concurrent.TimeoutException;
  * then the transaction surely did nothing. All reads are linearizable, so that a sync has nothing
  * to do. A deletion does not ask for children, for which etcd's client has no condition.
  */
-final class TransactionCalls {
+record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching) {
   private static final int TRIES = 20;
 
-  private final KV keys;
-  private final AnswerTimeout patience;
-  private final SessionWatches watching;
-
-  TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching) {
-    this.keys = keys;
-    this.patience = patience;
-    this.watching = watching;
-  }
-
-  /**
-   * Carries out a request that is not about the session itself.
-   *
-   * @param lease the session's
-   */
+  /** Carries out a request that is not about the session itself, under the session's lease. */
   Reply call(Request request, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     return switch (request) {
@@ -54,22 +40,10 @@ final class TransactionCalls {
             case PERSISTENT_SEQUENTIAL -> createNext(path, data, 0);
             case EPHEMERAL_SEQUENTIAL -> createNext(path, data, lease);
           };
-      case Request.Delete(String path, int version) -> {
-        TxnResponse answer =
-            commit(List.of(TreeKeys.at(path, version)), List.of(TreeKeys.delete(path)), get(path));
-        yield answer.isSucceeded() ? new Reply.Done(path, null, null) : wrongVersion(answer, 0);
-      }
-      case Request.SetData(String path, byte[] data, int version) -> {
-        List<Op> then = List.of(TreeKeys.change(path, data), TreeKeys.get(path));
-        TxnResponse answer = commit(List.of(TreeKeys.at(path, version)), then, get(path));
-        yield answer.isSucceeded()
-            ? TreeKeys.done(path, answer.getGetResponses().getFirst())
-            : wrongVersion(answer, 0);
-      }
-      case Request.Check(String path, int version) -> {
-        TxnResponse answer = commit(List.of(TreeKeys.at(path, version)), List.of(), get(path));
-        yield answer.isSucceeded() ? new Reply.Done(path, null, null) : wrongVersion(answer, 0);
-      }
+      case Request.Delete(String path, int version) -> ifAt(path, version, TreeKeys.delete(path));
+      case Request.SetData(String path, byte[] data, int version) ->
+          ifAt(path, version, TreeKeys.change(path, data), TreeKeys.get(path));
+      case Request.Check(String path, int version) -> ifAt(path, version);
       case Request.Multi(List<Request.Single> parts) -> multi(parts, lease);
       case Request.GetData(String path, boolean watch) -> data(path, watch);
       case Request.Exists(String path, boolean watch) -> exists(path, watch);
@@ -101,37 +75,37 @@ final class TransactionCalls {
             .commit());
   }
 
-  private GetResponse read(String path)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    return patience.await(keys.get(TreeKeys.key(path)));
-  }
-
   /** Of what is absent the data are not watched. */
   private Reply data(String path, boolean watch)
       throws ExecutionException, TimeoutException, InterruptedException {
-    GetResponse answer = read(path);
+    GetResponse answer = patience.await(keys.get(TreeKeys.key(path)));
     watch(watch && TreeKeys.has(answer), path, false, answer.getHeader());
     return TreeKeys.data(answer);
   }
 
   private Reply exists(String path, boolean watch)
       throws ExecutionException, TimeoutException, InterruptedException {
-    GetResponse answer = read(path);
+    GetResponse answer = patience.await(keys.get(TreeKeys.key(path)));
     watch(watch, path, false, answer.getHeader());
     return TreeKeys.done(path, answer);
   }
 
-  private static Reply wrongVersion(TxnResponse answer, int index) {
-    boolean there = TreeKeys.has(answer.getGetResponses().get(index));
-    return TreeKeys.refused(there ? Refusal.BAD_VERSION : Refusal.NO_NODE);
+  /** Executes operations if a node has a version. Their first read, if any, gives the stat. */
+  private Reply ifAt(String path, int version, Op... then)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    TxnResponse answer = commit(List.of(TreeKeys.at(path, version)), List.of(then), get(path));
+    List<GetResponse> reads = answer.getGetResponses();
+    if (answer.isSucceeded()) {
+      return reads.isEmpty()
+          ? new Reply.Done(path, null, null)
+          : TreeKeys.done(path, reads.getFirst());
+    }
+    return TreeKeys.refused(TreeKeys.has(reads.getFirst()) ? Refusal.BAD_VERSION : Refusal.NO_NODE);
   }
 
   private Reply create(String path, byte[] data, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
-    List<Cmp> conditions = new ArrayList<>(List.of(TreeKeys.absent(path)));
-    if (!TreeKeys.parent(path).isEmpty()) {
-      conditions.add(TreeKeys.present(TreeKeys.parent(path)));
-    }
+    List<Cmp> conditions = withParent(TreeKeys.absent(path), TreeKeys.parent(path));
     List<Op> then = List.of(TreeKeys.put(TreeKeys.key(path), data, lease), TreeKeys.get(path));
     TxnResponse answer = commit(conditions, then, get(path));
     GetResponse there = answer.getGetResponses().getFirst();
@@ -139,6 +113,10 @@ final class TransactionCalls {
       return TreeKeys.done(path, there);
     }
     return TreeKeys.refused(TreeKeys.has(there) ? Refusal.NODE_EXISTS : Refusal.NO_NODE);
+  }
+
+  private static List<Cmp> withParent(Cmp condition, String parent) {
+    return parent.isEmpty() ? List.of(condition) : List.of(condition, TreeKeys.present(parent));
   }
 
   private Reply createNext(String path, byte[] data, long lease)
@@ -152,20 +130,15 @@ final class TransactionCalls {
       long revision = last == null ? 0 : last.getModRevision();
       String name = path + String.format(Locale.ROOT, "%010d", number);
       byte[] counted = Long.toString(number).getBytes(StandardCharsets.UTF_8);
-      List<Cmp> conditions = new ArrayList<>();
-      conditions.add(
-          new Cmp(TreeKeys.counter(parent), Cmp.Op.EQUAL, CmpTarget.modRevision(revision)));
-      if (!parent.isEmpty()) {
-        conditions.add(TreeKeys.present(parent));
-      }
+      Cmp same = new Cmp(TreeKeys.counter(parent), Cmp.Op.EQUAL, CmpTarget.modRevision(revision));
       TxnResponse answer =
           commit(
-              conditions,
+              withParent(same, parent),
               List.of(
                   TreeKeys.put(TreeKeys.counter(parent), counted, 0),
                   TreeKeys.put(TreeKeys.key(name), data, lease),
                   TreeKeys.get(name)),
-              List.of(TreeKeys.get(parent)));
+              get(parent));
       if (answer.isSucceeded()) {
         return TreeKeys.done(name, answer.getGetResponses().getFirst());
       }

@@ -17,7 +17,6 @@ import java.util.List;
 
 /** Nodes of a tree as keys: names, conditions, and what a key says as a node's stat. */
 final class TreeKeys {
-  private static final ByteSequence NOTHING = ByteSequence.EMPTY;
 
   private TreeKeys() {}
 
@@ -46,9 +45,7 @@ final class TreeKeys {
     return new Cmp(key(path), Cmp.Op.GREATER, CmpTarget.version(0));
   }
 
-  /**
-   * @param version as the tree counts, from 0; -1 for any
-   */
+  /** The version counts from 0, as in the tree; -1 stands for any. */
   static Cmp at(String path, int version) {
     return version < 0
         ? present(path)
@@ -62,7 +59,7 @@ final class TreeKeys {
   static Op put(ByteSequence key, byte[] data, long lease) {
     PutOption option =
         lease == 0 ? PutOption.DEFAULT : PutOption.builder().withLeaseId(lease).build();
-    return Op.put(key, data.length == 0 ? NOTHING : ByteSequence.from(data), option);
+    return Op.put(key, data.length == 0 ? ByteSequence.EMPTY : ByteSequence.from(data), option);
   }
 
   /** New data for a node that is there, which stays with the session that it has. */

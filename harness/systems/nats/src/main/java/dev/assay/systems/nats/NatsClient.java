@@ -15,19 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One connection to one server, which is never made again and repeats nothing. */
 final class NatsClient implements OperationClient {
-  static final Set<String> OPERATIONS =
-      Set.of(
-          "read",
-          "write",
-          "cas",
-          "increase",
-          "count",
-          "append",
-          "list",
-          "add",
-          "elements",
-          "enqueue",
-          "dequeue");
   static final Duration LIMIT = Duration.ofSeconds(2);
   private static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
 

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class NatsSystem extends InstalledSystem {
   private static final String ROUTE = "route";
   private static final String JETSTREAM = "jetstream.";
+  private static final List<String> WORKLOADS =
+      List.of("register", "counter", "append", "set", "queue");
   private static final int MOST_REPLICAS = 5;
 
   private static final String SYNC_INTERVAL = JETSTREAM + "sync_interval";
@@ -60,9 +62,8 @@ public final class NatsSystem extends InstalledSystem {
   /** The stream that the workload uses. */
   private volatile String stream = StreamCalls.STREAM;
 
-  /** For {@link java.util.ServiceLoader}. */
   public NatsSystem() {
-    super(new InstalledServer("nats-server", "nats-server"), NatsClient.OPERATIONS);
+    super(new InstalledServer("nats-server", "nats-server"), WORKLOADS);
   }
 
   @Override
@@ -141,7 +142,7 @@ public final class NatsSystem extends InstalledSystem {
     for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {
       String host = cluster.host(node.getKey());
       try {
-        if (!StreamStatus.clustered(host, node.getValue().getPort(), cluster.security())) {
+        if (!ServerStatus.clustered(host, node.getValue().getPort(), cluster.security())) {
           replicas = 1;
         }
       } catch (IOException e) {
@@ -186,7 +187,7 @@ public final class NatsSystem extends InstalledSystem {
     RunningCluster cluster = running;
     return cluster == null
         ? ServerStatus.ask(host, port)
-        : StreamStatus.ask(host, port, cluster.security(), stream);
+        : ServerStatus.ask(host, port, cluster.security(), stream);
   }
 
   @Override

@@ -1,58 +1,73 @@
 package dev.assay.systems.nats;
 
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks one server for its own view, on the system account. This happens many times a second, and so
- * by a few lines of the protocol: a connection of the client library starts five threads.
+ * Asks one server who leads. This happens many times a second, so it uses a few lines of the
+ * protocol: a connection of the client library starts five threads.
  */
-final class ServerStatus {
+final class ServerStatus implements AutoCloseable {
   private static final JsonMapper MAPPER =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
-  private static final int MILLIS = 500;
+  private static final int OWN_MILLIS = 500;
+  private static final int RUNNING_MILLIS = 1_000;
+  private static final int LOGIN_MILLIS = 5_000;
   private static final int MOST_LINES = 10;
   private static final String ASKED = "{\"accounts\":true,\"streams\":true}";
-  private static final AtomicLong INBOXES = new AtomicLong();
+
+  private Socket socket = new Socket();
+  private BufferedReader in = new BufferedReader(BufferedReader.nullReader());
 
   private ServerStatus() {}
 
+  /** Asks a server that Assay has started for its own view, on the system account. */
   static NodeStatus ask(String host, int port) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), MILLIS);
-      socket.setSoTimeout(MILLIS);
-      BufferedReader in =
-          new BufferedReader(
-              new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-      String id =
-          MAPPER
-              .readTree(String.valueOf(in.readLine()).replaceFirst("^INFO", ""))
-              .path("server_id")
-              .asString("");
-      socket
-          .getOutputStream()
-          .write(
-              questionLines("assay." + INBOXES.incrementAndGet(), id, ASKED.length(), ASKED)
-                  .getBytes(StandardCharsets.UTF_8));
-      for (int line = 0; line < MOST_LINES; line++) {
-        if (String.valueOf(in.readLine()).startsWith("MSG ")) {
-          return of(MAPPER.readTree(in));
-        }
-      }
-      return new NodeStatus(false, "", -1, "no answer on the system account");
+    try (ServerStatus server = new ServerStatus()) {
+      String id = server.connect(host, port, OWN_MILLIS).path("server_id").asString("");
+      server.send("CONNECT {\"verbose\":false,\"user\":\"sys\",\"pass\":\"sys\"}");
+      return of(server.request("$SYS.REQ.SERVER." + id + ".JSZ", ASKED));
     } catch (IOException | JacksonException e) {
       return new NodeStatus(false, "", -1, e.toString());
+    }
+  }
+
+  /** Asks a server of a running cluster as its clients log in, without a system account. */
+  static NodeStatus ask(String host, int port, ClientSecurity security, String stream) {
+    try (ServerStatus server = new ServerStatus()) {
+      JsonNode info = server.logIn(host, port, security, RUNNING_MILLIS);
+      String own = info.path("server_name").asString("");
+      if (!info.has("cluster")) {
+        return new NodeStatus(true, "standalone", -1, own);
+      }
+      JsonNode answer = server.request("$JS.API.STREAM.INFO." + stream, "");
+      if (answer.at("/error/err_code").asInt(0) == StreamCalls.NO_SUCH_STREAM) {
+        return new NodeStatus(true, "serving", -1, "the stream does not exist yet");
+      }
+      return led(own, answer.at("/cluster/leader").asString(""));
+    } catch (IOException | JacksonException e) {
+      return new NodeStatus(false, "", -1, e.toString());
+    }
+  }
+
+  /** Logs in, and returns whether the server is part of a cluster. */
+  static boolean clustered(String host, int port, ClientSecurity security) throws IOException {
+    try (ServerStatus server = new ServerStatus()) {
+      return server.logIn(host, port, security, LOGIN_MILLIS).has("cluster");
+    } catch (JacksonException _) {
+      throw new IOException("it does not speak the NATS protocol");
     }
   }
 
@@ -69,18 +84,75 @@ final class ServerStatus {
     return led(own, leader);
   }
 
-  static NodeStatus led(String own, String leader) {
+  private static NodeStatus led(String own, String leader) {
     String mode = leader.isEmpty() ? "looking" : leader.equals(own) ? "leader" : "follower";
     return new NodeStatus(true, mode, -1, leader.isEmpty() ? "no leader" : leader + " leads");
   }
 
-  private static String questionLines(String inbox, String server, int length, String body) {
-    return """
-    CONNECT {"verbose":false,"user":"sys","pass":"sys"}\r
-    SUB %1$s 1\r
-    PUB $SYS.REQ.SERVER.%2$s.JSZ %1$s %3$s\r
-    %4$s\r
-    """
-        .formatted(inbox, server, length, body);
+  /** Returns the server's greeting. */
+  private JsonNode logIn(String host, int port, ClientSecurity security, int millis)
+      throws IOException {
+    JsonNode info = connect(host, port, millis);
+    boolean required = info.path("tls_required").asBoolean(false);
+    if (security.tls().isPresent()) {
+      if (!required && !info.path("tls_available").asBoolean(false)) {
+        throw new IOException("the server offers no TLS");
+      }
+      socket = security.tls().get().handshake(socket, host);
+      in = reader();
+    } else if (required) {
+      throw new IOException("the server requires TLS");
+    }
+    ObjectNode connect = MAPPER.createObjectNode().put("verbose", false);
+    if (!security.user().isEmpty()) {
+      connect.put("user", security.user()).put("pass", security.password());
+    } else if (!security.password().isEmpty()) {
+      connect.put("auth_token", security.password());
+    }
+    send("CONNECT " + connect + "\r\nPING");
+    var _ = await("PONG");
+    return info;
+  }
+
+  private JsonNode connect(String host, int port, int millis) throws IOException {
+    socket.connect(new InetSocketAddress(host, port), millis);
+    socket.setSoTimeout(millis);
+    in = reader();
+    return MAPPER.readTree(await("INFO "));
+  }
+
+  private JsonNode request(String subject, String body) throws IOException {
+    String inbox = "_INBOX." + UUID.randomUUID();
+    send("SUB %1$s 1\r\nPUB %2$s %1$s %3$s\r\n%4$s".formatted(inbox, subject, body.length(), body));
+    var _ = await("MSG ");
+    return MAPPER.readTree(in);
+  }
+
+  private BufferedReader reader() throws IOException {
+    return new BufferedReader(
+        new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+  }
+
+  private void send(String lines) throws IOException {
+    socket.getOutputStream().write((lines + "\r\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the rest of the first line that begins with the word. */
+  private String await(String word) throws IOException {
+    for (int count = 0; count < MOST_LINES; count++) {
+      String line = in.readLine();
+      if (line == null || line.startsWith("-ERR")) {
+        throw new IOException(line == null ? "the server closed the connection" : line);
+      }
+      if (line.startsWith(word)) {
+        return line.substring(word.length());
+      }
+    }
+    throw new IOException("the server did not send " + word.strip());
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
   }
 }

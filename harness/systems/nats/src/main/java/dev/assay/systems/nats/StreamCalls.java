@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamCalls {
   static final String STREAM = "assay";
   private static final String MARK = "?";
-  private static final int NO_SUCH_STREAM = 10059;
+  static final int NO_SUCH_STREAM = 10059;
 
   private final Connection connection;
   private final int replicas;

@@ -5,7 +5,6 @@ import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -24,32 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
  * something, so that reads and refusals too count only once the replicas have all that they saw.
  * With too few replicas the outcome is unknown.
  */
-final class RedisClient implements OperationClient {
-  static final Set<String> OPERATIONS =
-      Set.of(
-          "read",
-          "write",
-          "cas",
-          "add",
-          "elements",
-          "increase",
-          "count",
-          "append",
-          "list",
-          "enqueue",
-          "dequeue",
-          "acquire",
-          "alive",
-          "release",
-          "fence",
-          "campaign",
-          "lead",
-          "resign",
-          "txn-lists",
-          "txn-registers");
+record RedisClient(Jedis master, int awaited) implements OperationClient {
   static final int MILLIS = 2_000;
   private static final long WAIT_MILLIS = 1_000;
-  private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   /** A refusal is its word after an exclamation mark. A lock is a lease of two seconds. */
   private static final String SCRIPT =
@@ -89,14 +65,6 @@ final class RedisClient implements OperationClient {
       end
       """;
 
-  private final Jedis master;
-  private final int awaited;
-
-  RedisClient(Jedis master, int awaited) {
-    this.master = master;
-    this.awaited = awaited;
-  }
-
   static Jedis connect(String address) {
     return connect(HostAndPort.from(address), MILLIS, ClientSecurity.NONE, "");
   }
@@ -126,7 +94,7 @@ final class RedisClient implements OperationClient {
 
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {
-    Object answer = master.eval(SCRIPT, 1, key, f, MAPPER.writeValueAsString(value));
+    Object answer = master.eval(SCRIPT, 1, key, f, JsonMapper.shared().writeValueAsString(value));
     if (awaited > 0 && master.waitReplicas(awaited, WAIT_MILLIS) < awaited) {
       throw new IOException("WAIT: fewer than " + awaited + " replicas have it");
     }

@@ -29,6 +29,17 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** {@code redis-server} on each node, once as a server and once as its Sentinel. */
 public final class RedisSystem extends InstalledSystem {
+  private static final List<String> WORKLOADS =
+      List.of(
+          "register",
+          "set",
+          "counter",
+          "append",
+          "queue",
+          "lock-fenced",
+          "election",
+          "list-append",
+          "rw-register");
   private static final String SENTINEL = "sentinel";
   private static final String WAIT = "wait";
   private static final Path SHELL = Path.of("/bin/sh");
@@ -48,9 +59,8 @@ public final class RedisSystem extends InstalledSystem {
   private volatile int awaited;
   private volatile @Nullable RunningRedis running;
 
-  /** For {@link java.util.ServiceLoader}. */
   public RedisSystem() {
-    super(new InstalledServer("redis-server", "redis-server"), RedisClient.OPERATIONS);
+    super(new InstalledServer("redis-server", "redis-server"), WORKLOADS);
   }
 
   @Override

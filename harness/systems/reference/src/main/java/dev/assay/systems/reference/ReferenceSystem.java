@@ -241,8 +241,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     words.add(java(home));
     words.addAll(ServerJvm.options(plan.settings()));
     words.addAll(options);
-    words.add("-cp");
-    words.add(classPath);
+    words.addAll(List.of("-cp", classPath));
     words.addAll(
         ring == null
             ? List.of(MAIN, ZooCfgWriter.write(plan.folder(), configuration(plan)).toString())

@@ -42,12 +42,8 @@ record RingLayout(int ensembles) {
 
   /** Writes the servers' configurations; the main class with its arguments. */
   List<String> program(NodePlan node) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                MAIN,
-                ReferenceSystem.host(node, node.name()),
-                Integer.toString(node.clientPort())));
+    String host = ReferenceSystem.host(node, node.name());
+    List<String> words = new ArrayList<>(List.of(MAIN, host, Integer.toString(node.clientPort())));
     for (int number = 1; number <= ensembles; number++) {
       NodePlan server = server(node, number);
       Map<String, String> keys = ReferenceSystem.configuration(server);

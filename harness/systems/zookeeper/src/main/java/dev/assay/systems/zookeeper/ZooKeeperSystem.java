@@ -77,9 +77,6 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   /** A search for another system at the same time sets another class path. */
   private final ServerJars supplied = ServerJars.supplied();
 
-  /** For {@link java.util.ServiceLoader}. */
-  public ZooKeeperSystem() {}
-
   @Override
   public String name() {
     return "zookeeper";
@@ -180,10 +177,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     words.addAll(ServerJvm.options(plan.settings()));
     words.addAll(LOGGING);
     words.addAll(jars.logging(plan.folder()));
-    words.add("-cp");
-    words.add(classPath);
-    words.add(MAIN);
-    words.add(configuration.toString());
+    words.addAll(List.of("-cp", classPath, MAIN, configuration.toString()));
     return new Command(words, Map.of());
   }
 

@@ -1,5 +1,8 @@
 package dev.assay.systems.zookeeper.client;
 
+import static dev.assay.systems.zookeeper.client.ErrorMeanings.of;
+import static dev.assay.systems.zookeeper.client.ErrorMeanings.stat;
+
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
@@ -16,21 +19,14 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
-/** Requests as calls of ZooKeeper's client. Answers come on the client's event thread. */
-final class Calls {
-  private final ZooKeeper client;
-  private final boolean plainCreate;
-
-  /**
-   * Calls of one client.
-   *
-   * @param plainCreate whether the server knows only the creation that answers without a stat
-   */
-  Calls(ZooKeeper client, boolean plainCreate) {
-    this.client = client;
-    this.plainCreate = plainCreate;
-  }
+/**
+ * Requests as calls of ZooKeeper's client. Answers come on the client's event thread.
+ *
+ * @param plainCreate whether the server knows only the creation that answers without a stat
+ */
+record Calls(ZooKeeper client, boolean plainCreate) {
 
   void send(Request request, Consumer<Reply> completion) {
     try {
@@ -46,25 +42,11 @@ final class Calls {
       case Request.Multi(List<Request.Single> requests) ->
           multi(requests.stream().map(Calls::part).toList(), completion);
       case Request.GetData(String path, boolean watch) ->
-          client.getData(
-              path,
-              watch,
-              (code, _, _, data, stat) ->
-                  completion.accept(
-                      ErrorMeanings.of(code, () -> new Reply.Data(data, ErrorMeanings.stat(stat)))),
-              null);
+          client.getData(path, watch, withData(completion), null);
       case Request.Exists(String path, boolean watch) ->
           client.exists(path, watch, withStat(completion), null);
       case Request.GetChildren(String path, boolean watch) ->
-          client.getChildren(
-              path,
-              watch,
-              (AsyncCallback.Children2Callback)
-                  (code, _, _, names, stat) ->
-                      completion.accept(
-                          ErrorMeanings.of(
-                              code, () -> new Reply.Names(names, ErrorMeanings.stat(stat)))),
-              null);
+          client.getChildren(path, watch, withNames(completion), null);
       case Request.Sync(String path) -> client.sync(path, bare(completion), null);
       case Request.Listen(String path) ->
           client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, bare(completion), null);
@@ -84,27 +66,9 @@ final class Calls {
   private void change(Request.Single request, Consumer<Reply> completion) {
     switch (request) {
       case Request.Create(String path, byte[] data, Mode mode, boolean own) when plainCreate ->
-          client.create(
-              path,
-              data,
-              acl(own),
-              mode(mode),
-              (AsyncCallback.StringCallback)
-                  (code, _, _, name) ->
-                      completion.accept(
-                          ErrorMeanings.of(code, () -> new Reply.Done(name, null, null))),
-              null);
+          client.create(path, data, acl(own), mode(mode), withName(completion), null);
       case Request.Create(String path, byte[] data, Mode mode, boolean own) ->
-          client.create(
-              path,
-              data,
-              acl(own),
-              mode(mode),
-              (AsyncCallback.Create2Callback)
-                  (code, _, _, name, stat) ->
-                      completion.accept(ErrorMeanings.of(code, () -> done(name, stat))),
-              null,
-              ttl(mode));
+          client.create(path, data, acl(own), mode(mode), created(completion), null, ttl(mode));
       case Request.Delete(String path, int version) ->
           client.delete(path, version, bare(completion), null);
       case Request.SetData(String path, byte[] data, int version) ->
@@ -114,21 +78,33 @@ final class Calls {
     }
   }
 
-  private static AsyncCallback.StatCallback withStat(Consumer<Reply> completion) {
-    return (code, path, _, stat) ->
-        completion.accept(ErrorMeanings.of(code, () -> done(path, stat)));
+  private static AsyncCallback.DataCallback withData(Consumer<Reply> to) {
+    return (code, _, _, data, stat) -> to.accept(of(code, () -> new Reply.Data(data, stat(stat))));
   }
 
-  private static AsyncCallback.VoidCallback bare(Consumer<Reply> completion) {
-    return (code, path, _) ->
-        completion.accept(ErrorMeanings.of(code, () -> new Reply.Done(path, null, null)));
+  private static AsyncCallback.Children2Callback withNames(Consumer<Reply> to) {
+    return (code, _, _, all, stat) -> to.accept(of(code, () -> new Reply.Names(all, stat(stat))));
+  }
+
+  private static AsyncCallback.StringCallback withName(Consumer<Reply> to) {
+    return (code, _, _, name) -> to.accept(of(code, () -> new Reply.Done(name, null, null)));
+  }
+
+  private static AsyncCallback.Create2Callback created(Consumer<Reply> to) {
+    return (code, _, _, name, stat) -> to.accept(of(code, () -> done(name, stat)));
+  }
+
+  private static AsyncCallback.StatCallback withStat(Consumer<Reply> to) {
+    return (code, path, _, stat) -> to.accept(of(code, () -> done(path, stat)));
+  }
+
+  private static AsyncCallback.VoidCallback bare(Consumer<Reply> to) {
+    return (code, path, _) -> to.accept(of(code, () -> new Reply.Done(path, null, null)));
   }
 
   private void multi(List<Op> parts, Consumer<Reply> completion) {
     client.multi(
-        parts,
-        (code, _, _, results) -> completion.accept(ErrorMeanings.of(code, () -> done(results))),
-        null);
+        parts, (code, _, _, results) -> completion.accept(of(code, () -> done(results))), null);
   }
 
   private static Op part(Request.Single part) {
@@ -161,21 +137,17 @@ final class Calls {
     return mode == Mode.TTL ? Coordination.TTL_MILLIS : -1;
   }
 
-  private static Reply done(String path, Stat stat) {
-    return new Reply.Done(path, ErrorMeanings.stat(stat), zxid(stat));
+  private static Reply done(@Nullable String path, Stat stat) {
+    return new Reply.Done(path, stat(stat), Long.toString(stat.getMzxid()));
   }
 
   /** All parts of a multi have one zxid; the first part that reports one speaks for it. */
   private static Reply done(List<OpResult> results) {
     for (OpResult result : results) {
       if (result instanceof OpResult.SetDataResult set) {
-        return new Reply.Done(null, ErrorMeanings.stat(set.getStat()), zxid(set.getStat()));
+        return done(null, set.getStat());
       }
     }
     return new Reply.Done(null, null, null);
-  }
-
-  private static String zxid(Stat stat) {
-    return Long.toString(stat.getMzxid());
   }
 }

@@ -38,12 +38,11 @@ public final class ZooCfgWriter {
    */
   public static Map<String, String> merged(
       Map<String, String> decided, Map<String, String> usual, Map<String, String> settings) {
-    settings.keySet().stream()
-        .filter(decided::containsKey)
-        .findFirst()
-        .ifPresent(key -> {
-          throw new IllegalArgumentException(key + " is not free: the cluster decides it");
-        });
+    for (String key : settings.keySet()) {
+      if (decided.containsKey(key)) {
+        throw new IllegalArgumentException(key + " is not free: the cluster decides it");
+      }
+    }
     Map<String, String> keys = new LinkedHashMap<>(decided);
     keys.putAll(new TreeMap<>(usual));
     settings.forEach((key, value) -> {

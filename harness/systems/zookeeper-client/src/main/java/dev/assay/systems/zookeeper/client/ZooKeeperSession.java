@@ -113,11 +113,7 @@ public final class ZooKeeperSession implements Coordination {
     this.timeoutMillis = timeoutMillis;
   }
 
-  /**
-   * A session that connects in the background.
-   *
-   * @param address where clients reach a node
-   */
+  /** Connects in the background. {@code address} gives the address of a node. */
   public static Coordination open(
       Function<String, String> address, String node, int timeoutMillis) {
     return open(address, node, timeoutMillis, false);
@@ -156,12 +152,6 @@ public final class ZooKeeperSession implements Coordination {
     return id;
   }
 
-  private List<Open> takeWaiting() {
-    List<Open> taken = new ArrayList<>(waiting);
-    waiting.clear();
-    return taken;
-  }
-
   private void moved(Reply reply, List<Runnable> news) {
     Open done = move;
     move = null;
@@ -170,8 +160,15 @@ public final class ZooKeeperSession implements Coordination {
     }
   }
 
-  private static void refuse(List<Open> unsent, String why, List<Runnable> news) {
-    unsent.forEach(open -> news.add(() -> open.answer(new Reply.NotDone(why))));
+  private static void refuse(Open unsent, String why, List<Runnable> news) {
+    news.add(() -> unsent.answer(new Reply.NotDone(why)));
+  }
+
+  /** Ends an open move with an unknown outcome, and refuses the requests that wait. */
+  private void abort(String ofMove, String ofWaiting, List<Runnable> news) {
+    moved(new Reply.Unknown(ofMove), news);
+    waiting.forEach(open -> refuse(open, ofWaiting, news));
+    waiting.clear();
   }
 
   private void served(Life which, List<Runnable> news) {
@@ -210,8 +207,7 @@ public final class ZooKeeperSession implements Coordination {
       Notice notice = surely ? new Notice.Expired(id) : new Notice.GivenUp(id);
       news.add(() -> listener.accept(notice));
       String why = surely ? "session expired" : "the client has given the session up";
-      moved(new Reply.Unknown(why), news);
-      refuse(takeWaiting(), why, news);
+      abort(why, why, news);
       life = null;
       state = State.OVER;
     }
@@ -226,7 +222,7 @@ public final class ZooKeeperSession implements Coordination {
 
   private synchronized void submit(Open open, List<Runnable> news) {
     if (state == State.CLOSED) {
-      refuse(List.of(open), "closed", news);
+      refuse(open, "closed", news);
       return;
     }
     if (state == State.OVER) {
@@ -235,15 +231,7 @@ public final class ZooKeeperSession implements Coordination {
     switch (open.request()) {
       case Request.Move(String target) -> move(target, open, news);
       case Request.End(boolean clean) when !clean -> leave(open, news);
-      case Request.Single _,
-          Request.Multi _,
-          Request.GetData _,
-          Request.Exists _,
-          Request.GetChildren _,
-          Request.Sync _,
-          Request.Listen _,
-          Request.Prove _,
-          Request.End _ -> {
+      default -> {
         waiting.add(open);
         sendWaiting();
         if (waiting.contains(open)) {
@@ -283,8 +271,7 @@ public final class ZooKeeperSession implements Coordination {
 
   private void move(String target, Open open, List<Runnable> news) {
     node = target;
-    moved(new Reply.Unknown("the session moves on"), news);
-    refuse(takeWaiting(), "the session moves", news);
+    abort("the session moves on", "the session moves", news);
     move = open;
     Life current = life;
     if (state == State.ENDING && current != null) {
@@ -311,11 +298,10 @@ public final class ZooKeeperSession implements Coordination {
   private void leave(Open open, List<Runnable> news) {
     Life left = life;
     if (left == null || left.handle.getSessionId() == 0) {
-      refuse(List.of(open), "there is no session", news);
+      refuse(open, "there is no session", news);
       return;
     }
-    moved(new Reply.Unknown("the session was left"), news);
-    refuse(takeWaiting(), "the session was left", news);
+    abort("the session was left", "the session was left", news);
     life = null;
     state = State.OVER;
     left.whenStopped = () -> open.answer(new Reply.Done(null, null, null));
@@ -348,8 +334,7 @@ public final class ZooKeeperSession implements Coordination {
         return;
       }
       state = State.CLOSED;
-      moved(new Reply.Unknown("closed"), news);
-      refuse(takeWaiting(), "closed", news);
+      abort("closed", "closed", news);
       Life last = life;
       life = null;
       if (last != null) {
