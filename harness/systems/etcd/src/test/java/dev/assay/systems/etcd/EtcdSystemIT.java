@@ -19,11 +19,9 @@ import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,18 +154,28 @@ final class EtcdSystemIT {
     assertThat(text(submit("n2", new Request.GetData(PATH, false)))).isEqualTo("while it was away");
   }
 
-  private String members(String what, String body) throws IOException, InterruptedException {
+  /** The answer; empty if etcd refuses. A refusal has a trailer, on which HttpClient fails. */
+  private String members(String what, String body) throws IOException {
     URI uri = URI.create("http://" + cluster().address("n1") + "/v3/cluster/member/" + what);
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      HttpRequest request =
-          HttpRequest.newBuilder(uri).timeout(LIMIT).POST(BodyPublishers.ofString(body)).build();
-      return client.send(request, BodyHandlers.ofString()).body();
+    HttpURLConnection call = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    try {
+      call.setConnectTimeout((int) LIMIT.toMillis());
+      call.setReadTimeout((int) LIMIT.toMillis());
+      call.setDoOutput(true);
+      call.getOutputStream().write(bytes(body));
+      return call.getResponseCode() == HttpURLConnection.HTTP_OK
+          ? new String(call.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+          : "";
+    } finally {
+      call.disconnect();
     }
   }
 
   /** Members that have met a moment ago refuse changes, so that it is to be asked for again. */
-  private boolean secondMemberIsRemoved() throws IOException, InterruptedException {
-    for (Map.Entry<String, String> member : Members.parse(members("list", "{}")).entrySet()) {
+  private boolean secondMemberIsRemoved() throws IOException {
+    Map<String, String> all = Members.parse(members("list", "{}"));
+    assertThat(all).isNotEmpty();
+    for (Map.Entry<String, String> member : all.entrySet()) {
       if (member.getKey().contains("192.0.2.2:")) {
         members("remove", "{\"ID\":\"" + member.getValue() + "\"}");
         return false;
