@@ -32,7 +32,6 @@ public final class ContainerReaper {
   /** What everything of a run carries, so that it can be found and judged. */
   static Map<String, String> labels(String mark) throws IOException {
     long pid = ProcessHandle.current().pid();
-
     return Map.of(RUN, mark, OWNER, namespace() + " " + pid + " " + ProcessTable.ownStartTicks());
   }
 
@@ -140,9 +139,11 @@ public final class ContainerReaper {
     List<Container> all =
         engine.ask(
             client -> client.listContainersCmd().withShowAll(true).withLabelFilter(RUNS).exec());
-    return all.stream()
-        .map(each -> new Item(each.getId(), String.join(" ", each.getNames()), each.getLabels()))
-        .toList();
+    return all.stream().map(each -> new Item(each.getId(), names(each), each.getLabels())).toList();
+  }
+
+  private static String names(Container container) {
+    return container.getNames() == null ? "" : String.join(" ", container.getNames());
   }
 
   private static List<Item> networks(ContainerEngine engine) throws IOException {

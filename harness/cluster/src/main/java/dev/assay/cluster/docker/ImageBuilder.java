@@ -119,7 +119,10 @@ public final class ImageBuilder {
   private static void removeOld(ContainerEngine engine, String name) throws IOException {
     var all = engine.ask(client -> client.listImagesCmd().withReferenceFilter(name).exec());
     for (var each :
-        all.stream().sorted(Comparator.comparing(one -> -one.getCreated())).skip(KEPT).toList()) {
+        all.stream()
+            .sorted(Comparator.comparingLong(one -> -one.getCreated()))
+            .skip(KEPT)
+            .toList()) {
       try {
         engine.run(client -> client.removeImageCmd(each.getId()));
       } catch (IOException inUse) {

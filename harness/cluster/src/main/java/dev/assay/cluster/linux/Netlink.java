@@ -43,10 +43,11 @@ final class Netlink implements AutoCloseable {
     }
   }
 
-  boolean send(byte[] message) {
+  boolean send(ByteBuffer message) {
     try (Arena arena = Arena.ofConfined()) {
-      long bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, message).address();
-      return Libc.call("send", socket, bytes, message.length, 0) == message.length;
+      MemorySegment bytes = arena.allocate(message.remaining());
+      bytes.copyFrom(MemorySegment.ofBuffer(message));
+      return Libc.call("send", socket, bytes.address(), bytes.byteSize(), 0) == bytes.byteSize();
     }
   }
 

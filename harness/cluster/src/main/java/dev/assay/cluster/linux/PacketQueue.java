@@ -89,7 +89,7 @@ public final class PacketQueue implements AutoCloseable {
   }
 
   private void write(byte[] message) throws IOException {
-    if (!socket.send(message)) {
+    if (!socket.send(ByteBuffer.wrap(message))) {
       throw new IOException("the kernel takes no word about its packet queues");
     }
   }

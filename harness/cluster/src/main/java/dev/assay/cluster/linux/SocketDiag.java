@@ -124,7 +124,7 @@ public final class SocketDiag {
    */
   private static boolean dump(ByteBuffer request, Reader reader) throws IOException {
     try (Netlink socket = new Netlink(SOCK_DIAG)) {
-      boolean more = socket.send(request.array());
+      boolean more = socket.send(request);
       while (more) {
         List<Netlink.Part> messages = Netlink.messages(socket.receive());
         for (Netlink.Part message : messages) {

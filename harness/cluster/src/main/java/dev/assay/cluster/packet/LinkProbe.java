@@ -108,7 +108,6 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
 
     static DatagramLossProbe of(Link link, End from, End to)
         throws IOException, InterruptedException {
-
       try (DatagramSocket receiver = open(to);
           DatagramSocket sender = open(from)) {
         receiver.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
@@ -126,7 +125,6 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
     }
 
     private static DatagramSocket open(End end) throws IOException, InterruptedException {
-
       return NetworkNamespace.call(end.pid(), () -> new DatagramSocket(0, end.host()));
     }
 

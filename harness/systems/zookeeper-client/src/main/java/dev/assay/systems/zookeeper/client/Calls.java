@@ -1,6 +1,6 @@
 package dev.assay.systems.zookeeper.client;
 
-import static dev.assay.systems.zookeeper.client.ErrorMeanings.of;
+import static dev.assay.systems.zookeeper.client.ErrorMeanings.reply;
 import static dev.assay.systems.zookeeper.client.ErrorMeanings.stat;
 
 import dev.assay.core.spi.Coordination;
@@ -79,32 +79,34 @@ record Calls(ZooKeeper client, boolean plainCreate) {
   }
 
   private static AsyncCallback.DataCallback withData(Consumer<Reply> to) {
-    return (code, _, _, data, stat) -> to.accept(of(code, () -> new Reply.Data(data, stat(stat))));
+    return (code, _, _, data, stat) ->
+        to.accept(reply(code, () -> new Reply.Data(data, stat(stat))));
   }
 
   private static AsyncCallback.Children2Callback withNames(Consumer<Reply> to) {
-    return (code, _, _, all, stat) -> to.accept(of(code, () -> new Reply.Names(all, stat(stat))));
+    return (code, _, _, all, stat) ->
+        to.accept(reply(code, () -> new Reply.Names(all, stat(stat))));
   }
 
   private static AsyncCallback.StringCallback withName(Consumer<Reply> to) {
-    return (code, _, _, name) -> to.accept(of(code, () -> new Reply.Done(name, null, null)));
+    return (code, _, _, name) -> to.accept(reply(code, () -> new Reply.Done(name, null, null)));
   }
 
   private static AsyncCallback.Create2Callback created(Consumer<Reply> to) {
-    return (code, _, _, name, stat) -> to.accept(of(code, () -> done(name, stat)));
+    return (code, _, _, name, stat) -> to.accept(reply(code, () -> done(name, stat)));
   }
 
   private static AsyncCallback.StatCallback withStat(Consumer<Reply> to) {
-    return (code, path, _, stat) -> to.accept(of(code, () -> done(path, stat)));
+    return (code, path, _, stat) -> to.accept(reply(code, () -> done(path, stat)));
   }
 
   private static AsyncCallback.VoidCallback bare(Consumer<Reply> to) {
-    return (code, path, _) -> to.accept(of(code, () -> new Reply.Done(path, null, null)));
+    return (code, path, _) -> to.accept(reply(code, () -> new Reply.Done(path, null, null)));
   }
 
   private void multi(List<Op> parts, Consumer<Reply> completion) {
     client.multi(
-        parts, (code, _, _, results) -> completion.accept(of(code, () -> done(results))), null);
+        parts, (code, _, _, results) -> completion.accept(reply(code, () -> done(results))), null);
   }
 
   private static Op part(Request.Single part) {

@@ -25,7 +25,7 @@ final class ErrorMeanings {
         stat.getNumChildren());
   }
 
-  static Reply of(int number, Supplier<Reply> success) {
+  static Reply reply(int number, Supplier<Reply> success) {
     Code code;
     try {
       code = Code.get(number);

@@ -18,10 +18,11 @@ final class ErrorMeaningsTest {
     assertThat(answer(Code.SESSIONEXPIRED)).isEqualTo(new Reply.Unknown("SESSIONEXPIRED"));
     assertThat(answer(Code.SYSTEMERROR)).isEqualTo(new Reply.Unknown("SYSTEMERROR"));
     assertThat(answer(Code.UNIMPLEMENTED)).isEqualTo(new Reply.NotDone("UNIMPLEMENTED"));
-    assertThat(ErrorMeanings.of(-9_999, () -> SUCCESS)).isEqualTo(new Reply.Unknown("code -9999"));
+    assertThat(ErrorMeanings.reply(-9_999, () -> SUCCESS))
+        .isEqualTo(new Reply.Unknown("code -9999"));
   }
 
   private static Reply answer(Code code) {
-    return ErrorMeanings.of(code.intValue(), () -> SUCCESS);
+    return ErrorMeanings.reply(code.intValue(), () -> SUCCESS);
   }
 }
