@@ -1,10 +1,10 @@
 package dev.assay.ring.admin;
 
 import dev.assay.ring.link.Link;
-import dev.assay.ring.link.Login;
 import dev.assay.ring.link.ServerChoice;
 import dev.assay.ring.link.Transport;
 import dev.assay.ring.request.Changes;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.server.tree.Code;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A session of a command at one ensemble. Each call waits for the answer, for a while. */
 final class EnsembleClient {
@@ -32,7 +31,9 @@ final class EnsembleClient {
       Login login) {
     this.ensemble = ensemble;
     this.transport = transport;
-    link = answered(() -> Link.open(transport, choice, ensemble, servers, login, new Deaf()));
+    // Every call waits for its answer, and so notices the end of the connection itself.
+    Link.Listener deaf = new Link.Listener() {};
+    link = answered(() -> Link.open(transport, choice, ensemble, servers, login, deaf));
     tickEvery(Math.max(1, link.login().timeoutMillis() / TICKS));
   }
 
@@ -57,17 +58,26 @@ final class EnsembleClient {
     return Answer.of(answered(() -> link.ask(frame)));
   }
 
+  /** Makes later reads see all that the ensemble has done so far. */
+  void sync(String path) {
+    ask(OwnRequests.sync(path));
+  }
+
+  Answer read(String path) {
+    return ask(OwnRequests.getData(path));
+  }
+
+  List<String> children(String what, String path) {
+    return require("list " + what, OwnRequests.getChildren(path)).names();
+  }
+
   /** The answers to requests that are sent at once. */
   List<Answer> askAll(List<byte[]> frames) {
-    return answered(
-            () -> {
-              List<CompletableFuture<byte[]>> all = frames.stream().map(link::ask).toList();
-              return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-                  .thenApply(_ -> all.stream().map(CompletableFuture::join).toList());
-            })
-        .stream()
-        .map(Answer::of)
-        .toList();
+    return answered(() -> {
+      List<CompletableFuture<byte[]>> all = frames.stream().map(link::ask).toList();
+      return Link.all(all.stream())
+          .thenApply(_ -> all.stream().map(each -> Answer.of(each.join())).toList());
+    });
   }
 
   /** The answer, or a {@link RingException} that says what could not be done. */
@@ -128,7 +138,6 @@ final class EnsembleClient {
     return answer.resultNow();
   }
 
-  /** Ends the session. */
   void end() {
     try {
       ask(OwnRequests.closeSession());
@@ -141,19 +150,5 @@ final class EnsembleClient {
   /** Ends the connection; the session lives on for whoever takes it up. */
   void leave() {
     transport.after(0, link::close);
-  }
-
-  /** Who waits for each answer hears of the end by that. */
-  private static final class Deaf implements Link.Listener {
-    @Override
-    public @Nullable String client() {
-      return null;
-    }
-
-    @Override
-    public void notified(Link link, byte[] frame) {}
-
-    @Override
-    public void lost(Link link) {}
   }
 }

@@ -1,8 +1,8 @@
 package dev.assay.ring.admin;
 
-import dev.assay.ring.link.Login;
 import dev.assay.ring.link.ServerChoice;
 import dev.assay.ring.link.Transport;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.view.Ensemble;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,6 @@ class Ensembles implements AutoCloseable {
     return client;
   }
 
-  /** Ends the command's own sessions. */
   @Override
   public void close() {
     own.values().forEach(EnsembleClient::end);

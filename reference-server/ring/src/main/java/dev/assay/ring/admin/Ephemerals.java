@@ -1,14 +1,13 @@
 package dev.assay.ring.admin;
 
 import dev.assay.ring.admin.Subtree.Exported;
-import dev.assay.ring.link.Login;
 import dev.assay.ring.request.Changes;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.OwnRequests.Data;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.request.SessionEntry;
-import dev.assay.ring.request.SessionEntry.Backing;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
@@ -47,12 +46,11 @@ final class Ephemerals {
    * or of the time before it left. They hold nothing, and their end must not be their clients'.
    */
   void forgetParts(Ensemble joining) {
-    owners()
-        .forEach((part, entry) -> {
-          if (part.startsWith(joining.name() + " ")) {
-            forgetPart(entry, joining);
-          }
-        });
+    for (Map.Entry<String, String> part : owners().entrySet()) {
+      if (part.getKey().startsWith(joining.name() + " ")) {
+        forgetPart(part.getValue(), joining);
+      }
+    }
   }
 
   private void forgetPart(String path, Ensemble joining) {
@@ -91,11 +89,8 @@ final class Ephemerals {
   void expireIncomplete(Ensemble leaving) {
     Map<String, String> parts = owners();
     EnsembleClient there = ensembles.at(leaving);
-    there.ask(OwnRequests.sync(RingNodes.OWNERS));
-    Set<String> alive =
-        new TreeSet<>(
-            OwnRequests.names(
-                there.require("list sessions", OwnRequests.getChildren(RingNodes.OWNERS)).body()));
+    there.sync(RingNodes.OWNERS);
+    Set<String> alive = new TreeSet<>(there.children("sessions", RingNodes.OWNERS));
     parts.forEach((part, entry) -> {
       String[] words = part.split(" ", -1);
       if (words[0].equals(leaving.name())
@@ -110,22 +105,19 @@ final class Ephemerals {
   /** The entry of each session at any ensemble. */
   private Map<String, String> owners() {
     EnsembleClient first = ensembles.at(view.first());
-    first.ask(OwnRequests.sync(RingNodes.SESSIONS));
-    Answer list = first.require("list sessions", OwnRequests.getChildren(RingNodes.SESSIONS));
+    first.sync(RingNodes.SESSIONS);
     Map<String, String> owners = new TreeMap<>();
-    for (String name : OwnRequests.names(list.body())) {
+    for (String name : first.children("sessions", RingNodes.SESSIONS)) {
       String path = RingNodes.SESSIONS + "/" + name;
-      for (Stored stored : stored(path).stream().toList()) {
-        for (Backing each : stored.entry.backings()) {
-          owners.put(each.ensemble() + " " + each.session(), path);
-        }
-      }
+      Map<String, Login> parts =
+          stored(path).map(each -> each.entry.backings()).orElseGet(TreeMap::new);
+      parts.forEach((ensemble, login) -> owners.put(ensemble + " " + login.session(), path));
     }
     return owners;
   }
 
   private Optional<Stored> stored(String path) {
-    Answer answer = ensembles.at(view.first()).ask(OwnRequests.getData(path));
+    Answer answer = ensembles.at(view.first()).read(path);
     if (answer.error() != 0) {
       return Optional.empty();
     }
@@ -163,31 +155,22 @@ final class Ephemerals {
   }
 
   private EnsembleClient session(Stored stored, Ensemble to) {
-    Optional<Backing> known = stored.entry.at(to.name());
+    Optional<Login> known = stored.entry.at(to.name());
     if (known.isPresent()) {
-      Backing backing = known.get();
-      return ensembles.as(
-          to, new Login(backing.session(), backing.password(), backing.timeoutMillis()));
+      return ensembles.as(to, known.get());
     }
-    int timeout = stored.entry.backings().getFirst().timeoutMillis();
+    int timeout = stored.entry.backings().firstEntry().getValue().timeoutMillis();
     EnsembleClient client = ensembles.as(to, Login.fresh(timeout));
     Login login = client.login();
     long whose = Long.parseUnsignedLong(stored.path.substring(RingNodes.SESSIONS.length() + 1), 16);
     client.require("name a session", Changes.naming(whose, login.session()));
-    stored.entry.add(
-        new Backing(to.name(), login.session(), login.password(), login.timeoutMillis()));
-    ensembles
-        .at(view.first())
-        .require(
-            "note a session at " + to.name(),
-            OwnRequests.setData(stored.path, stored.entry.write(), stored.version));
+    stored.entry.add(to.name(), login);
+    byte[] note = OwnRequests.setData(stored.path, stored.entry.write(), stored.version);
+    ensembles.at(view.first()).require("note a session at " + to.name(), note);
     if (view.ensemble(to.name()).isPresent()) {
       // Makes the client reconnect, so that its router keeps the new part alive even if the move
       // stops here. Otherwise the part would expire, and the whole session with it.
-      Backing home = stored.entry.at(view.first().name()).orElseThrow();
-      ensembles
-          .as(view.first(), new Login(home.session(), home.password(), home.timeoutMillis()))
-          .leave();
+      ensembles.as(view.first(), stored.entry.at(view.first().name()).orElseThrow()).leave();
     }
     return client;
   }
@@ -196,7 +179,7 @@ final class Ephemerals {
   void endOrphans() {
     opened.forEach((key, client) -> {
       String path = key.substring(0, key.indexOf(' '));
-      Answer entry = ensembles.at(view.first()).ask(OwnRequests.getData(path));
+      Answer entry = ensembles.at(view.first()).read(path);
       if (entry.error() == Code.NO_NODE.number()) {
         client.end();
       }

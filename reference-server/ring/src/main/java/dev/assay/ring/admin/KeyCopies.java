@@ -40,9 +40,10 @@ final class KeyCopies {
   void copy() {
     steps.accept("clear what an earlier attempt has copied");
     forget(ensembles, view, steps);
-    view.change()
-        .filter(change -> change.phase() == Change.Phase.JOINING)
-        .ifPresent(change -> ephemerals.forgetParts(change.ensemble()));
+    Change change = view.change().orElseThrow();
+    if (change.phase() == Change.Phase.JOINING) {
+      ephemerals.forgetParts(change.ensemble());
+    }
     raiseZxids();
     for (Ensemble from : view.ensembles()) {
       for (String path : moving(ensembles.at(from), from, view)) {
@@ -50,9 +51,9 @@ final class KeyCopies {
         copy(path, from, view.nextOwner(path));
       }
     }
-    view.change()
-        .filter(change -> change.phase() == Change.Phase.LEAVING)
-        .ifPresent(change -> ephemerals.expireIncomplete(change.ensemble()));
+    if (change.phase() == Change.Phase.LEAVING) {
+      ephemerals.expireIncomplete(change.ensemble());
+    }
   }
 
   /** Ends at the new owners the sessions that ended elsewhere meanwhile. */
@@ -63,8 +64,8 @@ final class KeyCopies {
 
   /** The keys that an ensemble loses with this view, as paths. */
   static List<String> moving(EnsembleClient source, Ensemble from, View view) {
-    source.ask(OwnRequests.sync("/"));
-    return keys(source).stream()
+    source.sync("/");
+    return source.children("its keys", "/").stream()
         .map(key -> "/" + key)
         // A next owner also lists the copies that it has just received.
         .filter(path -> view.moves(path) && view.owner(path).equals(from))
@@ -98,11 +99,6 @@ final class KeyCopies {
     }
   }
 
-  static List<String> keys(EnsembleClient client) {
-    Answer answer = client.require("list its keys", OwnRequests.getChildren("/"));
-    return OwnRequests.names(answer.body());
-  }
-
   private void copy(String top, Ensemble from, Ensemble to) {
     FencedBatch batch = ensembles.copies(to, view.version());
     List<Exported> owned = new ArrayList<>();
@@ -126,8 +122,8 @@ final class KeyCopies {
   static void forget(Ensembles ensembles, View view, Consumer<String> steps) {
     for (Ensemble each : view.participants()) {
       EnsembleClient client = ensembles.at(each);
-      client.ask(OwnRequests.sync("/"));
-      for (String key : keys(client)) {
+      client.sync("/");
+      for (String key : client.children("its keys", "/")) {
         if (!key.equals(SYSTEM) && !view.owner("/" + key).equals(each)) {
           steps.accept("delete /%s at %s".formatted(key, each.name()));
           delete("/" + key, client, view.version());
@@ -154,8 +150,7 @@ final class KeyCopies {
       for (int index = 0; index < some.size(); index++) {
         String path = some.get(index);
         if (answers.get(index).error() == 0) {
-          OwnRequests.names(answers.get(index).body())
-              .forEach(child -> left.add(path + "/" + child));
+          answers.get(index).names().forEach(child -> left.add(path + "/" + child));
         }
         paths.add(path);
       }

@@ -59,7 +59,7 @@ final class Preflight {
 
   /** An import of an invalid path is refused in any case; the error shows the server's version. */
   private static void requireImports(EnsembleClient client, Ensemble ensemble) {
-    client.ask(OwnRequests.sync("/"));
+    client.sync("/");
     Changes changes = new Changes();
     changes.importNode("", empty(Acl.OPEN));
     int error = Outcome.of(client.ask(changes.frame())).error();

@@ -1,7 +1,6 @@
 package dev.assay.ring.admin;
 
 import dev.assay.ring.request.Changes;
-import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.OwnRequests.Data;
 import dev.assay.ring.request.RingNodes;
@@ -51,8 +50,8 @@ final class Relocation {
 
   View view() {
     EnsembleClient first = ensembles.first(firstServers);
-    first.ask(OwnRequests.sync(RingNodes.VIEW));
-    Answer answer = first.ask(OwnRequests.getData(RingNodes.VIEW));
+    first.sync(RingNodes.VIEW);
+    Answer answer = first.read(RingNodes.VIEW);
     if (answer.error() == Code.NO_NODE.number()) {
       throw new RingException(
           "no ring is kept at " + String.join(",", firstServers) + ": make one by ring create");
@@ -62,8 +61,8 @@ final class Relocation {
     return ViewText.read(data.text());
   }
 
-  /** Does all that is left of the change of this view, or of one that follows on it. */
-  void carryOut(View begun) {
+  /** Does all that is left of this view's change, and returns the final view. */
+  View carryOut(View begun) {
     View view = begun;
     if (phase(view).moves()) {
       steps.accept("check rights");
@@ -83,6 +82,7 @@ final class Relocation {
       retire(view.change().orElseThrow().ensemble(), view.version());
     }
     finish(view);
+    return view.finished();
   }
 
   /** Whether the ring may have been changed yet. */
@@ -121,7 +121,7 @@ final class Relocation {
       EnsembleClient client = ensembles.at(joining);
       if (!outside(client)) {
         fence(aborted, joining);
-        for (String key : KeyCopies.keys(client)) {
+        for (String key : client.children("its keys", "/")) {
           if (!View.key("/" + key).isEmpty()) {
             KeyCopies.delete("/" + key, client, aborted.version());
           }
@@ -146,11 +146,10 @@ final class Relocation {
   View joining(View view, Ensemble added) {
     View next = view.joining(added);
     EnsembleClient client = ensembles.at(added);
-    if (client.ask(OwnRequests.getData(RingNodes.ALL)).error() == 0) {
+    if (client.read(RingNodes.ALL).error() == 0) {
       throw new RingException("ensemble " + added.name() + " belongs to a ring already");
     }
-    List<String> keys =
-        OwnRequests.names(client.require("list its keys", OwnRequests.getChildren("/")).body());
+    List<String> keys = client.children("its keys", "/");
     if (keys.size() > 1) {
       throw new RingException(
           "ensemble %s holds %d keys already, and must be empty to join"
@@ -208,7 +207,10 @@ final class Relocation {
     }
     RingAdministration.ensure(client, RingNodes.ALL);
     RingAdministration.ensure(client, RingNodes.OWNERS);
-    List<Long> there = fences(client);
+    List<Long> there =
+        client.children("its fences", RingNodes.ALL).stream()
+            .flatMap(name -> RingNodes.fenced(name).stream())
+            .toList();
     if (there.stream().anyMatch(version -> version > view.version())) {
       throw new RingException("another command goes on with this change");
     }
@@ -226,15 +228,8 @@ final class Relocation {
   }
 
   private static boolean outside(EnsembleClient client) {
-    client.ask(OwnRequests.sync(RingNodes.ALL));
-    return client.ask(OwnRequests.getData(RingNodes.ALL)).error() == Code.NO_NODE.number();
-  }
-
-  private static List<Long> fences(EnsembleClient client) {
-    Answer answer = client.require("list its fences", OwnRequests.getChildren(RingNodes.ALL));
-    return OwnRequests.names(answer.body()).stream()
-        .flatMap(name -> RingNodes.fenced(name).stream())
-        .toList();
+    client.sync(RingNodes.ALL);
+    return client.read(RingNodes.ALL).error() == Code.NO_NODE.number();
   }
 
   /** It may join another ring, or this one again. */

@@ -2,7 +2,6 @@ package dev.assay.ring.admin;
 
 import dev.assay.ring.link.SocketTransport;
 import dev.assay.ring.request.OwnRequests;
-import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
@@ -19,7 +18,6 @@ import java.util.function.UnaryOperator;
  * {@link IllegalArgumentException} for what no ring can be.
  */
 public final class RingAdministration {
-  private static final byte[] NOTHING = new byte[0];
 
   private RingAdministration() {}
 
@@ -32,7 +30,6 @@ public final class RingAdministration {
    */
   public record Command(List<String> firstServers, List<byte[]> proofs, Consumer<String> steps) {}
 
-  /** Reads the view that is kept there. */
   public static View view(List<String> firstServers) {
     return with(List.of(), ensembles -> new Relocation(ensembles, firstServers, _ -> {}).view());
   }
@@ -50,12 +47,12 @@ public final class RingAdministration {
 
   /** Lets an ensemble that holds nothing join a ring, and moves to it what it owns then. */
   public static void join(Ensemble added, Command command) {
-    change(command, relocation -> relocation.joining(relocation.view(), added));
+    var _ = relocate(command, move -> move.carryOut(move.joining(move.view(), added)));
   }
 
   /** Lets an ensemble leave, and moves to the others what it owns. */
   public static void leave(String name, Command command) {
-    change(command, relocation -> relocation.view().leaving(name));
+    var _ = relocate(command, move -> move.carryOut(move.view().leaving(name)));
   }
 
   /** Carries on with a change that was broken off; false when there is none. */
@@ -63,7 +60,7 @@ public final class RingAdministration {
     if (view(command.firstServers()).change().isEmpty()) {
       return false;
     }
-    change(command, relocation -> Relocation.continued(relocation.view()));
+    var _ = relocate(command, move -> move.carryOut(Relocation.continued(move.view())));
     return true;
   }
 
@@ -79,16 +76,6 @@ public final class RingAdministration {
           String left = relocation.abort(view);
           return left.isEmpty() ? "aborted" : "aborted, but " + left;
         });
-  }
-
-  private static void change(Command command, Function<Relocation, View> begin) {
-    var _ =
-        relocate(
-            command,
-            relocation -> {
-              relocation.carryOut(begin.apply(relocation));
-              return true;
-            });
   }
 
   private static <T> T relocate(Command command, Function<Relocation, T> work) {
@@ -143,11 +130,10 @@ public final class RingAdministration {
   }
 
   private static void checkKeys(View view, Ensemble ensemble, EnsembleClient client) {
-    if (client.ask(OwnRequests.getData(RingNodes.VIEW)).error() == 0) {
+    if (client.read(RingNodes.VIEW).error() == 0) {
       throw new RingException("ensemble " + ensemble.name() + " keeps the view of a ring already");
     }
-    Answer children = client.require("list its keys", OwnRequests.getChildren("/"));
-    for (String key : OwnRequests.names(children.body())) {
+    for (String key : client.children("its keys", "/")) {
       String owner = view.owner("/" + key).name();
       if (!key.equals("zookeeper") && !owner.equals(ensemble.name())) {
         throw new RingException(
@@ -158,7 +144,7 @@ public final class RingAdministration {
   }
 
   static void ensure(EnsembleClient client, String path) {
-    byte[] create = OwnRequests.create(path, NOTHING, CreateMode.PERSISTENT);
+    byte[] create = OwnRequests.create(path, new byte[0], CreateMode.PERSISTENT);
     if (client.ask(create).error() != Code.NODE_EXISTS.number()) {
       client.require("create " + path, OwnRequests.getData(path));
     }

@@ -36,7 +36,7 @@ final class Subtree {
         Answer list = answers.get(2 * index + 1);
         int error = record.error() != 0 ? record.error() : list.error();
         if (error == 0) {
-          List<String> children = OwnRequests.names(list.body());
+          List<String> children = list.names();
           visitor.accept(new Exported(path, OwnRequests.exported(record.body()), children));
           children.forEach(child -> left.add(path + "/" + child));
         } else if (error != Code.NO_NODE.number()) {

@@ -40,7 +40,6 @@ public record TestedRing(int ensembles, int nodes) {
         IntStream.rangeClosed(1, nodes).mapToObj(node -> server(number, node)).toList());
   }
 
-  /** The servers of the ensemble that keeps the view. */
   public List<String> firstServers() {
     return ensemble(1).servers();
   }
@@ -83,8 +82,7 @@ public record TestedRing(int ensembles, int nodes) {
         bugs.contains(SeededBug.RING_FLIP_EARLY)
             ? new FaultyEnsembles(transport)
             : new Ensembles(transport, List.of(OwnRequests.authenticate("digest", SUPER_PROOF)))) {
-      if (known == 0
-          && sessions.first(firstServers()).ask(OwnRequests.getData(RingNodes.VIEW)).error() != 0) {
+      if (known == 0 && sessions.first(firstServers()).read(RingNodes.VIEW).error() != 0) {
         RingAdministration.create(whole(), sessions);
       }
       Relocation relocation = new Relocation(sessions, firstServers(), counted);

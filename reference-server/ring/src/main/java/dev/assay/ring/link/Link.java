@@ -1,14 +1,15 @@
 package dev.assay.ring.link;
 
 import dev.assay.ring.request.Frames;
+import dev.assay.ring.request.Login;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,9 @@ public final class Link {
   /** The user of a link. */
   public interface Listener {
     /** The address of the client for which a router opens the link; null for a command. */
-    @Nullable String client();
+    default @Nullable String client() {
+      return null;
+    }
 
     /** Whether there is memory for a frame of this size; see {@link Wire.Receiver#admits}. */
     default boolean admits(int bytes) {
@@ -54,10 +57,10 @@ public final class Link {
     }
 
     /** A watch fired. */
-    void notified(Link link, byte[] frame);
+    default void notified(Link link, byte[] frame) {}
 
     /** The connection ended, which nobody here asked for; the session may live on. */
-    void lost(Link link);
+    default void lost(Link link) {}
   }
 
   private Link(String ensemble, Wire wire, Runnable doubt, Login login, Listener listener) {
@@ -81,11 +84,9 @@ public final class Link {
       List<String> servers,
       Login login,
       Listener listener) {
-
     CompletableFuture<Link> opened = new CompletableFuture<>();
-    new Opening(
-            transport, choice, ensemble, choice.order(servers).iterator(), login, listener, opened)
-        .next("no servers");
+    new Opening(transport, choice, ensemble, login, listener, opened)
+        .tryFirst(choice.order(servers), "no servers");
     return opened;
   }
 
@@ -123,6 +124,11 @@ public final class Link {
   /** The same with who the client is, which is answered out of turn. */
   public CompletableFuture<byte[]> prove(byte[] frame) {
     return send(frame, proofs);
+  }
+
+  /** Completes when all of these have. */
+  public static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
   }
 
   private CompletableFuture<byte[]> send(
@@ -205,85 +211,74 @@ public final class Link {
       Transport transport,
       ServerChoice choice,
       String ensemble,
-      Iterator<String> servers,
       Login login,
       Listener listener,
       CompletableFuture<Link> opened) {
-    void next(String why) {
-      if (!servers.hasNext()) {
+    void tryFirst(List<String> servers, String lastFailure) {
+      if (servers.isEmpty()) {
         opened.completeExceptionally(
-            new IOException("no server of ensemble %s: %s".formatted(ensemble, why)));
+            new IOException("no server of ensemble %s: %s".formatted(ensemble, lastFailure)));
         return;
       }
-      new Attempt(this, servers.next()).begin();
-    }
-  }
-
-  /** Until the login is answered the connection is the opening's, and then the link's. */
-  private static final class Attempt implements Wire.Receiver {
-    private final Opening opening;
-    private final String server;
-    private @Nullable Wire wire;
-    private @Nullable Link link;
-
-    Attempt(Opening opening, String server) {
-      this.opening = opening;
-      this.server = server;
+      Attempt attempt = new Attempt(servers);
+      transport.dial(servers.getFirst(), attempt);
+      attempt.unlessAnswered(SLOW_MILLIS, attempt::doubt);
     }
 
-    void begin() {
-      opening.transport.dial(server, this);
-      unlessAnswered(SLOW_MILLIS, this::doubt);
-    }
+    /** The connection to the first of some servers; it is the link's once the login is answered. */
+    private final class Attempt implements Wire.Receiver {
+      private final List<String> servers;
+      private @Nullable Wire wire;
+      private @Nullable Link link;
 
-    private void doubt() {
-      opening.choice.doubt(server, opening.transport);
-    }
-
-    private void unlessAnswered(long millis, Runnable task) {
-      opening.transport.after(
-          millis,
-          () -> {
-            if (link == null) {
-              task.run();
-            }
-          });
-    }
-
-    @Override
-    public void opened(Wire connected) {
-      wire = connected;
-      connected.send(opening.login.frame(opening.listener.client()));
-      unlessAnswered(LOGIN_MILLIS, connected::close);
-    }
-
-    @Override
-    public boolean admits(int bytes) {
-      return link == null ? bytes <= LOGIN_BYTES : opening.listener.admits(bytes);
-    }
-
-    @Override
-    public void received(byte[] frame) {
-      if (link != null) {
-        link.received(frame);
-        return;
+      Attempt(List<String> servers) {
+        this.servers = servers;
       }
-      link =
-          new Link(
-              opening.ensemble,
-              Objects.requireNonNull(wire),
-              this::doubt,
-              Login.answered(frame),
-              opening.listener);
-      opening.opened.complete(link);
-    }
 
-    @Override
-    public void closed(String why) {
-      if (link == null) {
-        opening.next(why);
-      } else {
-        link.ended();
+      private void doubt() {
+        choice.doubt(servers.getFirst(), transport);
+      }
+
+      private void unlessAnswered(long millis, Runnable task) {
+        transport.after(
+            millis,
+            () -> {
+              if (link == null) {
+                task.run();
+              }
+            });
+      }
+
+      @Override
+      public void opened(Wire connected) {
+        wire = connected;
+        connected.send(login.frame(listener.client()));
+        unlessAnswered(LOGIN_MILLIS, connected::close);
+      }
+
+      @Override
+      public boolean admits(int bytes) {
+        return link == null ? bytes <= LOGIN_BYTES : listener.admits(bytes);
+      }
+
+      @Override
+      public void received(byte[] frame) {
+        if (link != null) {
+          link.received(frame);
+          return;
+        }
+        Login answer = Login.answered(frame);
+        link = new Link(ensemble, Objects.requireNonNull(wire), this::doubt, answer, listener);
+        opened.complete(link);
+      }
+
+      @Override
+      public void closed(String why) {
+        if (link == null) {
+          tryFirst(servers.subList(1, servers.size()), why);
+        } else {
+          link.ended();
+        }
       }
     }
   }

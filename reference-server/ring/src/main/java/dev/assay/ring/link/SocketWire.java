@@ -1,6 +1,8 @@
 package dev.assay.ring.link;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -25,22 +27,23 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
 
   /** Lets a receiver hear the frames of a channel that is not active yet. */
   public static void attach(Channel channel, FrameDecoder decoder, Wire.Receiver receiver) {
-    channel
-        .pipeline()
-        .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
-        .addLast(decoder)
-        .addLast(new FrameEncoder())
-        .addLast(new SocketWire(channel, decoder, receiver));
+    var flushes = new FlushConsolidationHandler(FLUSH_AFTER, true);
+    channel.pipeline().addLast(flushes, decoder, new SocketWire(channel, decoder, receiver));
   }
 
   @Override
   public void send(byte[] frame) {
-    var _ = channel.writeAndFlush(frame);
+    var _ = write(frame);
   }
 
   @Override
   public void sendLast(byte[] frame) {
-    var _ = channel.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE);
+    var _ = write(frame).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private ChannelFuture write(byte[] frame) {
+    ByteBuf out = channel.alloc().ioBuffer(Integer.BYTES + frame.length);
+    return channel.writeAndFlush(out.writeInt(frame.length).writeBytes(frame));
   }
 
   @Override

@@ -10,7 +10,6 @@ public interface Transport {
   /** Connects to a server, named host:port as in the view. Does not block. */
   void dial(String server, Wire.Receiver receiver);
 
-  /** Runs a task later. */
   void after(long millis, Runnable task);
 
   /**

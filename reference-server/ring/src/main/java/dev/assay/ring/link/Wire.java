@@ -46,7 +46,6 @@ public interface Wire {
 
     void received(byte[] frame);
 
-    /** {@link Wire#writable} has changed. */
     default void writabilityChanged() {}
 
     /** Comes last, and once, whichever end has closed. */

@@ -44,13 +44,12 @@ public record Asked(
     Parts parts = new Parts(frame.length);
     if (operation == Operation.MULTI || operation == Operation.MULTI_READ) {
       parts.several(in);
-    } else if (operation.ofOnePath()) {
+    } else if (operation.ofOnePath) {
       parts.one(operation, in);
     }
     return new Asked(frame, xid, operation, parts.paths, parts.numbersAtTop, parts.atTop);
   }
 
-  /** How much memory it takes. */
   public int bytes() {
     int bytes = frame.length + OVERHEAD;
     for (String path : paths) {

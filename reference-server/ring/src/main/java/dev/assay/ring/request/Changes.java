@@ -34,9 +34,7 @@ public final class Changes {
   }
 
   private void create(String path, byte @Nullable [] data, CreateMode mode) {
-    ByteWriter out = part(Operation.CREATE, path).nullable(data);
-    Frames.raw(out, OwnRequests.openAcl());
-    out.int32(mode.flag());
+    var _ = OwnRequests.open(part(Operation.CREATE, path).nullable(data), mode);
   }
 
   /** Creates a node with the stat that it has in another ensemble. */
@@ -70,11 +68,11 @@ public final class Changes {
 
   ByteWriter part(Operation operation, String path) {
     count++;
-    return Frames.multiHeader(parts, operation.number(), false, -1).string(path);
+    return Frames.multiHeader(parts, operation.number(), false).string(path);
   }
 
   static ByteWriter failingCheck(ByteWriter out) {
-    return Frames.multiHeader(out, Operation.CHECK.number(), false, -1).string("").int32(-1);
+    return Frames.multiHeader(out, Operation.CHECK.number(), false).string("").int32(-1);
   }
 
   /** The request with one more part, which always fails: it changes nothing. Call it once. */
@@ -88,12 +86,10 @@ public final class Changes {
     return count;
   }
 
-  /** The request. */
   public byte[] frame() {
     byte[] head = new ByteWriter().int32(0).int32(Operation.MULTI.number()).toBytes();
-    byte[] end = Frames.multiHeader(new ByteWriter(), END, true, -1).toBytes();
     byte[] all = parts.toBytes();
-    return Frames.joined(head, all, 0, all.length, end);
+    return Frames.joined(head, all, 0, all.length, Frames.MULTI_END);
   }
 
   /**
@@ -103,7 +99,6 @@ public final class Changes {
    * @param error its error, or 0
    */
   public record Outcome(int part, int error) {
-    /** Reads an answer. */
     public static Outcome of(OwnRequests.Answer answer) {
       if (answer.error() != 0) {
         return new Outcome(-1, answer.error());

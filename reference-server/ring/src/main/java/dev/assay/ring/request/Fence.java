@@ -11,12 +11,6 @@ import java.util.Optional;
  */
 public final class Fence {
   private static final int ANY_VERSION = -1;
-  private static final int END = -1;
-
-  /** What an error takes in the answer of a multi that failed. */
-  private static final int FAILED_PART = Frames.MULTI_HEADER + Integer.BYTES;
-
-  private static final byte[] LAST = Frames.multiHeader(new ByteWriter(), END, true, -1).toBytes();
 
   private Fence() {}
 
@@ -26,13 +20,13 @@ public final class Fence {
       return asked.frame();
     }
     ByteWriter head = new ByteWriter().int32(asked.xid()).int32(Operation.MULTI.number());
-    Frames.multiHeader(head, Operation.CHECK.number(), false, -1).string(fence).int32(ANY_VERSION);
+    Frames.multiHeader(head, Operation.CHECK.number(), false).string(fence).int32(ANY_VERSION);
     boolean multi = asked.operation() == Operation.MULTI;
     if (!multi) {
-      Frames.multiHeader(head, asked.operation().number(), false, -1);
+      Frames.multiHeader(head, asked.operation().number(), false);
     }
     byte[] frame = asked.frame();
-    byte[] tail = multi ? new byte[0] : LAST;
+    byte[] tail = multi ? new byte[0] : Frames.MULTI_END;
     return Frames.joined(head.toBytes(), frame, Frames.REQUEST_HEADER, frame.length, tail);
   }
 
@@ -51,19 +45,18 @@ public final class Fence {
     if (failed && checked == Code.NO_NODE.number()) {
       return Optional.empty();
     }
-    int rest = Frames.REPLY_HEADER + (failed ? FAILED_PART : Frames.MULTI_HEADER);
-    byte[] head = new ByteWriter().int32(xid).int64(position).int32(0).toBytes();
+    int rest = Frames.REPLY_HEADER + (failed ? Frames.FAILED_PART : Frames.MULTI_HEADER);
+    byte[] head = Frames.header(xid, position, 0).toBytes();
     if (asked.operation() == Operation.MULTI) {
-      return Optional.of(Frames.joined(head, reply, rest, reply.length, new byte[0]));
+      return Optional.of(Frames.joined(head, reply, rest, reply.length));
     }
     if (failed) {
       in.int32();
       in.int32();
       in.int8();
-      int error = in.int32();
-      return Optional.of(new ByteWriter().int32(xid).int64(position).int32(error).toBytes());
+      return Optional.of(Frames.header(xid, position, in.int32()).toBytes());
     }
-    int end = reply.length - LAST.length;
-    return Optional.of(Frames.joined(head, reply, rest + Frames.MULTI_HEADER, end, new byte[0]));
+    int end = reply.length - Frames.MULTI_END.length;
+    return Optional.of(Frames.joined(head, reply, rest + Frames.MULTI_HEADER, end));
   }
 }

@@ -18,6 +18,12 @@ public final class Frames {
   /** An operation's number, whether it is the end, and an error. */
   static final int MULTI_HEADER = 9;
 
+  /** An error in the answer to a multi that failed. */
+  static final int FAILED_PART = MULTI_HEADER + Integer.BYTES;
+
+  /** Ends a multi. */
+  static final byte[] MULTI_END = multiHeader(new ByteWriter(), -1, true).toBytes();
+
   /** The body of a ZooKeeper's stat. */
   static final int STAT = 68;
 
@@ -32,7 +38,11 @@ public final class Frames {
 
   /** An answer of the router's own, without a body. */
   public static byte[] reply(int xid, int error) {
-    return new ByteWriter().int32(xid).int64(0).int32(error).toBytes();
+    return header(xid, 0, error).toBytes();
+  }
+
+  static ByteWriter header(int xid, long position, int error) {
+    return new ByteWriter().int32(xid).int64(position).int32(error);
   }
 
   /** The position in an answer, by which clients say what they have seen. */
@@ -45,32 +55,17 @@ public final class Frames {
     return ByteBuffer.wrap(reply).getInt(REPLY_HEADER - Integer.BYTES);
   }
 
-  /** Puts another one there. */
   public static void position(byte[] reply, long position) {
     ByteBuffer.wrap(reply).putLong(Integer.BYTES, position);
   }
 
-  static ByteWriter replyTo(int xid, long position) {
-    return new ByteWriter().int32(xid).int64(position).int32(0);
+  static ByteWriter multiHeader(ByteWriter to, int type, boolean done) {
+    return to.int32(type).int8(done ? 1 : 0).int32(NONE);
   }
 
-  static ByteWriter multiHeader(ByteWriter to, int type, boolean done, int error) {
-    return to.int32(type).int8(done ? 1 : 0).int32(error);
-  }
-
-  /** Bytes without their length. */
-  static void raw(ByteWriter out, byte[] bytes) {
-    for (byte each : bytes) {
-      out.int8(each);
-    }
-  }
-
-  static byte[] joined(byte[] head, byte[] source, int from, int to, byte[] tail) {
-    byte[] all = new byte[head.length + to - from + tail.length];
-    System.arraycopy(head, 0, all, 0, head.length);
-    System.arraycopy(source, from, all, head.length, to - from);
-    System.arraycopy(tail, 0, all, head.length + to - from, tail.length);
-    return all;
+  static byte[] joined(byte[] head, byte[] source, int from, int to, byte... tail) {
+    ByteBuffer all = ByteBuffer.allocate(head.length + to - from + tail.length);
+    return all.put(head).put(source, from, to - from).put(tail).array();
   }
 
   /** What is null on the wire is an empty text: the ensemble that gets it refuses it. */
@@ -79,7 +74,7 @@ public final class Frames {
     return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  static List<String> texts(ByteReader in) {
+  public static List<String> texts(ByteReader in) {
     List<String> texts = new ArrayList<>();
     for (int left = count(in); left > 0; left--) {
       texts.add(text(in));
@@ -87,7 +82,7 @@ public final class Frames {
     return texts;
   }
 
-  static void texts(ByteWriter out, List<String> texts) {
+  public static void texts(ByteWriter out, List<String> texts) {
     out.int32(texts.size());
     texts.forEach(out::string);
   }

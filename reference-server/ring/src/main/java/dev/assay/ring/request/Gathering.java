@@ -1,12 +1,12 @@
 package dev.assay.ring.request;
 
+import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -115,7 +115,7 @@ public final class Gathering {
     for (Ensemble each : view.ensembles()) {
       byte[] answer = answers.get(each.name());
       if (answer != null) {
-        Frames.texts(body(answer)).stream()
+        Answer.of(answer).names().stream()
             .filter(name -> owns(each, above + name))
             .forEach(all::add);
       }
@@ -123,13 +123,9 @@ public final class Gathering {
     return new ArrayList<>(all);
   }
 
-  private static ByteReader body(byte[] answer) {
-    return new ByteReader(Arrays.copyOfRange(answer, Frames.REPLY_HEADER, answer.length));
-  }
-
   private ByteWriter list(byte[] first, List<String> names) {
     ByteReader head = new ByteReader(first);
-    ByteWriter out = Frames.replyTo(head.int32(), head.int64());
+    ByteWriter out = Frames.header(head.int32(), head.int64(), 0);
     Frames.texts(out, names);
     return out;
   }
@@ -143,21 +139,11 @@ public final class Gathering {
     }
     int changes = 0;
     for (byte[] each : answers.values()) {
-      changes += at(each, each.length - Frames.STAT + CVERSION);
+      changes += ByteBuffer.wrap(each).getInt(each.length - Frames.STAT + CVERSION);
     }
-    byte[] whole =
-        Frames.joined(list, first, first.length - Frames.STAT, first.length, new byte[0]);
+    byte[] whole = Frames.joined(list, first, first.length - Frames.STAT, first.length);
     int stat = whole.length - Frames.STAT;
-    put(whole, stat + CVERSION, changes);
-    put(whole, stat + CHILDREN, names.size());
+    ByteBuffer.wrap(whole).putInt(stat + CVERSION, changes).putInt(stat + CHILDREN, names.size());
     return whole;
-  }
-
-  private static int at(byte[] bytes, int offset) {
-    return ByteBuffer.wrap(bytes).getInt(offset);
-  }
-
-  private static void put(byte[] bytes, int offset, int value) {
-    ByteBuffer.wrap(bytes).putInt(offset, value);
   }
 }

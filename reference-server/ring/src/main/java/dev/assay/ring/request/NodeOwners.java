@@ -18,7 +18,6 @@ public final class NodeOwners {
 
   private NodeOwners() {}
 
-  /** The places in the answer. */
   public static List<Integer> places(Asked asked, byte[] reply) {
     List<Integer> places = new ArrayList<>();
     if (reply.length >= Frames.REPLY_HEADER + Frames.STAT) {
@@ -45,12 +44,10 @@ public final class NodeOwners {
     return owner != 0 && owner != Long.MIN_VALUE && owner >>> 56 != MARK;
   }
 
-  /** The session at one of them. */
   public static long at(byte[] reply, int place) {
     return ByteBuffer.wrap(reply).getLong(place);
   }
 
-  /** Names another one there. */
   public static void put(byte[] reply, int place, long session) {
     ByteBuffer.wrap(reply).putLong(place, session);
   }

@@ -6,7 +6,6 @@ import dev.assay.server.client.WatchType;
 
 /** What an ensemble tells of a watch, and whom it concerns. */
 public record Notification(int type, String path) {
-  /** Reads one. */
   public static Notification of(byte[] frame) {
     ByteReader body = OwnRequests.Answer.of(frame).body();
     int type = body.int32();

@@ -2,42 +2,46 @@ package dev.assay.ring.request;
 
 /** ZooKeeper's operations, with its numbers, as far as a router tells them apart. */
 public enum Operation {
-  CREATE(1),
-  DELETE(2),
-  EXISTS(3),
-  GET_DATA(4),
-  SET_DATA(5),
-  GET_ACL(6),
-  SET_ACL(7),
-  GET_CHILDREN(8),
-  SYNC(9),
-  PING(11),
-  GET_CHILDREN2(12),
-  CHECK(13),
-  MULTI(14),
-  CREATE2(15),
-  CHECK_WATCHES(17),
-  REMOVE_WATCHES(18),
-  CREATE_CONTAINER(19),
-  CREATE_TTL(21),
-  MULTI_READ(22),
-  AUTH(100),
-  SET_WATCHES(101),
-  GET_EPHEMERALS(103),
-  COUNT_BELOW(104),
-  SET_WATCHES2(105),
-  ADD_WATCH(106),
-  CLOSE_SESSION(-11),
+  CREATE(1, true),
+  DELETE(2, true),
+  EXISTS(3, true),
+  GET_DATA(4, true),
+  SET_DATA(5, true),
+  GET_ACL(6, true),
+  SET_ACL(7, true),
+  GET_CHILDREN(8, true),
+  SYNC(9, true),
+  PING(11, false),
+  GET_CHILDREN2(12, true),
+  CHECK(13, false),
+  MULTI(14, false),
+  CREATE2(15, true),
+  CHECK_WATCHES(17, true),
+  REMOVE_WATCHES(18, true),
+  CREATE_CONTAINER(19, true),
+  CREATE_TTL(21, true),
+  MULTI_READ(22, false),
+  AUTH(100, false),
+  SET_WATCHES(101, false),
+  GET_EPHEMERALS(103, false),
+  COUNT_BELOW(104, true),
+  SET_WATCHES2(105, false),
+  ADD_WATCH(106, true),
+  CLOSE_SESSION(-11, false),
   /** The two sides of a move, which a router refuses. */
-  EXPORT(1001),
-  IMPORT(1002),
+  EXPORT(1001, false),
+  IMPORT(1002, false),
   /** What the first ensemble answers, whatever it is. */
-  OTHER(-1);
+  OTHER(-1, false);
 
   private final int number;
 
-  Operation(int number) {
+  /** Whether the request begins with its only path. */
+  final boolean ofOnePath;
+
+  Operation(int number, boolean ofOnePath) {
     this.number = number;
+    this.ofOnePath = ofOnePath;
   }
 
   public int number() {
@@ -54,13 +58,9 @@ public enum Operation {
   }
 
   boolean creates() {
-    return switch (this) {
-      case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> true;
-      default -> false;
-    };
+    return this == CREATE || this == CREATE2 || this == CREATE_CONTAINER || this == CREATE_TTL;
   }
 
-  /** Whether it changes nodes. */
   public boolean writes() {
     return creates() || this == DELETE || this == SET_DATA || this == SET_ACL || this == MULTI;
   }
@@ -68,30 +68,5 @@ public enum Operation {
   /** Whether a multi can hold it, and with it a check of the fence. */
   boolean fenced() {
     return writes() && this != SET_ACL;
-  }
-
-  /** Whether the request begins with the path that it is about. */
-  boolean ofOnePath() {
-    return switch (this) {
-      case CREATE,
-          DELETE,
-          EXISTS,
-          GET_DATA,
-          SET_DATA,
-          GET_ACL,
-          SET_ACL,
-          GET_CHILDREN,
-          SYNC,
-          GET_CHILDREN2,
-          CHECK_WATCHES,
-          REMOVE_WATCHES,
-          CREATE2,
-          CREATE_CONTAINER,
-          CREATE_TTL,
-          COUNT_BELOW,
-          ADD_WATCH ->
-          true;
-      default -> false;
-    };
   }
 }

@@ -15,14 +15,15 @@ public final class OwnRequests {
 
   /** What an answer says: its error, or 0, and its body. */
   public record Answer(int error, ByteReader body) {
-    /** Reads one. */
     public static Answer of(byte[] frame) {
-      ByteReader header = new ByteReader(frame);
-      header.int32();
-      header.int64();
-      int error = header.int32();
-      return new Answer(
-          error, new ByteReader(Arrays.copyOfRange(frame, Frames.REPLY_HEADER, frame.length)));
+      int error = Frames.error(frame);
+      byte[] body = Arrays.copyOfRange(frame, Frames.REPLY_HEADER, frame.length);
+      return new Answer(error, new ByteReader(body));
+    }
+
+    /** The names in the answer to {@link #getChildren}. */
+    public List<String> names() {
+      return Frames.texts(body);
     }
   }
 
@@ -58,22 +59,12 @@ public final class OwnRequests {
 
   /** Says who asks, in one of ZooKeeper's schemes. */
   public static byte[] authenticate(String scheme, byte[] proof) {
-    return new ByteWriter()
-        .int32(-4)
-        .int32(Operation.AUTH.number())
-        .int32(0)
-        .string(scheme)
-        .bytes(proof)
-        .toBytes();
+    ByteWriter header = new ByteWriter().int32(-4).int32(Operation.AUTH.number());
+    return header.int32(0).string(scheme).bytes(proof).toBytes();
   }
 
   public static byte[] getChildren(String path) {
     return Frames.request(Operation.GET_CHILDREN, path).int8(0).toBytes();
-  }
-
-  /** Of the answer to {@link #getChildren}. */
-  public static List<String> names(ByteReader body) {
-    return Frames.texts(body);
   }
 
   /** Asks whether a node is there, and to be told when that changes. */
@@ -87,19 +78,12 @@ public final class OwnRequests {
 
   /** Creates a node that everybody may do everything with. */
   public static byte[] create(String path, byte[] data, CreateMode mode) {
-    ByteWriter out = Frames.request(Operation.CREATE, path).bytes(data);
-    Frames.raw(out, openAcl());
-    return out.int32(mode.flag()).toBytes();
+    return open(Frames.request(Operation.CREATE, path).bytes(data), mode).toBytes();
   }
 
-  /** As requests and answers have it. */
-  static byte[] openAcl() {
-    return new ByteWriter()
-        .int32(1)
-        .int32(ALL_PERMISSIONS)
-        .string("world")
-        .string("anyone")
-        .toBytes();
+  /** Appends the end of a create: the open ACL and the mode. */
+  static ByteWriter open(ByteWriter out, CreateMode mode) {
+    return out.int32(1).int32(ALL_PERMISSIONS).string("world").string("anyone").int32(mode.flag());
   }
 
   public static byte[] setData(String path, byte[] data, int version) {
@@ -110,7 +94,6 @@ public final class OwnRequests {
     return Frames.request(Operation.DELETE, path).int32(version).toBytes();
   }
 
-  /** Ends the session. */
   public static byte[] closeSession() {
     return new ByteWriter().int32(0).int32(Operation.CLOSE_SESSION.number()).toBytes();
   }

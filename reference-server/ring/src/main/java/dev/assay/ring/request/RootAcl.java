@@ -24,8 +24,6 @@ public final class RootAcl {
           .map(Code::number)
           .toList();
 
-  private static final int FAILED_PART = Frames.MULTI_HEADER + Integer.BYTES;
-
   private RootAcl() {}
 
   /** The first part of a request that the first ensemble has refused. */
@@ -44,12 +42,10 @@ public final class RootAcl {
       if (Frames.error(reply) != 0) {
         return reply;
       }
-      int at = Frames.REPLY_HEADER + part.index() * FAILED_PART;
-      byte[] own =
-          Frames.joined(
-              Arrays.copyOf(reply, at), reply, at + FAILED_PART, reply.length, new byte[0]);
+      int at = Frames.REPLY_HEADER + part.index() * Frames.FAILED_PART;
+      int end = at + Frames.FAILED_PART;
+      byte[] own = Frames.joined(Arrays.copyOf(reply, at), reply, end, reply.length);
       if (Outcome.of(Answer.of(reply)).part() == part.index()) {
-        int end = at + FAILED_PART;
         ByteBuffer.wrap(own).putInt(end - Long.BYTES, error).putInt(end - Integer.BYTES, error);
       }
       return own;

@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Who answers a request. */
 public sealed interface Route {
-  /** One ensemble. */
   record To(Ensemble ensemble) implements Route {}
 
   /** All of the ring, and the answers are merged. */
@@ -16,7 +15,6 @@ public sealed interface Route {
   /** Nobody: the router itself refuses it. */
   record Refused(Code code) implements Route {}
 
-  /** Decides that. */
   static Route of(Asked asked, View view) {
     for (String path : asked.paths()) {
       if (RingNodes.holds(path)) {

@@ -1,10 +1,10 @@
 package dev.assay.ring.request;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
@@ -14,11 +14,8 @@ import java.util.function.Predicate;
 public final class SessionEntry {
   private static final int WORDS = 5;
 
-  private final List<Backing> backings = new ArrayList<>();
+  private final SequencedMap<String, Login> backings = new LinkedHashMap<>();
   private final Positions positions = new Positions();
-
-  /** A client's session at an ensemble. */
-  public record Backing(String ensemble, long session, byte[] password, int timeoutMillis) {}
 
   /** Throws {@link IllegalArgumentException} for what is no entry. */
   public static SessionEntry read(String text) {
@@ -26,12 +23,9 @@ public final class SessionEntry {
     for (String line : text.lines().toList()) {
       String[] words = line.split(" ", -1);
       if (words.length == WORDS && words[0].equals("session")) {
-        entry.add(
-            new Backing(
-                words[1],
-                Long.parseUnsignedLong(words[2], 16),
-                HexFormat.of().parseHex(words[3]),
-                Integer.parseInt(words[4])));
+        long session = Long.parseUnsignedLong(words[2], 16);
+        byte[] password = HexFormat.of().parseHex(words[3]);
+        entry.add(words[1], new Login(session, password, Integer.parseInt(words[4])));
       } else if (words.length == WORDS - 1 && words[0].equals("seen")) {
         entry.positions.read(words);
       } else {
@@ -44,32 +38,32 @@ public final class SessionEntry {
   /** As it is stored: a line for each session, and for each thing that was seen. */
   public byte[] write() {
     StringBuilder text = new StringBuilder();
-    for (Backing each : backings) {
-      text.append("session ").append(each.ensemble).append(' ');
-      text.append(Long.toHexString(each.session)).append(' ');
-      text.append(HexFormat.of().formatHex(each.password)).append(' ');
-      text.append(each.timeoutMillis).append('\n');
-    }
+    backings.forEach((ensemble, login) -> {
+      text.append("session ").append(ensemble).append(' ');
+      text.append(Long.toHexString(login.session())).append(' ');
+      text.append(HexFormat.of().formatHex(login.password())).append(' ');
+      text.append(login.timeoutMillis()).append('\n');
+    });
     return text.append(positions.write()).toString().getBytes(StandardCharsets.UTF_8);
   }
 
   /** Replaces the session at the same ensemble. */
-  public void add(Backing backing) {
-    backings.removeIf(each -> each.ensemble.equals(backing.ensemble));
-    backings.add(backing);
+  public void add(String ensemble, Login login) {
+    backings.putLast(ensemble, login);
   }
 
   /** Keeps the sessions at these ensembles; whether there were others. */
   public boolean retain(Predicate<String> ensembles) {
-    return backings.removeIf(each -> !ensembles.test(each.ensemble));
+    return backings.keySet().removeIf(ensembles.negate());
   }
 
-  public List<Backing> backings() {
-    return List.copyOf(backings);
+  /** A copy of the sessions by ensemble, the oldest first. */
+  public SequencedMap<String, Login> backings() {
+    return new LinkedHashMap<>(backings);
   }
 
-  public Optional<Backing> at(String ensemble) {
-    return backings.stream().filter(each -> each.ensemble.equals(ensemble)).findAny();
+  public Optional<Login> at(String ensemble) {
+    return Optional.ofNullable(backings.get(ensemble));
   }
 
   public Positions positions() {

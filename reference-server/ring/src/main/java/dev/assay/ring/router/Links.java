@@ -1,16 +1,16 @@
 package dev.assay.ring.router;
 
 import dev.assay.ring.link.Link;
-import dev.assay.ring.link.Login;
 import dev.assay.ring.link.Transport;
 import dev.assay.ring.request.Changes;
+import dev.assay.ring.request.Frames;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.request.OwnRequests.Answer;
 import dev.assay.ring.request.OwnRequests.Data;
 import dev.assay.ring.request.Positions;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.request.SessionEntry;
-import dev.assay.ring.request.SessionEntry.Backing;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
@@ -19,7 +19,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +53,6 @@ final class Links {
   private boolean ending;
   private boolean closed;
 
-  /** Opens nothing yet. */
   Links(Transport transport, Routing routing, Link.Listener listener) {
     this.transport = transport;
     this.routing = routing;
@@ -59,25 +61,18 @@ final class Links {
 
   /** The view that all links follow; there is one after {@link #login}. */
   View view() {
-    if (view == null) {
-      throw new IllegalStateException("no view yet");
-    }
-    return view;
+    return Objects.requireNonNull(view, "no view yet");
   }
 
   /** The link to the first ensemble, whose session is the client's. */
   Link first() {
-    if (first == null) {
-      throw new IllegalStateException("no session yet");
-    }
-    return first;
+    return Objects.requireNonNull(first, "no session yet");
   }
 
   Collection<Link> all() {
     return links.values();
   }
 
-  /** The bytes of the responses that are arriving. */
   long receiving() {
     long bytes = 0;
     for (Link each : opened) {
@@ -96,7 +91,6 @@ final class Links {
     return Optional.ofNullable(links.get(ensemble));
   }
 
-  /** The name of the ensemble that a link leads to. */
   String ensemble(Link link) {
     return link == first ? view().first().name() : link.ensemble();
   }
@@ -126,18 +120,13 @@ final class Links {
 
   private CompletableFuture<Login> begin() {
     Link home = first();
-    entry.add(backing(view().first().name(), home));
+    entry.add(view().first().name(), home.login());
     String path = RingNodes.session(home.login().session());
     return home.ask(OwnRequests.create(path, entry.write(), CreateMode.EPHEMERAL))
         .thenApply(answer -> {
           require(answer, "cannot note a session");
           return home.login();
         });
-  }
-
-  private static Backing backing(String ensemble, Link link) {
-    Login login = link.login();
-    return new Backing(ensemble, login.session(), login.password(), login.timeoutMillis());
   }
 
   private CompletableFuture<Login> resume() {
@@ -151,8 +140,8 @@ final class Links {
           Data stored = Data.of(answer.body());
           entryVersion = stored.version();
           entry = SessionEntry.read(stored.text());
-          List<Backing> others = new ArrayList<>(entry.backings());
-          others.removeIf(each -> each.ensemble().equals(view().first().name()));
+          SequencedMap<String, Login> others = entry.backings();
+          others.remove(view().first().name());
           return forgotten().thenCompose(_ -> resume(others, true));
         });
   }
@@ -169,17 +158,16 @@ final class Links {
    * One after the other. When one has expired, its nodes are gone, and so the whole session has:
    * the others are taken up all the same, to be ended.
    */
-  private CompletableFuture<Login> resume(List<Backing> left, boolean alive) {
+  private CompletableFuture<Login> resume(SequencedMap<String, Login> left, boolean alive) {
     if (left.isEmpty()) {
       return alive ? CompletableFuture.completedFuture(first().login()) : expired();
     }
-    Backing next = left.removeFirst();
-    Optional<Ensemble> ensemble = view().ensemble(next.ensemble());
+    Map.Entry<String, Login> next = left.pollFirstEntry();
+    Optional<Ensemble> ensemble = view().ensemble(next.getKey());
     if (ensemble.isEmpty()) {
       return resume(left, alive);
     }
-    Login login = new Login(next.session(), next.password(), next.timeoutMillis());
-    return open(next.ensemble(), ensemble.get().servers(), login)
+    return open(next.getKey(), ensemble.get().servers(), next.getValue())
         .thenCompose(link -> {
           if (link.expired()) {
             return resume(left, false);
@@ -203,11 +191,7 @@ final class Links {
         .thenCompose(stored -> {
           require(stored.error(), "the first ensemble keeps no view of a ring");
           List<Ensemble> all = routing.view(Data.of(stored.body()).text()).participants();
-          return CompletableFuture.allOf(
-              all.stream()
-                  .skip(1)
-                  .map(each -> gone(session, each))
-                  .toArray(CompletableFuture<?>[]::new));
+          return Link.all(all.stream().skip(1).map(each -> gone(session, each)));
         })
         .thenApply(_ -> Login.fresh(0));
   }
@@ -216,8 +200,7 @@ final class Links {
     String part = RingNodes.partOf(session.session());
     return glance(at.name(), at.servers(), OwnRequests.getChildren(RingNodes.OWNERS))
         .thenAccept(list -> {
-          if (list.error() == 0
-              && OwnRequests.names(list.body()).stream().anyMatch(name -> name.startsWith(part))) {
+          if (list.error() == 0 && list.names().stream().anyMatch(name -> name.startsWith(part))) {
             throw new IllegalStateException("an expired session has yet to end at " + at.name());
           }
         });
@@ -246,13 +229,13 @@ final class Links {
   CompletableFuture<byte[]> end() {
     ending = true;
     Link home = first();
-    CompletableFuture<?>[] others =
-        view().participants().stream().skip(1).map(this::end).toArray(CompletableFuture<?>[]::new);
+    CompletableFuture<Void> others =
+        Link.all(view().participants().stream().skip(1).map(this::end));
     String path = RingNodes.session(home.login().session());
-    return CompletableFuture.allOf(others)
+    return others
         .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
         .thenCompose(answer -> {
-          if (Answer.of(answer).error() != Code.NO_NODE.number()) {
+          if (Frames.error(answer) != Code.NO_NODE.number()) {
             require(answer, "a session got a part while it ended");
           }
           return ended(home);
@@ -266,7 +249,6 @@ final class Links {
     }
     return entry
         .at(ensemble.name())
-        .map(part -> new Login(part.session(), part.password(), part.timeoutMillis()))
         .map(login -> open(ensemble.name(), ensemble.servers(), login).thenCompose(Links::ended))
         .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]));
   }
@@ -301,7 +283,7 @@ final class Links {
 
   /** Before anything is done in the new session it is known to whoever takes the client up. */
   private CompletableFuture<Void> noted(Link link) {
-    entry.add(backing(link.ensemble(), link));
+    entry.add(link.ensemble(), link.login());
     return save()
         .thenAccept(answer -> require(answer, "cannot note a session at " + link.ensemble()));
   }
@@ -321,10 +303,9 @@ final class Links {
   }
 
   private CompletableFuture<Void> proven(Link link) {
-    return CompletableFuture.allOf(
+    return Link.all(
         proofs.stream()
-            .map(proof -> link.prove(proof).thenAccept(answer -> require(answer, "no such user")))
-            .toArray(CompletableFuture<?>[]::new));
+            .map(proof -> link.prove(proof).thenAccept(answer -> require(answer, "no such user"))));
   }
 
   /** Tells all ensembles, and those that the client comes to use, who it is. */
@@ -334,14 +315,12 @@ final class Links {
     CompletableFuture<byte[]> answer = first().prove(proof);
     for (Link each : links.values()) {
       if (each != first) {
-        answer = answer.thenCombine(each.prove(proof), Links::worse);
+        answer =
+            answer.thenCombine(
+                each.prove(proof), (one, other) -> Frames.error(one) != 0 ? one : other);
       }
     }
     return answer;
-  }
-
-  private static byte[] worse(byte[] one, byte[] other) {
-    return Answer.of(one).error() != 0 ? one : other;
   }
 
   int proofBytes() {
@@ -392,9 +371,7 @@ final class Links {
         each.close();
       }
     }
-    List<CompletableFuture<Link>> following =
-        List.copyOf(links.values()).stream().map(this::follow).toList();
-    return CompletableFuture.allOf(following.toArray(CompletableFuture<?>[]::new))
+    return Link.all(List.copyOf(links.values()).stream().map(this::follow))
         .thenApply(_ -> links.values().stream().noneMatch(Link::outdated));
   }
 
@@ -404,7 +381,7 @@ final class Links {
     links.put(ensemble(link), link);
     return link.ask(OwnRequests.watch(RingNodes.fence(view().version())))
         .thenApply(answer -> {
-          if (Answer.of(answer).error() != 0) {
+          if (Frames.error(answer) != 0) {
             link.outdated(true);
           }
           return link;
@@ -412,7 +389,7 @@ final class Links {
   }
 
   private static void require(byte[] answer, String otherwise) {
-    require(Answer.of(answer).error(), otherwise);
+    require(Frames.error(answer), otherwise);
   }
 
   private static void require(int error, String otherwise) {
@@ -421,7 +398,6 @@ final class Links {
     }
   }
 
-  /** How far the client has followed the ensembles. */
   Positions positions() {
     return entry.positions();
   }

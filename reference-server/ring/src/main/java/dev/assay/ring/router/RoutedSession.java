@@ -1,13 +1,13 @@
 package dev.assay.ring.router;
 
 import dev.assay.ring.link.Link;
-import dev.assay.ring.link.Login;
 import dev.assay.ring.link.Transport;
 import dev.assay.ring.link.Wire;
 import dev.assay.ring.request.Asked;
 import dev.assay.ring.request.Fence;
 import dev.assay.ring.request.Frames;
 import dev.assay.ring.request.Gathering;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.request.NodeOwners;
 import dev.assay.ring.request.Notification;
 import dev.assay.ring.request.Operation;
@@ -131,7 +131,6 @@ final class RoutedSession implements Link.Listener {
     }
   }
 
-  /** A frame of the client. */
   void received(byte[] frame) {
     heard = true;
     if (closed) {
@@ -340,7 +339,7 @@ final class RoutedSession implements Link.Listener {
       CompletableFuture<Long> name =
           owner == link.login().session()
               ? CompletableFuture.completedFuture(links.first().login().session())
-              : routing.names.name(link, link.ensemble(), owner, links.view().version());
+              : routing.names.name(link, owner, links.view().version());
       whole =
           whole.thenCombine(
               name,
@@ -382,9 +381,7 @@ final class RoutedSession implements Link.Listener {
             close("the view has changed");
             return;
           }
-          for (int index = turnedAway.size() - 1; index >= 0; index--) {
-            waiting.addFirst(turnedAway.get(index));
-          }
+          turnedAway.reversed().forEach(waiting::addFirst);
           turnedAway.clear();
           renewing = false;
           heldEvents.forEach(Runnable::run);
@@ -450,7 +447,7 @@ final class RoutedSession implements Link.Listener {
               }));
     });
     then(
-        CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)),
+        Link.all(all.stream()),
         _ -> {
           answers.values().forEach(each -> keptBytes -= each.length);
           boolean outdated = links.all().stream().anyMatch(Link::outdated);
@@ -471,10 +468,9 @@ final class RoutedSession implements Link.Listener {
 
   /** Each ensemble tells of its own keys, and the client shall hear it once. */
   private void watchTop(Asked asked) {
-    byte[] frame = asked.frame();
     switch (asked.operation()) {
       case GET_CHILDREN, GET_CHILDREN2 -> {
-        if (frame[frame.length - 1] != 0 && topWatch == TopWatch.NONE) {
+        if (asked.watches() && topWatch == TopWatch.NONE) {
           topWatch = TopWatch.ONCE;
         }
       }
@@ -547,7 +543,7 @@ final class RoutedSession implements Link.Listener {
               Throwable cause = failure.getCause() == null ? failure : failure.getCause();
               String why = String.valueOf(cause.getMessage());
               if (!closed) {
-                routing.complaints.warn(why, transport);
+                routing.warn(why, transport);
               }
               close(why);
               return null;

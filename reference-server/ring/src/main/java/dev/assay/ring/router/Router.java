@@ -90,7 +90,6 @@ public final class Router implements AutoCloseable {
     return new Router(settings, host);
   }
 
-  /** The port that clients are taken on. */
   public int port() {
     return ((InetSocketAddress) listening.localAddress()).getPort();
   }

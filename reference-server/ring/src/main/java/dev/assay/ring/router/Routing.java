@@ -13,6 +13,7 @@ import dev.assay.server.bug.SeededBug;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,15 @@ public class Routing {
   /** A connection that says nothing is ended after so long. */
   private static final int STRANGER_MILLIS = 10_000;
 
+  private static final int MOST_WARNINGS = 1_000;
+
   final List<String> firstServers;
   final ServerChoice choice = new ServerChoice();
   final SessionNames names = new SessionNames();
-  final Complaints complaints;
   final MemoryPool requests;
   final MemoryPool responses;
+  private final Consumer<String> warnings;
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
   /** All sessions read the same view, which is then placed once. */
   private volatile Known last = new Known("", null);
@@ -37,7 +41,7 @@ public class Routing {
     requests = new MemoryPool(memoryBytes / 2);
     responses = new MemoryPool(memoryBytes / 2);
     this.firstServers = List.copyOf(firstServers);
-    complaints = new Complaints(warnings);
+    this.warnings = warnings;
   }
 
   /**
@@ -68,6 +72,15 @@ public class Routing {
     View read = ViewText.read(text);
     last = new Known(text, read);
     return read;
+  }
+
+  /** Logs each reason at most once a minute, so that clients that retry do not fill the log. */
+  final void warn(String reason, Transport clock) {
+    if (warned.size() < MOST_WARNINGS && warned.add(reason)) {
+      warnings.accept(
+          "clients are turned away: " + reason + "; the next minute it is not said again");
+      clock.after(60_000, () -> warned.remove(reason));
+    }
   }
 
   Route route(Asked asked, View view) {

@@ -26,8 +26,8 @@ final class SessionNames {
    *
    * @param view its version: an ensemble that joined again may number its sessions anew
    */
-  CompletableFuture<Long> name(Link link, String ensemble, long session, long view) {
-    String key = view + " " + ensemble + " " + session;
+  CompletableFuture<Long> name(Link link, long session, long view) {
+    String key = view + " " + link.ensemble() + " " + session;
     Long name = known.get(key);
     if (name != null) {
       return CompletableFuture.completedFuture(name);

@@ -1,5 +1,6 @@
 package dev.assay.ring.view;
 
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,18 +28,12 @@ public record Change(Phase phase, Ensemble ensemble) {
       return this == JOINING ? JOINED : LEFT;
     }
 
-    /** As it is written. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
 
     static Optional<Phase> of(String word) {
-      for (Phase each : values()) {
-        if (each.word().equals(word)) {
-          return Optional.of(each);
-        }
-      }
-      return Optional.empty();
+      return Arrays.stream(values()).filter(each -> each.word().equals(word)).findAny();
     }
   }
 }

@@ -11,7 +11,6 @@ public record Movement(String from, String to, double share) {
         .toList();
   }
 
-  /** How much of the ring moves in all. */
   public static double total(List<Movement> movements) {
     return movements.stream().mapToDouble(Movement::share).sum();
   }

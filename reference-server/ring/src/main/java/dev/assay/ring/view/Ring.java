@@ -2,8 +2,10 @@ package dev.assay.ring.view;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** The virtual nodes of some ensembles, in the order of their points. */
 final class Ring {
@@ -15,43 +17,25 @@ final class Ring {
   private final long[] points;
   private final Ensemble[] owners;
 
-  private record VirtualNode(long point, Ensemble owner) implements Comparable<VirtualNode> {
-    @Override
-    public int compareTo(VirtualNode other) {
-      int byPoint = Long.compare(point, other.point);
-      return byPoint != 0 ? byPoint : owner.name().compareTo(other.owner.name());
-    }
-  }
-
   /**
    * Places ensembles.
    *
    * @param virtualNodes how many one of weight 1 has
    */
   Ring(int virtualNodes, List<Ensemble> ensembles) {
-    List<VirtualNode> all = new ArrayList<>();
+    // Of two at the same point the first by name has it, whichever joined first.
+    BinaryOperator<Ensemble> firstByName =
+        BinaryOperator.minBy(Comparator.comparing(Ensemble::name));
+    TreeMap<Long, Ensemble> all = new TreeMap<>();
     for (Ensemble each : ensembles) {
       for (int index = 0; index < virtualNodes * each.weight(); index++) {
-        long point = StableHash.of(each.name() + "#" + index) ^ SIGN;
-        all.add(new VirtualNode(point, each));
+        all.merge(StableHash.of(each.name() + "#" + index) ^ SIGN, each, firstByName);
       }
     }
-    all.sort(null);
-    long[] allPoints = new long[all.size()];
-    Ensemble[] allOwners = new Ensemble[all.size()];
-    int size = 0;
-    for (VirtualNode each : all) {
-      // Of two at the same point the first by name has it, whoever joined first.
-      if (size == 0 || allPoints[size - 1] != each.point) {
-        allPoints[size] = each.point;
-        allOwners[size++] = each.owner;
-      }
-    }
-    points = Arrays.copyOf(allPoints, size);
-    owners = Arrays.copyOf(allOwners, size);
+    points = all.keySet().stream().mapToLong(Long::longValue).toArray();
+    owners = all.values().toArray(Ensemble[]::new);
   }
 
-  /** The ensemble that owns a key. */
   Ensemble owner(String key) {
     return ownerAt(StableHash.of(key) ^ SIGN);
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,7 +22,16 @@ public record Trial(double worstShare, double moved, int strayed) {
   public static Trial of(
       int ensembles, int virtualNodes, List<String> paths, RandomGenerator random) {
     List<Ensemble> all = new ArrayList<>();
-    names(ensembles + 1, random).forEach(name -> all.add(new Ensemble(name, 1, List.of())));
+    while (all.size() <= ensembles) {
+      StringBuilder name = new StringBuilder();
+      for (int index = 0; index < NAME_LETTERS; index++) {
+        name.append((char) ('a' + random.nextInt(26)));
+      }
+      Ensemble drawn = new Ensemble(name.toString(), 1, List.of());
+      if (!all.contains(drawn)) {
+        all.add(drawn);
+      }
+    }
     View before = new View(1, virtualNodes, all.subList(0, ensembles));
     View after = before.joined(all.getLast());
     SortedMap<String, Integer> counts = new TreeMap<>();
@@ -43,22 +51,5 @@ public record Trial(double worstShare, double moved, int strayed) {
       worst = Math.abs(count / even - 1) > Math.abs(worst - 1) ? count / even : worst;
     }
     return new Trial(worst, moved * (ensembles + 1.0) / paths.size(), strayed);
-  }
-
-  private static List<String> names(int count, RandomGenerator random) {
-    // In the order in which they were drawn, which is no order of names.
-    List<String> names = new ArrayList<>();
-    TreeSet<String> known = new TreeSet<>();
-    while (names.size() < count) {
-      StringBuilder letters = new StringBuilder();
-      for (int index = 0; index < NAME_LETTERS; index++) {
-        letters.append((char) ('a' + random.nextInt(26)));
-      }
-      String name = letters.toString();
-      if (known.add(name)) {
-        names.add(name);
-      }
-    }
-    return names;
   }
 }

@@ -51,7 +51,7 @@ public final class View {
     if (change == null || !change.phase().moves()) {
       next = ring;
     } else {
-      List<Ensemble> then = then();
+      List<Ensemble> then = after(change);
       check(then);
       next = new Ring(virtualNodes, then);
     }
@@ -103,19 +103,17 @@ public final class View {
   /** Whether an ensemble of that name owns something, or will soon. */
   public boolean knows(String name) {
     return ensemble(name).isPresent()
-        || change()
-            .filter(each -> each.phase() == Change.Phase.JOINING)
-            .filter(each -> each.ensemble().name().equals(name))
-            .isPresent();
+        || (change != null
+            && change.phase() == Change.Phase.JOINING
+            && change.ensemble().name().equals(name));
   }
 
   /** All that must follow this view: with the one that comes, or has gone and must forget. */
   public List<Ensemble> participants() {
     List<Ensemble> all = new ArrayList<>(ensembles);
-    change()
-        .map(Change::ensemble)
-        .filter(each -> ensemble(each.name()).isEmpty())
-        .ifPresent(all::add);
+    if (change != null && ensemble(change.ensemble().name()).isEmpty()) {
+      all.add(change.ensemble());
+    }
     return all;
   }
 
@@ -166,18 +164,13 @@ public final class View {
 
   /** The next view, in which one more ensemble is there. */
   public View joined(Ensemble added) {
-    List<Ensemble> all = new ArrayList<>(ensembles);
-    all.add(added);
-    return new View(version + 1, virtualNodes, all);
+    return new View(version + 1, virtualNodes, after(new Change(Change.Phase.JOINING, added)));
   }
 
   /** The next view, in which one is missing. The first one stays: it keeps the view. */
   public View left(String name) {
-    Ensemble leaving = leaver(name);
     return new View(
-        version + 1,
-        virtualNodes,
-        ensembles.stream().filter(each -> !each.equals(leaving)).toList());
+        version + 1, virtualNodes, after(new Change(Change.Phase.LEAVING, leaver(name))));
   }
 
   private Ensemble leaver(String name) {
@@ -216,7 +209,7 @@ public final class View {
   public View moved() {
     Change moving = change().orElseThrow();
     Change done = new Change(moving.phase().done(), moving.ensemble());
-    return new View(version + 1, virtualNodes, then(), done);
+    return new View(version + 1, virtualNodes, after(moving), done);
   }
 
   /**
@@ -233,8 +226,7 @@ public final class View {
     return new View(version, virtualNodes, ensembles);
   }
 
-  private List<Ensemble> then() {
-    Change moving = change().orElseThrow();
+  private List<Ensemble> after(Change moving) {
     List<Ensemble> all = new ArrayList<>(ensembles);
     if (moving.phase() == Change.Phase.JOINING) {
       all.add(moving.ensemble());

@@ -3,7 +3,6 @@ package dev.assay.ring.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.ring.request.SessionEntry.Backing;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +14,9 @@ final class SessionEntryTest {
   @Test
   void theNextRouterFindsTheSessions() {
     SessionEntry entry = new SessionEntry();
-    entry.add(new Backing("east", 1, new byte[] {1}, 4_000));
-    entry.add(new Backing("west", -2, new byte[] {2, -1}, 4_000));
-    entry.add(new Backing("east", 3, new byte[] {3}, 5_000));
+    entry.add("east", new Login(1, new byte[] {1}, 4_000));
+    entry.add("west", new Login(-2, new byte[] {2, -1}, 4_000));
+    entry.add("east", new Login(3, new byte[] {3}, 5_000));
     SessionEntry read = again(entry);
     assertThat(read.backings()).hasSize(2);
     assertThat(read.at("east").orElseThrow().session()).isEqualTo(3);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.ring.admin.RingAdministration;
+import dev.assay.ring.request.Login;
 import dev.assay.ring.request.RingNodes;
 import dev.assay.ring.request.SessionEntry;
-import dev.assay.ring.request.SessionEntry.Backing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,7 +84,7 @@ final class SessionIT {
     try (Client client = Client.of(ring.router())) {
       client.create(ring.key("b"), DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
       client.create(ring.key("c"), DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-      Backing backing = backing(client.getSessionId(), "b");
+      Login backing = backing(client.getSessionId(), "b");
       Client.to(ring.named("b").servers().getFirst(), backing.session(), backing.password())
           .close();
       client.await(KeeperState.Expired);
@@ -95,7 +95,7 @@ final class SessionIT {
     }
   }
 
-  private Backing backing(long session, String ensemble) throws Exception {
+  private Login backing(long session, String ensemble) throws Exception {
     try (Client direct = Client.to(ring.firstServers().getFirst())) {
       byte[] text = direct.getData(RingNodes.session(session), false, null);
       return SessionEntry.read(new String(text, StandardCharsets.UTF_8)).at(ensemble).orElseThrow();

@@ -1,4 +1,4 @@
-package dev.assay.ring.link;
+package dev.assay.ring.request;
 
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public record Login(long session, byte[] password, int timeoutMillis) {
   private static final int PASSWORD_BYTES = 16;
 
-  /** A new session. */
   public static Login fresh(int timeoutMillis) {
     return new Login(0, new byte[PASSWORD_BYTES], timeoutMillis);
   }
@@ -23,19 +22,13 @@ public record Login(long session, byte[] password, int timeoutMillis) {
    *
    * @param client the address that a router forwards; null for a command's own session
    */
-  byte[] frame(@Nullable String client) {
-    ByteWriter out =
-        new ByteWriter()
-            .int32(0)
-            .int64(0)
-            .int32(timeoutMillis)
-            .int64(session)
-            .bytes(password)
-            .int8(0);
+  public byte[] frame(@Nullable String client) {
+    ByteWriter out = new ByteWriter().int32(0).int64(0).int32(timeoutMillis);
+    out.int64(session).bytes(password).int8(0);
     return (client == null ? out : out.int32(ClientCodec.FORWARDED_MARK).string(client)).toBytes();
   }
 
-  static Login answered(byte[] frame) {
+  public static Login answered(byte[] frame) {
     ByteReader in = new ByteReader(frame);
     in.int32();
     int timeout = in.int32();
