@@ -1,6 +1,8 @@
 package dev.assay.simulator;
 
 import dev.assay.ring.request.Changes;
+import dev.assay.ring.request.Frames;
+import dev.assay.ring.request.Operation;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
@@ -23,22 +25,6 @@ import java.util.List;
  * simulated sessions speak in objects, and routers in frames.
  */
 final class ClientFrames {
-  private static final int DELETE = 2;
-  private static final int EXISTS = 3;
-  private static final int GET_DATA = 4;
-  private static final int SET_DATA = 5;
-  private static final int SYNC = 9;
-  private static final int PING = 11;
-  private static final int GET_CHILDREN = 12;
-  private static final int CHECK = 13;
-  private static final int MULTI = 14;
-  private static final int CREATE = 15;
-  private static final int CREATE_CONTAINER = 19;
-  private static final int CREATE_TTL = 21;
-  private static final int AUTH = 100;
-  private static final int SET_WATCHES = 105;
-  private static final int ADD_WATCH = 106;
-  private static final int CLOSE = -11;
   private static final int NOTIFICATION_XID = -1;
   private static final int PING_XID = -2;
   private static final int AUTH_XID = -4;
@@ -46,7 +32,7 @@ final class ClientFrames {
   private final ArrayDeque<Asked> unanswered = new ArrayDeque<>();
   private boolean connected;
 
-  private record Asked(int xid, int operation) {}
+  private record Asked(int xid, Operation operation) {}
 
   byte[] encode(ClientRequest request) {
     int xid = request.xid();
@@ -59,18 +45,25 @@ final class ClientFrames {
                   .int32(hello.timeoutMillis())
                   .int64(hello.session())
                   .bytes(hello.password());
-          case ClientRequest.Ping _ -> new ByteWriter().int32(PING_XID).int32(PING);
+          case ClientRequest.Ping _ ->
+              new ByteWriter().int32(PING_XID).int32(Operation.PING.number());
           case ClientRequest.Authenticate(String scheme, byte[] proof) ->
-              new ByteWriter().int32(AUTH_XID).int32(AUTH).int32(0).string(scheme).bytes(proof);
+              new ByteWriter()
+                  .int32(AUTH_XID)
+                  .int32(Operation.AUTH.number())
+                  .int32(0)
+                  .string(scheme)
+                  .bytes(proof);
           case ClientRequest.Write(_, Request.Single one) -> single(head(xid, operation(one)), one);
-          case ClientRequest.Write(_, Request.Multi multi) -> multi(head(xid, MULTI), multi);
+          case ClientRequest.Write(_, Request.Multi multi) ->
+              multi(head(xid, Operation.MULTI), multi);
           case ClientRequest.Read(_, ReadRequest.OfNode read) ->
               head(xid, operation(read)).string(read.path()).int8(read.watch() ? 1 : 0);
-          case ClientRequest.Sync(_, String path) -> head(xid, SYNC).string(path);
-          case ClientRequest.Close _ -> head(xid, CLOSE);
+          case ClientRequest.Sync(_, String path) -> head(xid, Operation.SYNC).string(path);
+          case ClientRequest.Close _ -> head(xid, Operation.CLOSE_SESSION);
           case ClientRequest.AddWatch(_, String path, boolean recursive) ->
-              head(xid, ADD_WATCH).string(path).int32(recursive ? 1 : 0);
-          case ClientRequest.SetWatches all -> watches(head(xid, SET_WATCHES), all);
+              head(xid, Operation.ADD_WATCH).string(path).int32(recursive ? 1 : 0);
+          case ClientRequest.SetWatches all -> watches(head(xid, Operation.SET_WATCHES2), all);
           default -> throw unused(request);
         };
     return out.toBytes();
@@ -80,22 +73,22 @@ final class ClientFrames {
     return new IllegalArgumentException("no workload asks for " + request);
   }
 
-  private ByteWriter head(int xid, int operation) {
+  private ByteWriter head(int xid, Operation operation) {
     unanswered.add(new Asked(xid, operation));
-    return new ByteWriter().int32(xid).int32(operation);
+    return new ByteWriter().int32(xid).int32(operation.number());
   }
 
-  private static int operation(Object request) {
+  private static Operation operation(Object request) {
     return switch (request) {
-      case Request.Create create when create.mode().ttl() -> CREATE_TTL;
+      case Request.Create create when create.mode().ttl() -> Operation.CREATE_TTL;
       case Request.Create create ->
-          create.mode() == CreateMode.CONTAINER ? CREATE_CONTAINER : CREATE;
-      case Request.Delete _ -> DELETE;
-      case Request.SetData _ -> SET_DATA;
-      case Request.Check _ -> CHECK;
-      case ReadRequest.Exists _ -> EXISTS;
-      case ReadRequest.GetData _ -> GET_DATA;
-      case ReadRequest.GetChildren _ -> GET_CHILDREN;
+          create.mode() == CreateMode.CONTAINER ? Operation.CREATE_CONTAINER : Operation.CREATE2;
+      case Request.Delete _ -> Operation.DELETE;
+      case Request.SetData _ -> Operation.SET_DATA;
+      case Request.Check _ -> Operation.CHECK;
+      case ReadRequest.Exists _ -> Operation.EXISTS;
+      case ReadRequest.GetData _ -> Operation.GET_DATA;
+      case ReadRequest.GetChildren _ -> Operation.GET_CHILDREN2;
       default -> throw unused(request);
     };
   }
@@ -119,7 +112,9 @@ final class ClientFrames {
   }
 
   private static ByteWriter multi(ByteWriter out, Request.Multi multi) {
-    multi.requests().forEach(one -> single(out.int32(operation(one)).int8(0).int32(-1), one));
+    multi
+        .requests()
+        .forEach(one -> single(out.int32(operation(one).number()).int8(0).int32(-1), one));
     return out.int32(-1).int8(1).int32(-1);
   }
 
@@ -127,8 +122,7 @@ final class ClientFrames {
     out.int64(all.position());
     for (List<String> paths :
         List.of(all.data(), all.exists(), all.children(), all.persistent(), all.recursive())) {
-      out.int32(paths.size());
-      paths.forEach(out::string);
+      Frames.texts(out, paths);
     }
     return out;
   }
@@ -178,13 +172,13 @@ final class ClientFrames {
         .orElseThrow();
   }
 
-  private static Result result(int operation, ByteReader in) {
+  private static Result result(Operation operation, ByteReader in) {
     return switch (operation) {
-      case CREATE, CREATE_CONTAINER, CREATE_TTL -> new Result.Created(in.string(), stat(in), true);
+      case CREATE2, CREATE_CONTAINER, CREATE_TTL -> new Result.Created(in.string(), stat(in), true);
       case SET_DATA -> new Result.DataSet(stat(in));
       case EXISTS -> new Result.Existing(stat(in));
       case GET_DATA -> new Result.Data(in.nullable(), stat(in));
-      case GET_CHILDREN -> new Result.Children(OwnRequests.names(in), stat(in));
+      case GET_CHILDREN2 -> new Result.Children(Frames.texts(in), stat(in));
       case MULTI -> {
         int error = Changes.Outcome.of(new OwnRequests.Answer(0, in)).error();
         yield error == 0 ? new Result.Checked() : new Result.Failed(code(error));

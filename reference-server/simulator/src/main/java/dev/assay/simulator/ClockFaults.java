@@ -63,21 +63,19 @@ final class ClockFaults extends WorldFaults {
 
   private void drift(FaultAction action, double factor, Consumer<Evidence> done) {
     TreeMap<String, Long> before = new TreeMap<>();
-    TreeMap<String, Double> expected = new TreeMap<>();
     for (String name : action.nodes()) {
       node(name).clockDrift(factor);
       before.put(name, node(name).clock().nanos());
-      expected.put(name, node(name).clock().rate() * factor);
     }
     look(
         MEASURE,
         done,
         findings ->
-            expected.forEach((name, rate) -> {
-              long ran = node(name).clock().nanos() - before.getOrDefault(name, 0L);
-              double measured = (double) ran / MEASURE;
+            before.forEach((name, earlier) -> {
+              SimClock clock = node(name).clock();
+              double measured = (double) (clock.nanos() - earlier) / MEASURE;
               findings.expect(
-                  Math.abs(measured - rate) < TOLERANCE,
+                  Math.abs(measured - clock.rate() * factor) < TOLERANCE,
                   String.format(
                       Locale.ROOT, "the clock of %s runs at %.3f of true time", name, measured));
             }));

@@ -87,9 +87,10 @@ final class Connection {
     forth.receiver = receiver;
   }
 
-  /** A host has handed in so many bytes for the other end. */
-  void entered(String host, int bytes) {
-    awayFrom(host).unread += bytes;
+  /** Sends a message from one node to the other; it counts as unread until {@link #read}. */
+  void send(String host, Traffic.Parcel parcel) {
+    awayFrom(host).unread += parcel.bytes.length;
+    awayFrom(host).send(parcel);
   }
 
   /** A host's program has read so many bytes. */
@@ -151,7 +152,6 @@ final class Connection {
     }
   }
 
-  /** One end's host loses its power. */
   void powerLost(String host) {
     towards(host).end();
     towards(host).dead = true;

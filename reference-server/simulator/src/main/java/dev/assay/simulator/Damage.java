@@ -3,6 +3,7 @@ package dev.assay.simulator;
 import dev.assay.server.log.LogBytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +94,7 @@ final class Damage {
     List<Place> segments = new ArrayList<>();
     Place snapshot = null;
     long before = LogBytes.NONE;
-    for (String name : disk.list()) {
+    for (String name : disk.log().list()) {
       long number = LogBytes.segment(name);
       if (number != LogBytes.NONE) {
         if (number != before + 1) {
@@ -119,26 +120,17 @@ final class Damage {
   }
 
   private static Place whole(SimDisk disk, String name) {
-    SimFile file = disk.find(name);
-    if (file == null) {
-      throw new IllegalStateException("no file " + name);
-    }
+    SimFile file = Objects.requireNonNull(disk.find(name));
     return new Place(name, file, file.durable());
   }
 
-  /** What is damaged, for a person. */
   String what() {
     return what;
   }
 
   /** Whether the file is as it was damaged. */
   boolean there() {
-    return inPlace() && there.getAsBoolean();
-  }
-
-  @SuppressWarnings("ReferenceEquality") // This very file, not another one of the same name.
-  private boolean inPlace() {
-    return disk.find(place.name()) == place.file();
+    return place.file().equals(disk.find(place.name())) && there.getAsBoolean();
   }
 
   /** Puts back what was there, as from a mirror; nothing when the node has replaced it. */

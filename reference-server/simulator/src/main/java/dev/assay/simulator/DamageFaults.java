@@ -35,7 +35,7 @@ final class DamageFaults extends WorldFaults {
         damage(action, node, own);
       }
     }
-    look(done, findings -> inEffect(action, own, findings));
+    lookAtEach(action, done, (node, findings) -> inEffect(node, own.get(node), findings));
   }
 
   private void damage(FaultAction action, String node, Map<String, Done> own) {
@@ -59,15 +59,12 @@ final class DamageFaults extends WorldFaults {
         : Damage.flip(disk, file, millionths, (int) action.figure("bit"));
   }
 
-  private void inEffect(FaultAction action, Map<String, Done> own, Findings findings) {
-    for (String node : action.nodes()) {
-      Done done = own.get(node);
-      if (done == null) {
-        findings.expect(false, node + " has a file that can be damaged so that it must notice");
-      } else {
-        findings.expect(done.there(), "on %s %s".formatted(node, done.damage().what()));
-        findings.mention(node + (down.down(node) ? " does not run with it" : " runs with it"));
-      }
+  private void inEffect(String node, @Nullable Done done, Findings findings) {
+    if (done == null) {
+      findings.expect(false, node + " has a file that can be damaged so that it must notice");
+    } else {
+      findings.expect(done.there(), "on %s %s".formatted(node, done.damage().what()));
+      findings.mention(node + (down.down(node) ? " does not run with it" : " runs with it"));
     }
   }
 

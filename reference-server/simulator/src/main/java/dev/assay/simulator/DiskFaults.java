@@ -42,14 +42,23 @@ final class DiskFaults extends WorldFaults {
       case DISK_SLOW -> {
         long nanos = action.figure("syncMillis") * 1_000_000;
         action.nodes().forEach(node -> disk(node).slowDown(nanos));
-        look(done, findings -> inEffect(action, findings));
+        lookAtEach(
+            action,
+            done,
+            (node, findings) -> {
+              long millis = disk(node).slowedDownBy() / 1_000_000;
+              findings.expect(millis > 0, "a sync of " + node + " takes " + millis + " ms longer");
+            });
       }
       case DISK_FULL -> {
         for (String node : action.nodes()) {
           keepDownWhenFailing(node, action.id());
           disk(node).full(true);
         }
-        look(done, findings -> inEffect(action, findings));
+        lookAtEach(
+            action,
+            done,
+            (node, seen) -> seen.expect(disk(node).full(), "the disk of " + node + " has no room"));
       }
       default -> {
         boolean sync = "sync".equals(action.parameters().get("failing"));
@@ -102,17 +111,6 @@ final class DiskFaults extends WorldFaults {
       down.release(node, action.id());
     }
     look(done, findings -> over(action, findings));
-  }
-
-  private void inEffect(FaultAction action, Findings findings) {
-    for (String node : action.nodes()) {
-      if (action.kind() == ActionKind.DISK_SLOW) {
-        long millis = disk(node).slowedDownBy() / 1_000_000;
-        findings.expect(millis > 0, "a sync of " + node + " takes " + millis + " ms longer");
-      } else {
-        findings.expect(disk(node).full(), "the disk of " + node + " has no room");
-      }
-    }
   }
 
   private void over(FaultAction action, Findings findings) {

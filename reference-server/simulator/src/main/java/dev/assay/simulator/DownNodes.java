@@ -32,14 +32,14 @@ final class DownNodes {
   }
 
   boolean down(String node) {
-    return !ensemble.up(Ensemble.number(node));
+    return !ensemble.node(node).up();
   }
 
   /** Ends the node's process, if it runs; a loss of power loses un-synced bytes in any case. */
   void end(String node, int fault, boolean powerLoss) {
     keep(node, fault);
     boolean ran = !down(node);
-    ensemble.crash(Ensemble.number(node), powerLoss);
+    ensemble.node(node).crash(powerLoss);
     if (ran) {
       events.accept(new NodeEvent(node, "died", true, powerLoss ? "power-loss" : "kill"));
     }

@@ -23,7 +23,6 @@ import java.util.zip.CRC32C;
 final class DurableHistory implements SimDisk.Watcher {
   private final SimDisk disk;
   private final String node;
-  private final Checksum checksum;
   private final Consumer<String> broken;
   private final Runnable changed;
   private final TreeMap<String, List<DurableFile>> files = new TreeMap<>();
@@ -47,17 +46,28 @@ final class DurableHistory implements SimDisk.Watcher {
 
   private long excused = -1;
 
+  /** The part of a log record that matters here. */
+  private sealed interface Mark {
+    /** Begins a file, with the last zxid before it. */
+    record Header(long lastZxid) implements Mark {}
+
+    /** The slot is that of a Multi-Paxos vote, whose value is then the content; -1 for ZAB. */
+    record Entry(long zxid, long slot, int content) implements Mark {}
+
+    record Truncate(long zxid) implements Mark {}
+
+    record Base(long zxid) implements Mark {}
+  }
+
   /**
    * Watches a disk.
    *
    * @param broken hears of what can never be right on a disk
    * @param changed is run when something may have been lost
    */
-  DurableHistory(
-      SimDisk disk, String node, Checksum checksum, Consumer<String> broken, Runnable changed) {
+  DurableHistory(SimDisk disk, String node, Consumer<String> broken, Runnable changed) {
     this.disk = disk;
     this.node = node;
-    this.checksum = checksum;
     this.broken = broken;
     this.changed = changed;
     disk.watch(this);
@@ -84,7 +94,7 @@ final class DurableHistory implements SimDisk.Watcher {
 
   @Override
   public void bytes(SimFile file) {
-    if (counted.isEmpty() || !counted.getLast().reads(file)) {
+    if (counted.isEmpty() || !counted.getLast().file.equals(file)) {
       names();
     } else if (counted.getLast().read()) {
       replay();
@@ -113,7 +123,7 @@ final class DurableHistory implements SimDisk.Watcher {
     long before = snapshot;
     snapshot = newestSnapshot();
     List<DurableFile> run = newestRun();
-    extended &= beginsWith(run, counted);
+    extended &= run.size() >= counted.size() && run.subList(0, counted.size()).equals(counted);
     counted = run;
     if (!extended) {
       forget();
@@ -133,9 +143,9 @@ final class DurableHistory implements SimDisk.Watcher {
     for (SimFile version : versions) {
       DurableFile reader =
           before.stream()
-              .filter(known -> known.reads(version))
+              .filter(known -> known.file.equals(version))
               .findFirst()
-              .orElseGet(() -> new DurableFile(version, node + " " + name, checksum, broken));
+              .orElseGet(() -> new DurableFile(version, node + " " + name));
       extended &= reader.read();
       now.add(reader);
     }
@@ -151,7 +161,7 @@ final class DurableHistory implements SimDisk.Watcher {
       if (position > newest
           && each.getValue().stream().allMatch(version -> version.wholeSnapshot(position))) {
         newest = position;
-        shown = each.getValue().stream().mapToLong(DurableFile::shown).min().orElse(0);
+        shown = each.getValue().stream().mapToLong(version -> version.shown).min().orElse(0);
       }
     }
     return newest;
@@ -173,16 +183,6 @@ final class DurableHistory implements SimDisk.Watcher {
     return run;
   }
 
-  @SuppressWarnings("ReferenceEquality") // The readers themselves: each has its own progress.
-  private static boolean beginsWith(List<DurableFile> run, List<DurableFile> start) {
-    for (int i = 0; i < start.size(); i++) {
-      if (i >= run.size() || run.get(i) != start.get(i)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   private void forget() {
     size = 0;
     votes.clear();
@@ -195,7 +195,7 @@ final class DurableHistory implements SimDisk.Watcher {
   private void replay() {
     boolean less = false;
     while (file < counted.size()) {
-      List<DurableFile.Mark> marks = counted.get(file).marks();
+      List<Mark> marks = counted.get(file).marks;
       while (mark < marks.size()) {
         less |= apply(marks.get(mark++));
       }
@@ -211,9 +211,9 @@ final class DurableHistory implements SimDisk.Watcher {
   }
 
   /** Says whether something is gone. */
-  private boolean apply(DurableFile.Mark next) {
+  private boolean apply(Mark next) {
     switch (next) {
-      case DurableFile.Mark.Header(long lastZxid) -> {
+      case Mark.Header(long lastZxid) -> {
         if (file == 0) {
           floor = lastZxid;
         } else if (lastZxid != last() && excused < 0) {
@@ -221,29 +221,24 @@ final class DurableHistory implements SimDisk.Watcher {
               "%s: a segment continues from 0x%x, and the one before ends at 0x%x"
                   .formatted(node, lastZxid, last()));
         }
-        return false;
       }
-      case DurableFile.Mark.Entry(long zxid, int content) -> {
+      case Mark.Entry(long zxid, long slot, int content) -> {
         add(zxid, content);
-        return false;
+        if (zxid >= Zxid.PAXOS) {
+          votes.put(slot, content);
+        }
       }
-      case DurableFile.Mark.Accepted(long zxid, long slot, int content) -> {
-        add(zxid, content);
-        votes.put(slot, content);
-        return false;
-      }
-      case DurableFile.Mark.Truncate(long zxid) -> {
+      case Mark.Truncate(long zxid) -> {
         cut(zxid);
         // What stood before the oldest segment may be taken back too; the snapshot is newer then.
         floor = Math.min(floor, zxid);
-        return true;
       }
-      case DurableFile.Mark.Base(long zxid) -> {
+      case Mark.Base(long zxid) -> {
         size = 0;
         floor = zxid;
-        return true;
       }
     }
+    return next instanceof Mark.Truncate || next instanceof Mark.Base;
   }
 
   private void add(long zxid, int content) {
@@ -267,6 +262,12 @@ final class DurableHistory implements SimDisk.Watcher {
     return size == 0 ? floor : zxids[size - 1];
   }
 
+  static int checksum(byte[] bytes) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes, 0, bytes.length);
+    return (int) sum.getValue();
+  }
+
   /** Whether the node could start after a power loss now. */
   private void recoverable() {
     if (excused >= 0) {
@@ -283,11 +284,9 @@ final class DurableHistory implements SimDisk.Watcher {
   }
 
   /** The sound records of one file, read from its bytes as these become durable. */
-  static final class DurableFile {
+  private final class DurableFile {
     private final SimFile file;
     private final String name;
-    private final Checksum checksum;
-    private final Consumer<String> broken;
     private final List<Mark> marks = new ArrayList<>();
     private int read;
     private long last;
@@ -298,52 +297,14 @@ final class DurableHistory implements SimDisk.Watcher {
     private long chunks;
     private boolean whole;
 
-    /** What of a record of the log counts here. */
-    sealed interface Mark {
-      /** Begins a file: what the log says up to there. */
-      record Header(long lastZxid) implements Mark {}
-
-      record Entry(long zxid, int content) implements Mark {}
-
-      /** The same of Multi-Paxos: the content is that of the slot. */
-      record Accepted(long zxid, long slot, int content) implements Mark {}
-
-      record Truncate(long zxid) implements Mark {}
-
-      record Base(long zxid) implements Mark {}
-    }
-
-    /**
-     * Reads nothing yet.
-     *
-     * @param name what to call it
-     * @param broken hears of records that contradict each other
-     */
-    DurableFile(SimFile file, String name, Checksum checksum, Consumer<String> broken) {
+    DurableFile(SimFile file, String name) {
       this.file = file;
       this.name = name;
-      this.checksum = checksum;
-      this.broken = broken;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // This very file, not one of equal content.
-    boolean reads(SimFile other) {
-      return file == other;
-    }
-
-    /** The records of a log, in their order. */
-    List<Mark> marks() {
-      return marks;
     }
 
     /** Whether it is the snapshot of a position, and there to its end. */
     boolean wholeSnapshot(long position) {
       return whole && snapshot == position;
-    }
-
-    /** The last position of the history that it shows, if it is a snapshot. */
-    long shown() {
-      return shown;
     }
 
     /**
@@ -415,10 +376,10 @@ final class DurableHistory implements SimDisk.Watcher {
 
     private Mark mark(LogRecord.Entry entry) {
       if (entry.zxid() < Zxid.PAXOS) {
-        return new Mark.Entry(entry.zxid(), checksum.of(entry.payload()));
+        return new Mark.Entry(entry.zxid(), -1, checksum(entry.payload()));
       }
       Vote vote = Vote.of(entry.payload());
-      return new Mark.Accepted(entry.zxid(), vote.slot(), checksum.of(vote.value()));
+      return new Mark.Entry(entry.zxid(), vote.slot(), checksum(vote.value()));
     }
 
     private void epochs(long nowAccepted, long nowCurrent) {
@@ -434,17 +395,6 @@ final class DurableHistory implements SimDisk.Watcher {
       }
       accepted = nowAccepted;
       current = nowCurrent;
-    }
-  }
-
-  /** Checksums of contents, of one world. */
-  static final class Checksum {
-    private final CRC32C sum = new CRC32C();
-
-    int of(byte[] bytes) {
-      sum.reset();
-      sum.update(bytes, 0, bytes.length);
-      return (int) sum.getValue();
     }
   }
 }

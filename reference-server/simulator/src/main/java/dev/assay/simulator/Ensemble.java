@@ -1,14 +1,12 @@
 package dev.assay.simulator;
 
 import dev.assay.core.run.Seed;
-import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.client.ClientReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 
 /** The nodes of one world, what is done to them, and who watches. */
 public final class Ensemble {
@@ -38,16 +36,9 @@ public final class Ensemble {
 
     /** A node sends to a client. */
     default void replied(String node, ClientReply reply) {}
-
-    /** Some node has handled an event. */
-    default void stepped() {}
   }
 
-  public Ensemble(World world, int size, Program.Factory factory) {
-    this(world, world.seed(), size, factory);
-  }
-
-  /** One of several in a world, each with a seed of its own. */
+  /** Each ensemble of a world has a seed of its own. */
   Ensemble(World world, Seed seed, int size, Program.Factory factory) {
     this.world = world;
     this.seed = seed;
@@ -62,12 +53,10 @@ public final class Ensemble {
     return "n" + number;
   }
 
-  /** The number behind a node's name. */
   public static int number(String name) {
     return Integer.parseInt(name.substring(1));
   }
 
-  /** Adds an observer. */
   public void observe(Observer someone) {
     observers.add(someone);
   }
@@ -89,7 +78,6 @@ public final class Ensemble {
     return nodes.size();
   }
 
-  /** The nodes' names, in order. */
   public List<String> names() {
     return nodes.stream().map(SimNode::name).toList();
   }
@@ -126,6 +114,10 @@ public final class Ensemble {
     return nodes.get(number - 1);
   }
 
+  SimNode node(String name) {
+    return node(number(name));
+  }
+
   /** Boots a node that is down. */
   public void boot(int number) {
     if (!node(number).up()) {
@@ -138,43 +130,7 @@ public final class Ensemble {
    * of no observers.
    */
   public void beOld() {
-    voters().forEach(name -> node(number(name)).level(1));
-  }
-
-  public boolean up(int number) {
-    return node(number).up();
-  }
-
-  /** Ends a node's process; with a power loss, what was not synced is gone in part. */
-  public void crash(int number, boolean powerLoss) {
-    node(number).crash(powerLoss);
-  }
-
-  /**
-   * Stops a node's process from running.
-   *
-   * @param holder who does; the node goes on when everybody who paused it has let it
-   */
-  public void pause(int number, long holder) {
-    node(number).pause(holder);
-  }
-
-  public void resume(int number, long holder) {
-    node(number).resume(holder);
-  }
-
-  /** Cuts one direction between two hosts. */
-  public void cut(String from, String to) {
-    network.cut(new Network.Pair(from, to));
-  }
-
-  public void heal(String from, String to) {
-    network.heal(new Network.Pair(from, to));
-  }
-
-  /** What a node says of itself; null while it is down or paused. */
-  public AtomicBroadcast.@Nullable Status status(int number) {
-    return node(number).status();
+    voters().forEach(name -> node(name).level(1));
   }
 
   /** How often each protocol moment was seen. */
@@ -200,9 +156,5 @@ public final class Ensemble {
   void replied(String node, ClientReply reply) {
     answers += reply instanceof ClientReply.Answer ? 1 : 0;
     observers.forEach(observer -> observer.replied(node, reply));
-  }
-
-  void stepped() {
-    observers.forEach(observer -> observer.stepped());
   }
 }

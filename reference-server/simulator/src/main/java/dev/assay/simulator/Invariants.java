@@ -3,7 +3,6 @@ package dev.assay.simulator;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.tree.Result;
 import dev.assay.server.tree.Stat;
-import dev.assay.simulator.DurableHistory.Checksum;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,14 +34,12 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   private static final int MOST_KEPT = 20;
   private final boolean on;
   private final List<String> broken = new ArrayList<>();
-  private final Checksum checksum = new Checksum();
   private final DeliveryOrder order = new DeliveryOrder(this::broken);
-  private final Durability durability = new Durability(order, this::broken);
-  private final StateSamples samples = new StateSamples(this::broken);
+  private final List<DurableHistory> voters = new ArrayList<>();
+  private final StateSamples samples = new StateSamples();
   private final TreeMap<Integer, Program> programs = new TreeMap<>();
   private final TreeMap<Long, String> leaders = new TreeMap<>();
 
-  /** All of them. */
   public Invariants() {
     this(true);
   }
@@ -58,21 +55,40 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   public void watch(Ensemble ensemble) {
     ensemble.observe(this);
     for (String node : on ? ensemble.names() : List.<String>of()) {
-      SimDisk disk = ensemble.node(Ensemble.number(node)).simDisk();
-      durability.watch(disk, node, ensemble.voters().contains(node), checksum);
+      boolean votes = ensemble.voters().contains(node);
+      Runnable lost =
+          votes ? () -> requireQuorum(node, " has lost something that was durable") : () -> {};
+      var history = new DurableHistory(ensemble.node(node).simDisk(), node, this::broken, lost);
+      if (votes) {
+        voters.add(history);
+      }
+    }
+  }
+
+  /**
+   * An applied entry may have been acknowledged, so it must stay on the disks of a quorum of
+   * voters. The newest one stands for all before it.
+   */
+  private void requireQuorum(String node, String event) {
+    long newest = order.lastPosition();
+    long holders = voters.stream().filter(each -> each.holds(newest, order.lastContent())).count();
+    if (newest > 0 && holders <= voters.size() / 2) {
+      broken(
+          "0x%x is durable on %d of %d nodes only when %s%s"
+              .formatted(newest, holders, voters.size(), node, event));
     }
   }
 
   /** The run is over: looks once more at the state of every node that is up. */
   public void end(Ensemble ensemble) {
     for (String name : ensemble.names()) {
-      long bytes = ensemble.node(Ensemble.number(name)).simDisk().log().delayOfLog();
+      long bytes = ensemble.node(name).simDisk().log().delayOfLog();
       if (on && bytes > 0) {
         broken("the log of %s has waited for %d bytes of a snapshot".formatted(name, bytes));
       }
     }
     programs.forEach((node, program) -> {
-      if (ensemble.up(node)) {
+      if (ensemble.node(node).up()) {
         samples.sampled(node, program.status().position(), program);
       }
     });
@@ -99,8 +115,8 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
 
   @Override
   public void delivered(int node, long position, byte[] entry) {
-    if (on && order.delivered(node, position, checksum.of(entry))) {
-      durability.applied(node);
+    if (on && order.delivered(node, position, DurableHistory.checksum(entry))) {
+      requireQuorum(Ensemble.name(node), " applies it");
     }
   }
 
@@ -143,11 +159,11 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
 
   @Override
   public void replied(String node, ClientReply reply) {
-    if (!on || RevealedPosition.newest(reply, 0) <= order.lastPosition()) {
+    if (!on || newest(reply, 0) <= order.lastPosition()) {
       return;
     }
     @Nullable Program program = programs.get(Ensemble.number(node));
-    long newest = RevealedPosition.newest(reply, program == null ? 0 : program.zxidOffset());
+    long newest = newest(reply, program == null ? 0 : program.zxidOffset());
     if (newest > order.lastPosition()) {
       broken(
           "%s tells a client of 0x%x, and nothing above 0x%x was applied anywhere"
@@ -162,67 +178,60 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     }
   }
 
-  /** The newest position in the history that an answer reveals to a client. */
-  static final class RevealedPosition {
-    private RevealedPosition() {}
+  /** The newest position that a reply reveals. Zxids in a stat are {@code offset} higher. */
+  private static long newest(ClientReply reply, long offset) {
+    return switch (reply) {
+      case ClientReply.Answer answer ->
+          Math.max(answer.position(), newest(answer.result()) - offset);
+      case ClientReply.Pong pong -> pong.position();
+      case ClientReply.WatchFired fired -> fired.position();
+      case ClientReply.Connected _, ClientReply.SessionExpired _, ClientReply.Authenticated _ -> 0;
+    };
+  }
 
-    /** The zxids in a stat are {@code offset} higher than their positions. */
-    static long newest(ClientReply reply, long offset) {
-      return switch (reply) {
-        case ClientReply.Answer answer ->
-            Math.max(answer.position(), newest(answer.result()) - offset);
-        case ClientReply.Pong pong -> pong.position();
-        case ClientReply.WatchFired fired -> fired.position();
-        case ClientReply.Connected _, ClientReply.SessionExpired _, ClientReply.Authenticated _ ->
-            0;
-      };
-    }
+  private static long newest(Result result) {
+    return switch (result) {
+      case Result.Created created -> newest(created.stat());
+      case Result.DataSet set -> newest(set.stat());
+      case Result.Existing existing -> newest(existing.stat());
+      case Result.Data data -> newest(data.stat());
+      case Result.Children children -> newest(children.stat());
+      case Result.AclRead read -> newest(read.stat());
+      case Result.Several several ->
+          several.results().stream().mapToLong(Invariants::newest).max().orElse(0);
+      case Result.MultiDone done ->
+          done.results().stream().mapToLong(Invariants::newest).max().orElse(0);
+      case Result.Failed _,
+          Result.Deleted _,
+          Result.Checked _,
+          Result.MultiFailed _,
+          Result.SessionCreated _,
+          Result.SessionAttached _,
+          Result.SessionClosed _,
+          Result.Count _,
+          Result.Ephemerals _,
+          Result.Identities _,
+          Result.Synced _,
+          Result.WatchesSet _ ->
+          0;
+    };
+  }
 
-    private static long newest(Result result) {
-      return switch (result) {
-        case Result.Created created -> newest(created.stat());
-        case Result.DataSet set -> newest(set.stat());
-        case Result.Existing existing -> newest(existing.stat());
-        case Result.Data data -> newest(data.stat());
-        case Result.Children children -> newest(children.stat());
-        case Result.AclRead read -> newest(read.stat());
-        case Result.Several several ->
-            several.results().stream().mapToLong(RevealedPosition::newest).max().orElse(0);
-        case Result.MultiDone done ->
-            done.results().stream().mapToLong(RevealedPosition::newest).max().orElse(0);
-        case Result.Failed _,
-            Result.Deleted _,
-            Result.Checked _,
-            Result.MultiFailed _,
-            Result.SessionCreated _,
-            Result.SessionAttached _,
-            Result.SessionClosed _,
-            Result.Count _,
-            Result.Ephemerals _,
-            Result.Identities _,
-            Result.Synced _,
-            Result.WatchesSet _ ->
-            0;
-      };
-    }
-
-    private static long newest(Stat stat) {
-      return Math.max(Math.max(stat.czxid(), stat.mzxid()), stat.pzxid());
-    }
+  private static long newest(Stat stat) {
+    return Math.max(Math.max(stat.czxid(), stat.mzxid()), stat.pzxid());
   }
 
   /**
    * What is known of the state at some positions: its digest, and the content of snapshots. Nodes
    * that have applied the same have the same state.
    */
-  static final class StateSamples {
+  final class StateSamples {
     /** Entries between two positions at which every node's state is looked at, at least. */
     static final int EVERY = 512;
 
     /** As many items of a state are looked at for each entry, at most: or a long run never ends. */
     private static final int ITEMS_PER_ENTRY = 2;
 
-    private final Consumer<String> broken;
     private final TreeMap<Long, Known> digests = new TreeMap<>();
     private final TreeMap<Long, Known> snapshots = new TreeMap<>();
 
@@ -250,15 +259,11 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       return digests.containsKey(position);
     }
 
-    StateSamples(Consumer<String> broken) {
-      this.broken = broken;
-    }
-
     /** A node's state at a position. */
     void sampled(int node, long position, Program program) {
       compare(digests, "state", node, position, program.digest());
       for (String wrong : program.inconsistencies()) {
-        broken.accept("n%d at 0x%x: %s".formatted(node, position, wrong));
+        broken("n%d at 0x%x: %s".formatted(node, position, wrong));
       }
     }
 
@@ -270,73 +275,10 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     private void compare(Map<Long, Known> known, String what, int node, long position, long sum) {
       Known before = known.putIfAbsent(position, new Known(sum, node));
       if (before != null && before.sum() != sum) {
-        broken.accept(
+        broken(
             "at 0x%x the %s of n%d is another than that of n%d"
                 .formatted(position, what, node, before.node()));
       }
-    }
-  }
-
-  /**
-   * What was applied anywhere may have been acknowledged, and must be on the disks of a quorum from
-   * then on, whatever observers have: when it is applied for the first time, and whenever a disk
-   * may have lost something.
-   */
-  static final class Durability {
-    private final DeliveryOrder order;
-    private final Consumer<String> broken;
-    private final List<DurableHistory> histories = new ArrayList<>();
-
-    Durability(DeliveryOrder order, Consumer<String> broken) {
-      this.order = order;
-      this.broken = broken;
-    }
-
-    /**
-     * Watches the next node's disk.
-     *
-     * @param votes whether what is there counts
-     */
-    void watch(SimDisk disk, String node, boolean votes, Checksum checksum) {
-      Runnable lost = votes ? () -> lost(node) : () -> {};
-      DurableHistory history = new DurableHistory(disk, node, checksum, broken, lost);
-      if (votes) {
-        histories.add(history);
-      }
-    }
-
-    /** The newest position was applied for the first time. */
-    void applied(int node) {
-      if (shortOfQuorum()) {
-        report("n" + node + " applies it");
-      }
-    }
-
-    private void lost(String node) {
-      if (shortOfQuorum()) {
-        report(node + " has lost something that was durable");
-      }
-    }
-
-    /** Whether a quorum holds the newest position, and with it all before. */
-    private boolean shortOfQuorum() {
-      return order.lastPosition() > 0 && holders() < histories.size() / 2 + 1;
-    }
-
-    private void report(String when) {
-      broken.accept(
-          "0x%x is durable on %d of %d nodes only when %s"
-              .formatted(order.lastPosition(), holders(), histories.size(), when));
-    }
-
-    private int holders() {
-      int holders = 0;
-      for (DurableHistory history : histories) {
-        if (history.holds(order.lastPosition(), order.lastContent())) {
-          holders++;
-        }
-      }
-      return holders;
     }
   }
 
@@ -421,13 +363,12 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
             "n%d goes back from 0x%x to a snapshot at 0x%x"
                 .formatted(node, cursor.applied, position));
       }
-      int index = Arrays.binarySearch(positions, 0, size, position);
-      if (index < 0) {
+      if (Arrays.binarySearch(positions, 0, size, position) < 0) {
         broken.accept(
             "n%d takes up a snapshot at 0x%x, which no node has applied".formatted(node, position));
       }
       cursor.applied = position;
-      cursor.next = index >= 0 ? index + 1 : -index - 1;
+      cursor.next = countThrough(position);
     }
 
     private String at(int index) {

@@ -72,25 +72,19 @@ final class LinkFaults extends WorldFaults {
       }
       case LOSS -> {
         pairs.forEach(network::loseNoMore);
-        look(evidence -> done.accept(withCost(action, evidence)), pairs, this::sound, "sound");
+        look(
+            done,
+            findings -> {
+              expect(findings, pairs, pair -> !network.lossy(pair), "sound");
+              Lost start = before.remove(action.id());
+              if (start != null) {
+                findings.figure("connectionsLost", network.connectionsLost() - start.connections());
+                findings.figure("datagramsLost", network.datagramsLost() - start.datagrams());
+              }
+            });
       }
       default -> look(done, pairs, _ -> true, "as before");
     }
-  }
-
-  private boolean sound(Pair pair) {
-    return !network.lossy(pair);
-  }
-
-  private Evidence withCost(FaultAction action, Evidence evidence) {
-    Lost start = before.remove(action.id());
-    if (start == null) {
-      return evidence;
-    }
-    TreeMap<String, Object> details = new TreeMap<>(evidence.details());
-    details.put("connectionsLost", network.connectionsLost() - start.connections());
-    details.put("datagramsLost", network.datagramsLost() - start.datagrams());
-    return new Evidence(evidence.proven(), evidence.proof(), details);
   }
 
   private static List<Pair> pairs(FaultAction action) {
@@ -98,15 +92,13 @@ final class LinkFaults extends WorldFaults {
   }
 
   private void look(Consumer<Evidence> done, List<Pair> pairs, Predicate<Pair> holds, String how) {
-    look(
-        done,
-        findings -> {
-          List<Pair> wrong = pairs.stream().filter(holds.negate()).toList();
-          findings.expect(
-              wrong.isEmpty() && !pairs.isEmpty(),
-              wrong.isEmpty()
-                  ? pairs.size() + " links are " + how
-                  : "%s are %s".formatted(wrong, how));
-        });
+    look(done, findings -> expect(findings, pairs, holds, how));
+  }
+
+  private static void expect(
+      Findings findings, List<Pair> pairs, Predicate<Pair> holds, String how) {
+    List<Pair> wrong = pairs.stream().filter(holds.negate()).toList();
+    String which = wrong.isEmpty() ? pairs.size() + " links" : wrong.toString();
+    findings.expect(wrong.isEmpty() && !pairs.isEmpty(), which + " are " + how);
   }
 }

@@ -139,12 +139,10 @@ final class Network {
     return losses.containsKey(pair);
   }
 
-  /** Connections that lossy links have ended so far. */
   long connectionsLost() {
     return connectionsLost;
   }
 
-  /** Datagrams that lossy links have lost so far. */
   long datagramsLost() {
     return datagramsLost;
   }

@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.ring.admin.TestedRing;
 import dev.assay.server.broadcast.AtomicBroadcast;
+import dev.assay.server.broadcast.AtomicBroadcast.Application;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.broadcast.Lineage;
 import dev.assay.server.bug.SeededBug;
@@ -20,13 +21,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /** The reference server on a simulated node. */
-public final class ServerProgram implements Program {
+final class ServerProgram implements Program {
   private static final int TICK_MILLIS = 200;
 
   /** There are TTL nodes, and what is over goes soon. */
@@ -43,76 +45,63 @@ public final class ServerProgram implements Program {
   private final ServerNode server;
   private LongSupplier held = () -> 0;
 
-  /**
-   * What differs from world to world.
-   *
-   * @param broadcast how they agree on one order
-   * @param nodes all of them
-   * @param observers so many of them, the last ones, have no vote
-   * @param readOnlyMode whether they serve reads while there is no quorum
-   * @param snapshotEvery entries between two snapshots
-   * @param segmentBytes size of a segment of the log
-   * @param budget how much memory its log and its followers may take
-   * @param limits what clients may ask
-   */
-  public record Settings(
-      BroadcastKind broadcast,
-      int nodes,
-      int observers,
-      boolean readOnlyMode,
-      int snapshotEvery,
-      long segmentBytes,
-      MemoryBudget budget,
-      ClientLimits limits,
-      Set<SeededBug> bugs) {
-    public Settings {
-      bugs = Collections.unmodifiableSet(new TreeSet<>(bugs));
-    }
-  }
-
   private ServerProgram(
-      int node, int level, Env env, Settings settings, DeliveryListener deliveries) {
+      Env env,
+      ZabSettings zab,
+      int level,
+      WorldSettings world,
+      Function<Application, Application> observed) {
     this.env = env;
-    List<Integer> nodes = IntStream.rangeClosed(1, settings.nodes()).boxed().toList();
-    int voters = settings.nodes() - settings.observers();
-    ZabSettings zab =
-        new ZabSettings(
-            node,
-            nodes.subList(0, voters),
-            nodes.subList(voters, nodes.size()),
-            TICK_MILLIS,
-            15,
-            5,
-            settings.snapshotEvery(),
-            settings.segmentBytes(),
-            settings.budget(),
-            settings.bugs());
+    ClientLimits usual = ClientLimits.DEFAULT;
+    ClientLimits limits =
+        new ClientLimits(
+            usual.connections(),
+            usual.pendingPerConnection(),
+            usual.watchBytes(),
+            world.replyBytes(),
+            world.treeBytes());
     this.server =
         new ServerNode(
             env,
             ServerSettings.of(TICK_MILLIS)
-                .withBugs(settings.bugs())
+                .withBugs(zab.bugs())
                 .withFeatureLevel(level)
-                .withLimits(settings.limits())
+                .withLimits(limits)
                 .withFlags(FLAGS),
-            settings.readOnlyMode(),
+            world.readOnlyMode(),
             application -> {
-              var observed = new ObservedApplication(node, application, deliveries);
-              if (settings.broadcast() == BroadcastKind.PAXOS) {
-                Paxos broadcast = Paxos.of(env, zab, observed);
+              if (world.broadcast() == BroadcastKind.PAXOS) {
+                Paxos broadcast = Paxos.of(env, zab, observed.apply(application));
                 held = broadcast::heldBytes;
                 return broadcast;
               }
-              Zab broadcast = Zab.of(env, zab, observed);
+              Zab broadcast = Zab.of(env, zab, observed.apply(application));
               held = broadcast::heldBytes;
               return broadcast;
             });
   }
 
   /** Makes nodes of one world. */
-  public static Program.Factory factory(Settings settings, DeliveryListener deliveries) {
+  static Program.Factory factory(
+      WorldSettings world, int size, Set<SeededBug> bugs, DeliveryListener deliveries) {
+    List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
+    int voters = size - world.observers();
     return (node, level, env) -> {
-      ServerProgram program = new ServerProgram(node, level, env, settings, deliveries);
+      ZabSettings zab =
+          new ZabSettings(
+              node,
+              nodes.subList(0, voters),
+              nodes.subList(voters, size),
+              TICK_MILLIS,
+              15,
+              5,
+              world.snapshotEvery(),
+              world.segmentBytes(),
+              MemoryBudget.of(world.memoryBytes(), world.snapshotAfterBytes()),
+              Collections.unmodifiableSet(new TreeSet<>(bugs)));
+      ServerProgram program =
+          new ServerProgram(
+              env, zab, level, world, each -> new ObservedApplication(node, each, deliveries));
       deliveries.begun(node, program);
       return program;
     };
@@ -169,14 +158,13 @@ public final class ServerProgram implements Program {
   }
 
   /** Passes everything on to an application, and reports the changes of its state. */
-  static final class ObservedApplication implements AtomicBroadcast.Application {
+  static final class ObservedApplication implements Application {
     private final int node;
-    private final AtomicBroadcast.Application application;
+    private final Application application;
     private final DeliveryListener deliveries;
     private long position;
 
-    ObservedApplication(
-        int node, AtomicBroadcast.Application application, DeliveryListener deliveries) {
+    ObservedApplication(int node, Application application, DeliveryListener deliveries) {
       this.node = node;
       this.application = application;
       this.deliveries = deliveries;
@@ -203,13 +191,14 @@ public final class ServerProgram implements Program {
     @Override
     public Iterator<byte[]> snapshot() {
       long at = position;
-      return new Summed(application.snapshot(), sum -> deliveries.captured(node, at, sum));
+      return new Summed(
+          application.snapshot(), new CRC32C(), sum -> deliveries.captured(node, at, sum));
     }
 
     @Override
     public void restore(long at, Iterator<byte[]> chunks) {
       int[] content = new int[1];
-      application.restore(at, new Summed(chunks, sum -> content[0] = sum));
+      application.restore(at, new Summed(chunks, new CRC32C(), sum -> content[0] = sum));
       position = at;
       deliveries.restored(node, at, content[0]);
     }
@@ -245,15 +234,8 @@ public final class ServerProgram implements Program {
     }
 
     /** Chunks, and the checksum of all of them once the last one was read. */
-    private static final class Summed implements Iterator<byte[]> {
-      private final Iterator<byte[]> chunks;
-      private final IntConsumer done;
-      private final CRC32C sum = new CRC32C();
-
-      Summed(Iterator<byte[]> chunks, IntConsumer done) {
-        this.chunks = chunks;
-        this.done = done;
-      }
+    private record Summed(Iterator<byte[]> chunks, CRC32C sum, IntConsumer done)
+        implements Iterator<byte[]> {
 
       @Override
       public boolean hasNext() {

@@ -23,12 +23,10 @@ final class SimClock {
     this.world = world;
   }
 
-  /** The monotonic clock, in nanoseconds. */
   long nanos() {
     return base + (long) ((world.now() - since) * rate * drift);
   }
 
-  /** The wall clock, in milliseconds. */
   long wallMillis() {
     return EPOCH_MILLIS + nanos() / 1_000_000 + offsetMillis;
   }

@@ -56,13 +56,15 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private final Ensemble ensemble;
   private final World world;
   private final TreeMap<ActionKind, WorldFaults> faults = new TreeMap<>();
-  private final ProtocolMoments moments;
+
+  /** The callers that wait for each moment of the protocol. */
+  private final TreeMap<String, List<Consumer<String>>> waiting = new TreeMap<>();
+
   private Consumer<NodeEvent> listener = event -> {};
 
   public SimCluster(Ensemble ensemble) {
     this.ensemble = ensemble;
     this.world = ensemble.world();
-    this.moments = new ProtocolMoments(world);
     DownNodes down = new DownNodes(ensemble, event -> listener.accept(event));
     add(LinkFaults.KINDS, new LinkFaults(ensemble));
     add(ProcessFaults.KINDS, new ProcessFaults(ensemble, down));
@@ -73,7 +75,11 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         new Ensemble.Observer() {
           @Override
           public void traced(String node, String moment, long value) {
-            moments.passed(node, moment);
+            // The node is still in the middle of its step, so the callers run afterwards.
+            List<Consumer<String>> waited = waiting.remove(moment);
+            if (waited != null) {
+              waited.forEach(each -> world.post(() -> each.accept(node)));
+            }
           }
 
           @Override
@@ -116,7 +122,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
     world.after(
         ANSWER,
         () -> {
-          AtomicBroadcast.Status status = ensemble.status(Ensemble.number(node));
+          AtomicBroadcast.Status status = ensemble.node(node).status();
           done.accept(
               status == null
                   ? new NodeStatus(false, "", -1, "down or paused")
@@ -144,7 +150,22 @@ public final class SimCluster implements Cluster, Coordination.Factory {
 
   @Override
   public void awaitMoment(String moment, long nanos, Consumer<String> done) {
-    moments.await(moment, nanos, done);
+    boolean[] answered = new boolean[1];
+    Consumer<String> once =
+        node -> {
+          if (!answered[0]) {
+            answered[0] = true;
+            done.accept(node);
+          }
+        };
+    List<Consumer<String>> callers = waiting.computeIfAbsent(moment, _ -> new ArrayList<>());
+    callers.add(once);
+    world.after(
+        nanos,
+        () -> {
+          callers.remove(once);
+          once.accept("");
+        });
   }
 
   @Override
@@ -154,47 +175,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
 
   @Override
   public void close() {
-    nodes().forEach(node -> ensemble.crash(Ensemble.number(node), false));
-  }
-
-  /** Keeps the callers that wait for a moment of the protocol. */
-  static final class ProtocolMoments {
-    private final World world;
-    private final TreeMap<String, List<Consumer<String>>> waiting = new TreeMap<>();
-
-    ProtocolMoments(World world) {
-      this.world = world;
-    }
-
-    /** A node passes a moment: it is still in the middle of it, and must not be disturbed now. */
-    void passed(String node, String moment) {
-      List<Consumer<String>> waited = waiting.remove(moment);
-      if (waited != null) {
-        waited.forEach(each -> world.post(() -> each.accept(node)));
-      }
-    }
-
-    /** Answers once: with the node, or with the empty text when it is too late. */
-    void await(String moment, long nanos, Consumer<String> done) {
-      boolean[] answered = new boolean[1];
-      Consumer<String> once =
-          node -> {
-            if (!answered[0]) {
-              answered[0] = true;
-              done.accept(node);
-            }
-          };
-      waiting.computeIfAbsent(moment, _ -> new ArrayList<>()).add(once);
-      world.after(
-          nanos,
-          () -> {
-            List<Consumer<String>> still = waiting.get(moment);
-            if (still != null) {
-              still.remove(once);
-            }
-            once.accept("");
-          });
-    }
+    nodes().forEach(node -> ensemble.node(node).crash(false));
   }
 
   /**
@@ -234,10 +215,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         heal(action, done);
         return;
       }
-      look(
-          done,
-          findings ->
-              action.nodes().forEach(node -> findings.expect(down.down(node), node + " is down")));
+      lookAtEach(action, done, (node, seen) -> seen.expect(down.down(node), node + " is down"));
     }
 
     /** Pauses what runs, again and again until all that was asked for is paused. */
@@ -251,17 +229,13 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         }
         all &= node.pausedBy(action.id());
       }
-      boolean over = all || !active || world.now() >= until;
-      if (over) {
-        look(done, findings -> expectPaused(action, findings));
+      if (all || !active || world.now() >= until) {
+        lookAtEach(
+            action,
+            done,
+            (name, seen) -> seen.expect(node(name).pausedBy(action.id()), name + " is paused"));
       } else {
         world.after(POLL, () -> pause(action, until, done));
-      }
-    }
-
-    private void expectPaused(FaultAction action, Findings findings) {
-      for (String name : action.nodes()) {
-        findings.expect(node(name).pausedBy(action.id()), name + " is paused");
       }
     }
 
@@ -275,22 +249,20 @@ public final class SimCluster implements Cluster, Coordination.Factory {
           down.release(node, action.id());
         }
       }
-      look(done, findings -> over(action, findings));
+      lookAtEach(action, done, (name, findings) -> over(action, name, findings));
     }
 
-    private void over(FaultAction action, Findings findings) {
-      for (String name : action.nodes()) {
-        if (action.kind() == ActionKind.PAUSE) {
-          findings.expect(!node(name).pausedBy(action.id()), name + " is not paused");
-          continue;
-        }
-        if (action.kind() == ActionKind.UPGRADE) {
-          int level = node(name).level();
-          findings.expect(
-              level == StateMachine.FEATURE_LEVEL, name + " is of feature level " + level);
-        }
-        down.expectReleased(name, action.id(), findings);
+    private void over(FaultAction action, String name, Findings findings) {
+      if (action.kind() == ActionKind.PAUSE) {
+        findings.expect(!node(name).pausedBy(action.id()), name + " is not paused");
+        return;
       }
+      if (action.kind() == ActionKind.UPGRADE) {
+        int level = node(name).level();
+        findings.expect(
+            level == StateMachine.FEATURE_LEVEL, name + " is of feature level " + level);
+      }
+      down.expectReleased(name, action.id(), findings);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * 2020). So the process is told once, and from then on its calls have no effect: all that it can do
  * is to end.
  */
-final class SimDisk implements Disk {
+final class SimDisk {
   /** How long it takes until a process hears of a failure. */
   private static final long FAILURE_NANOS = 50_000;
 
@@ -40,8 +41,8 @@ final class SimDisk implements Disk {
   private long incarnation;
   private long nextToken;
   private double nanosPerByte;
-  private final DiskLane log = new DiskLane(this);
-  private final DiskLane snapshots = new DiskLane(this);
+  private final DiskLane log = new DiskLane();
+  private final DiskLane snapshots = new DiskLane();
 
   /** Whether a call of the present incarnation has failed. */
   private boolean failed;
@@ -87,7 +88,6 @@ final class SimDisk implements Disk {
     listener = someone;
   }
 
-  /** Registers an observer of what becomes durable. */
   void watch(Watcher someone) {
     watcher = someone;
   }
@@ -135,7 +135,6 @@ final class SimDisk implements Disk {
     return log;
   }
 
-  /** For snapshots. */
   DiskLane snapshots() {
     return snapshots;
   }
@@ -178,20 +177,6 @@ final class SimDisk implements Disk {
     return failed || damaged;
   }
 
-  @Override
-  public void append(String file, byte[] bytes) {
-    if (failed) {
-      return;
-    }
-    boolean error = failing == Failing.WRITE;
-    if (error || full) {
-      write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
-      fail(error ? "input/output error in a write" : "no space left on device");
-    } else {
-      write(file, bytes);
-    }
-  }
-
   private void write(String name, byte[] bytes) {
     SimFile existing = names.get(name);
     if (existing == null) {
@@ -231,127 +216,8 @@ final class SimDisk implements Disk {
     return file;
   }
 
-  /** The file of that name, or null. */
   @Nullable SimFile find(String name) {
     return names.get(name);
-  }
-
-  @Override
-  public void truncate(String file, long size) {
-    if (failed) {
-      return;
-    }
-    SimFile cut = file(file);
-    cut.truncate(size);
-    watcher.bytes(cut);
-  }
-
-  @Override
-  public void rename(String from, String to) {
-    if (!failed) {
-      change(new NameChange(List.of(from), Map.of(to, file(from))));
-    }
-  }
-
-  @Override
-  public void delete(String file) {
-    if (!failed && names.containsKey(file)) {
-      change(new NameChange(List.of(file), Map.of()));
-    }
-  }
-
-  @Override
-  public long sync(String name) {
-    return sync(name, log);
-  }
-
-  long sync(String name, DiskLane lane) {
-    if (failed) {
-      return ++nextToken;
-    }
-    SimFile file = file(name);
-    int upTo = file.length();
-    return complete(
-        lane,
-        lane.beginSync(name),
-        () -> {
-          file.synced(upTo);
-          watcher.bytes(file);
-        },
-        () -> {
-          file.losePower(random);
-          watcher.bytes(file);
-        });
-  }
-
-  @Override
-  public long syncDirectory() {
-    return syncDirectory(log);
-  }
-
-  long syncDirectory(DiskLane lane) {
-    List<NameChange> present = List.copyOf(unsynced);
-    return complete(
-        lane,
-        0,
-        () -> {
-          for (NameChange change : present) {
-            if (unsynced.remove(change)) {
-              change.applyTo(durableNames);
-            }
-          }
-          watcher.names();
-        },
-        () -> {
-          loseNames();
-          watcher.names();
-        });
-  }
-
-  /**
-   * Syncs of a lane complete in the order in which they were asked for, each after a while.
-   *
-   * @param bytes how many it has to write
-   * @param effect what a sync does
-   * @param loss what a sync does that fails
-   */
-  private long complete(DiskLane lane, long bytes, Runnable effect, Runnable loss) {
-    long token = ++nextToken;
-    long mine = incarnation;
-    double share = -Math.log(1 - random.nextDouble());
-    long latency = (long) (meanSyncNanos * (0.2 + share) + extraSyncNanos * (0.5 + share / 2));
-    world.at(
-        lane.completion(world.now(), latency, (long) (bytes * nanosPerByte)),
-        () -> {
-          if (mine != incarnation || failed) {
-            return;
-          }
-          if (failing == Failing.SYNC) {
-            loss.run();
-            fail("input/output error in a sync");
-          } else {
-            lane.written(bytes);
-            effect.run();
-            listener.accept(new Event.Synced(token));
-          }
-        });
-    return token;
-  }
-
-  @Override
-  public List<String> list() {
-    return List.copyOf(names.keySet());
-  }
-
-  @Override
-  public long size(String name) {
-    SimFile file = names.get(name);
-    return file == null ? -1 : file.length();
-  }
-
-  @Override
-  public byte[] read(String name, long offset, int length) {
-    return file(name).read(offset, length);
   }
 
   /** The process dies: what it wrote stays, what it waited for is never heard of. */
@@ -362,7 +228,6 @@ final class SimDisk implements Disk {
     snapshots.clear();
   }
 
-  /** The power goes. */
   void losePower() {
     loseProcess();
     loseNames();
@@ -387,17 +252,12 @@ final class SimDisk implements Disk {
    * One of the two queues in which a disk does what it is asked for; the other one goes on beside
    * it. A sync takes longer the more bytes it has to write.
    */
-  static final class DiskLane implements Disk {
+  final class DiskLane implements Disk {
     private static final String LOG = "log.";
-    private final SimDisk disk;
-    private final TreeMap<String, Long> unsynced = new TreeMap<>();
+    private final TreeMap<String, Long> unwritten = new TreeMap<>();
     private long waiting;
     private long lastCompletion;
     private long delayOfLog;
-
-    DiskLane(SimDisk disk) {
-      this.disk = disk;
-    }
 
     /** Bytes that were handed to the disk and are not written. */
     long waiting() {
@@ -411,82 +271,144 @@ final class SimDisk implements Disk {
 
     /** The process is gone, and nothing waits any more. */
     void clear() {
-      unsynced.clear();
+      unwritten.clear();
       waiting = 0;
     }
 
-    /** The bytes that a sync of a file has to write, which are done when it completes. */
-    long beginSync(String file) {
-      Long bytes = unsynced.remove(file);
-      long own = bytes == null ? 0 : bytes;
-      if (file.startsWith(LOG)) {
-        delayOfLog = Math.max(delayOfLog, waiting - own);
-      }
-      return own;
-    }
-
-    void written(long bytes) {
+    private void written(long bytes) {
       waiting = Math.max(0, waiting - bytes);
     }
 
     /**
-     * Syncs complete in the order in which they were asked for; when this one does.
+     * Syncs of a lane complete in the order in which they were asked for, each after a while.
      *
-     * @param writing how long its bytes take, which begin when those before are written
+     * @param bytes how many it has to write
+     * @param effect what a sync does
+     * @param loss what a sync does that fails
      */
-    long completion(long now, long latency, long writing) {
-      long written = Math.max(now, lastCompletion) + writing;
-      lastCompletion = Math.max(written, Math.max(lastCompletion + 1, now + latency));
-      return lastCompletion;
+    private long complete(long bytes, Runnable effect, Runnable loss) {
+      long token = ++nextToken;
+      long mine = incarnation;
+      double share = -Math.log(1 - random.nextDouble());
+      long latency = (long) (meanSyncNanos * (0.2 + share) + extraSyncNanos * (0.5 + share / 2));
+      // Its bytes are written after those of the sync before.
+      long written = Math.max(world.now(), lastCompletion) + (long) (bytes * nanosPerByte);
+      lastCompletion = Math.max(written, Math.max(lastCompletion + 1, world.now() + latency));
+      world.at(
+          lastCompletion,
+          () -> {
+            if (mine != incarnation || failed) {
+              return;
+            }
+            if (failing == Failing.SYNC) {
+              loss.run();
+              fail("input/output error in a sync");
+            } else {
+              written(bytes);
+              effect.run();
+              listener.accept(new Event.Synced(token));
+            }
+          });
+      return token;
     }
 
     @Override
     public void append(String file, byte[] bytes) {
-      unsynced.merge(file, (long) bytes.length, Long::sum);
+      unwritten.merge(file, (long) bytes.length, Long::sum);
       waiting += bytes.length;
-      disk.append(file, bytes);
+      if (failed) {
+        return;
+      }
+      boolean error = failing == Failing.WRITE;
+      if (error || full) {
+        write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
+        fail(error ? "input/output error in a write" : "no space left on device");
+      } else {
+        write(file, bytes);
+      }
     }
 
     @Override
     public void truncate(String file, long size) {
-      disk.truncate(file, size);
+      if (failed) {
+        return;
+      }
+      SimFile cut = file(file);
+      cut.truncate(size);
+      watcher.bytes(cut);
     }
 
     @Override
     public void rename(String from, String to) {
-      disk.rename(from, to);
+      if (!failed) {
+        change(new NameChange(List.of(from), Map.of(to, file(from))));
+      }
     }
 
     @Override
     public void delete(String file) {
-      Long bytes = unsynced.remove(file);
-      written(bytes == null ? 0 : bytes);
-      disk.delete(file);
+      written(Objects.requireNonNullElse(unwritten.remove(file), 0L));
+      if (!failed && names.containsKey(file)) {
+        change(new NameChange(List.of(file), Map.of()));
+      }
     }
 
     @Override
-    public long sync(String file) {
-      return disk.sync(file, this);
+    public long sync(String name) {
+      if (failed) {
+        return ++nextToken;
+      }
+      SimFile file = file(name);
+      int upTo = file.length();
+      long bytes = Objects.requireNonNullElse(unwritten.remove(name), 0L);
+      if (name.startsWith(LOG)) {
+        delayOfLog = Math.max(delayOfLog, waiting - bytes);
+      }
+      return complete(
+          bytes,
+          () -> {
+            file.synced(upTo);
+            watcher.bytes(file);
+          },
+          () -> {
+            file.losePower(random);
+            watcher.bytes(file);
+          });
     }
 
     @Override
     public long syncDirectory() {
-      return disk.syncDirectory(this);
+      List<NameChange> present = List.copyOf(unsynced);
+      return complete(
+          0,
+          () -> {
+            for (NameChange change : present) {
+              if (unsynced.remove(change)) {
+                change.applyTo(durableNames);
+              }
+            }
+            watcher.names();
+          },
+          () -> {
+            loseNames();
+            watcher.names();
+          });
     }
 
     @Override
     public List<String> list() {
-      return disk.list();
+      return List.copyOf(names.keySet());
     }
 
     @Override
-    public long size(String file) {
-      return disk.size(file);
+    public long size(String name) {
+      SimFile file = names.get(name);
+      return file == null ? -1 : file.length();
     }
 
     @Override
     public byte[] read(String file, long offset, int length) {
-      return disk.read(file, offset, length);
+      return file(file).read(offset, length);
     }
   }
 }

@@ -76,7 +76,6 @@ final class SimFile {
     return Arrays.copyOfRange(bytes, from, Math.min(length, from + count));
   }
 
-  /** Flips one bit on the platter. */
   void flip(int offset, int bit) {
     bytes[offset] ^= (byte) (1 << bit);
   }

@@ -9,7 +9,6 @@ import dev.assay.server.env.Event;
 import dev.assay.server.node.ClientLimits;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -30,8 +29,7 @@ final class SimNode implements Env {
   private final Timers timers;
   private final PausedDeliveries held = new PausedDeliveries(this::handle);
   private final TreeMap<Long, Connection> links = new TreeMap<>();
-  private final Memory memory;
-  private final TreeSet<Long> inbound = new TreeSet<>();
+  private final Memory memory = new Memory();
   private final TreeMap<Long, Connection> clients = new TreeMap<>();
   private @Nullable Program program;
   private int level = StateMachine.FEATURE_LEVEL;
@@ -46,7 +44,6 @@ final class SimNode implements Env {
     this.name = Ensemble.name(number);
     this.disk = new SimDisk(world, ensemble.seed().fork("disk-" + number).random());
     this.random = ensemble.seed().fork("node-" + number).random();
-    this.memory = new Memory(name, disk, links, clients);
     this.clock = new SimClock(world);
     this.timers = new Timers(world, clock, token -> held.offer(new Event.TimerFired(token)));
   }
@@ -135,7 +132,6 @@ final class SimNode implements Env {
     world.witness(name, powerLoss ? "loses power" : "crashes", incarnation);
     held.clear();
     links.clear();
-    inbound.clear();
     clients.clear();
     timers.cancelAll();
     if (powerLoss) {
@@ -199,7 +195,6 @@ final class SimNode implements Env {
     witness(event);
     memory.taken(event);
     running.on(event);
-    ensemble.stepped();
     String tooMuch = memory.tooMuch(running);
     if (!tooMuch.isEmpty() && up()) {
       halt("out of memory: " + tooMuch);
@@ -241,7 +236,7 @@ final class SimNode implements Env {
 
   private Network.Receiver linkReceiver(long link) {
     return receiver(
-        parcel -> new Event.LinkMessage(link, arrived((Traffic.Parcel) parcel)),
+        parcel -> new Event.LinkMessage(link, ((Traffic.Parcel) parcel).arrive(world.now())),
         new Event.LinkDown(link));
   }
 
@@ -264,7 +259,6 @@ final class SimNode implements Env {
     long link = ++nextId;
     connection.receiverAtTo(linkReceiver(link));
     links.put(link, connection);
-    inbound.add(link);
     later(incarnation, new Event.LinkAccepted(link));
     up.run();
     return true;
@@ -273,22 +267,10 @@ final class SimNode implements Env {
   @Override
   public void send(long link, byte[] message) {
     Connection connection = links.get(link);
-    if (connection == null) {
-      return;
+    if (connection != null) {
+      String other = connection.otherEnd(name);
+      connection.send(name, ensemble.traffic().link(name, other, world.now(), message));
     }
-    connection.entered(name, message.length);
-    Traffic.Parcel parcel =
-        ensemble.traffic().link(name, connection.otherEnd(name), world.now(), message);
-    if (inbound.contains(link)) {
-      connection.sendBack(parcel);
-    } else {
-      connection.sendForth(parcel);
-    }
-  }
-
-  private byte[] arrived(Traffic.Parcel parcel) {
-    Traffic.arrived(parcel, world.now());
-    return parcel.bytes();
   }
 
   @Override
@@ -303,11 +285,10 @@ final class SimNode implements Env {
   public void datagram(int peer, byte[] message) {
     String other = Ensemble.name(peer);
     Traffic.Parcel parcel = ensemble.traffic().datagram(name, other, world.now(), message);
-    network.datagram(new Network.Pair(name, other), () -> ensemble.node(peer).notified(parcel));
-  }
-
-  private void notified(Traffic.Parcel parcel) {
-    later(incarnation, new Event.Datagram(arrived(parcel)));
+    SimNode to = ensemble.node(peer);
+    network.datagram(
+        new Network.Pair(name, other),
+        () -> to.later(to.incarnation, new Event.Datagram(parcel.arrive(world.now()))));
   }
 
   // Clients.
@@ -406,25 +387,9 @@ final class SimNode implements Env {
    * written, and for messages that other nodes and clients have not read. A process that holds more
    * than it has memory for is ended.
    */
-  static final class Memory {
-    private final String node;
-    private final SimDisk disk;
-    private final Map<Long, Connection> links;
-    private final Map<Long, Connection> clients;
+  final class Memory {
     private long most = Long.MAX_VALUE;
     private long replyBudget = ClientLimits.DEFAULT.replyBytes();
-
-    /**
-     * Of a node, by the links that it has.
-     *
-     * @param links changes with them
-     */
-    Memory(String node, SimDisk disk, Map<Long, Connection> links, Map<Long, Connection> clients) {
-      this.clients = clients;
-      this.node = node;
-      this.disk = disk;
-      this.links = links;
-    }
 
     /** So many bytes it may hold. */
     void most(long bytes) {
@@ -446,14 +411,17 @@ final class SimNode implements Env {
       if (event instanceof Event.LinkMessage(long link, byte[] message)) {
         Connection connection = links.get(link);
         if (connection != null) {
-          connection.read(node, message.length);
+          connection.read(name, message.length);
         }
       }
     }
 
     /** What it holds when that is more than it may; empty when all is well. */
     String tooMuch(Program program) {
-      long replies = unsentReplies();
+      long replies = 0;
+      for (Connection client : clients.values()) {
+        replies += client.unsentReplies();
+      }
       if (replies > 2 * replyBudget) {
         return "%d bytes of responses that clients have not read, with a budget of %d"
             .formatted(replies, replyBudget);
@@ -463,7 +431,7 @@ final class SimNode implements Env {
       long snapshots = disk.snapshots().waiting();
       long unread = 0;
       for (Connection link : links.values()) {
-        unread += link.unread(node);
+        unread += link.unread(name);
       }
       long bytes = history + log + snapshots + unread;
       return bytes <= most
@@ -471,14 +439,6 @@ final class SimNode implements Env {
           : ("%d bytes more than it has: %d of entries, %d of the log and %d of snapshots that are"
                   + " not written, %d that others have not read")
               .formatted(bytes - most, history, log, snapshots, unread);
-    }
-
-    private long unsentReplies() {
-      long bytes = 0;
-      for (Connection client : clients.values()) {
-        bytes += client.unsentReplies();
-      }
-      return bytes;
     }
   }
 

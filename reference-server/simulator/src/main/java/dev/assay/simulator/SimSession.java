@@ -45,7 +45,6 @@ final class SimSession implements Coordination {
   private State state = State.CONNECTING;
   private @Nullable SimConnection connection;
   private @Nullable Open move;
-  private long attempt;
   private String id = "";
   private long session;
   private byte[] password = NO_PASSWORD;
@@ -85,26 +84,17 @@ final class SimSession implements Coordination {
   }
 
   private void connect() {
-    if (state != State.CONNECTING) {
-      return;
+    if (state == State.CONNECTING) {
+      connection =
+          new SimConnection(
+              new ClientRequest.Connect(lastPosition, TIMEOUT_MILLIS, session, password));
     }
-    long mine = ++attempt;
-    ClientRequest.Connect hello =
-        new ClientRequest.Connect(lastPosition, TIMEOUT_MILLIS, session, password);
-    Consumer<String> lost =
-        why -> {
-          if (mine == attempt) {
-            lost(why);
-          }
-        };
-    connection = new SimConnection(ensemble, node, hello, this::heard, lost);
   }
 
   /** Gives up the connection, if there is one, and what was sent on it. */
   private void disconnect(State next, String why) {
     boolean wasServed = state == State.SERVED || state == State.ENDING;
     state = next;
-    attempt++;
     if (connection != null) {
       connection.close();
       connection = null;
@@ -240,15 +230,7 @@ final class SimSession implements Coordination {
     switch (request) {
       case Request.Move(String target) -> move(Ensemble.number(target), open);
       case Request.End(boolean clean) when !clean -> leave(open);
-      case Request.Single _,
-          Request.Multi _,
-          Request.GetData _,
-          Request.Exists _,
-          Request.GetChildren _,
-          Request.Sync _,
-          Request.Listen _,
-          Request.Prove _,
-          Request.End _ -> {
+      default -> {
         waiting.add(open);
         sendWaiting();
         world.after(PATIENCE, () -> giveUp(open));
@@ -278,9 +260,8 @@ final class SimSession implements Coordination {
   }
 
   private void put(ClientRequest request) {
-    SimConnection to = connection;
-    if (to != null) {
-      to.send(request);
+    if (connection != null) {
+      connection.send(request);
     }
   }
 
@@ -389,17 +370,12 @@ final class SimSession implements Coordination {
     }
 
     void fired(Change change, String path) {
-      switch (change) {
-        case CREATED, DATA_CHANGED -> {
-          data.remove(path);
-          exists.remove(path);
-        }
-        case CHILDREN_CHANGED -> children.remove(path);
-        case DELETED -> {
-          data.remove(path);
-          exists.remove(path);
-          children.remove(path);
-        }
+      if (change != Change.CHILDREN_CHANGED) {
+        data.remove(path);
+        exists.remove(path);
+      }
+      if (change == Change.CHILDREN_CHANGED || change == Change.DELETED) {
+        children.remove(path);
       }
     }
 
@@ -421,44 +397,25 @@ final class SimSession implements Coordination {
    * alive while nothing else is sent, and gives up a server that says nothing for too long, as
    * ZooKeeper's client does.
    */
-  static final class SimConnection implements Network.Receiver {
-    private final Ensemble ensemble;
-    private final World world;
-    private final long timeoutNanos;
-    private final Consumer<ClientReply> heard;
-    private final Consumer<String> lost;
+  private final class SimConnection implements Network.Receiver {
+    private static final long TIMEOUT_NANOS = TIMEOUT_MILLIS * 1_000_000L;
+
     private final Connection link;
     private boolean served;
     private boolean over;
-    private long lastHeard;
+    private long lastHeard = world.now();
     private long lastSent;
 
-    /**
-     * Begins to connect.
-     *
-     * @param hello what is sent first
-     * @param heard receives each reply until the connection is over
-     * @param lost receives the reason when it ends other than by {@link #close}
-     */
-    SimConnection(
-        Ensemble ensemble,
-        int node,
-        ClientRequest.Connect hello,
-        Consumer<ClientReply> heard,
-        Consumer<String> lost) {
-      this.ensemble = ensemble;
-      this.world = ensemble.world();
-      this.timeoutNanos = hello.timeoutMillis() * 1_000_000L;
-      this.heard = heard;
-      this.lost = lost;
-      this.lastHeard = world.now();
-      this.link = ensemble.network().connect(FaultAction.CLIENTS, Ensemble.name(node), this);
-      link.establish(() -> accepted(node, hello), () -> lose("not connected"));
-      world.after(timeoutNanos / 6, this::beat);
+    /** Begins to connect to the session's present node, and sends this request first. */
+    SimConnection(ClientRequest.Connect hello) {
+      int target = node;
+      link = ensemble.network().connect(FaultAction.CLIENTS, Ensemble.name(target), this);
+      link.establish(() -> accepted(target, hello), () -> lose("not connected"));
+      world.after(TIMEOUT_NANOS / 6, this::beat);
     }
 
-    private boolean accepted(int node, ClientRequest.Connect hello) {
-      boolean accepted = !over && ensemble.accept(node, link);
+    private boolean accepted(int target, ClientRequest.Connect hello) {
+      boolean accepted = !over && ensemble.accept(target, link);
       if (accepted) {
         send(hello);
       }
@@ -483,7 +440,9 @@ final class SimSession implements Coordination {
     private void lose(String why) {
       if (!over) {
         close();
-        lost.accept(why);
+        if (equals(connection)) {
+          lost(why);
+        }
       }
     }
 
@@ -492,14 +451,14 @@ final class SimSession implements Coordination {
         return;
       }
       long silent = world.now() - lastHeard;
-      if (silent >= (served ? timeoutNanos * 2 / 3 : timeoutNanos / 2)) {
+      if (silent >= (served ? TIMEOUT_NANOS * 2 / 3 : TIMEOUT_NANOS / 2)) {
         lose("no answer");
         return;
       }
-      if (served && world.now() - lastSent >= timeoutNanos / 3) {
+      if (served && world.now() - lastSent >= TIMEOUT_NANOS / 3) {
         send(new ClientRequest.Ping());
       }
-      world.after(timeoutNanos / 6, this::beat);
+      world.after(TIMEOUT_NANOS / 6, this::beat);
     }
 
     @Override
@@ -507,7 +466,7 @@ final class SimSession implements Coordination {
       if (!over) {
         served = true;
         lastHeard = world.now();
-        heard.accept((ClientReply) message);
+        heard((ClientReply) message);
       }
     }
 

@@ -95,7 +95,6 @@ final class SimTransport implements Transport {
         end::closed);
   }
 
-  /** Takes the connection of a client. */
   void accept(Connection link, Wire.Receiver receiver) {
     ClientFrames frames = new ClientFrames();
     End end = new End(node.name(), receiver, request -> frames.encode((ClientRequest) request));

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * Keeps the messages between nodes that were sent near some moments, without heartbeats, for a
@@ -24,7 +24,7 @@ public final class Traffic {
 
   private final long reach;
   private final List<Near> moments = new ArrayList<>();
-  private int sent;
+  private long sent;
 
   /**
    * A message.
@@ -35,25 +35,32 @@ public final class Traffic {
    */
   public record Transfer(String from, String to, long sent, long arrived, String text) {}
 
-  /** A message on its way; with a listener, what is kept of it. */
-  record Parcel(byte[] bytes, @Nullable Heard heard) {}
-
-  /** What is kept of a message. */
-  static final class Heard {
-    private final int number;
-    private final Transfer sent;
+  /** A message in flight. */
+  static final class Parcel {
+    final byte[] bytes;
     private long arrived = NEVER;
 
-    private Heard(int number, Transfer sent) {
-      this.number = number;
-      this.sent = sent;
+    private Parcel(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    /** Delivers the bytes. Of a datagram that arrives twice, the first time is kept. */
+    byte[] arrive(long now) {
+      arrived = arrived == NEVER ? now : arrived;
+      return bytes;
+    }
+  }
+
+  private record Heard(long number, String from, String to, long sent, String text, Parcel parcel) {
+    Transfer transfer() {
+      return new Transfer(from, to, sent, parcel.arrived, text);
     }
   }
 
   /** What is kept around one moment. */
   private record Near(long moment, Deque<Heard> before, List<Heard> after) {
     void offer(Heard heard) {
-      if (heard.sent.sent() > moment) {
+      if (heard.sent > moment) {
         if (after.size() < MOST) {
           after.add(heard);
         }
@@ -79,71 +86,47 @@ public final class Traffic {
     }
   }
 
-  /** One that does not. */
   public static Traffic unheard() {
     return new Traffic(List.of(), 0);
   }
 
   /** What was heard, in the order in which it was sent. */
   public List<Transfer> transfers() {
-    NavigableMap<Integer, Transfer> inOrder = new TreeMap<>();
+    NavigableMap<Long, Transfer> inOrder = new TreeMap<>();
     for (Near near : moments) {
-      near.before.forEach(heard -> inOrder.put(heard.number, transfer(heard)));
-      near.after.forEach(heard -> inOrder.put(heard.number, transfer(heard)));
+      near.before.forEach(heard -> inOrder.put(heard.number, heard.transfer()));
+      near.after.forEach(heard -> inOrder.put(heard.number, heard.transfer()));
     }
     return List.copyOf(inOrder.values());
   }
 
-  private static Transfer transfer(Heard heard) {
-    Transfer sent = heard.sent;
-    return new Transfer(sent.from(), sent.to(), sent.sent(), heard.arrived, sent.text());
-  }
-
   Parcel link(String from, String to, long now, byte[] bytes) {
-    return new Parcel(bytes, near(now) ? heard(from, to, now, ofLink(bytes)) : null);
+    return send(from, to, now, bytes, Traffic::ofLink);
   }
 
   Parcel datagram(String from, String to, long now, byte[] bytes) {
-    return new Parcel(bytes, near(now) ? heard(from, to, now, ofDatagram(bytes)) : null);
+    return send(from, to, now, bytes, Traffic::ofDatagram);
   }
 
-  private static String ofLink(byte[] tagged) {
-    byte[] bytes = HistoryGuard.untagged(tagged);
+  private static String ofLink(byte[] bytes) {
     return PaxosText.knows(bytes) ? PaxosText.ofLink(bytes) : MessageText.ofLink(bytes);
   }
 
-  private static String ofDatagram(byte[] tagged) {
-    byte[] bytes = HistoryGuard.untagged(tagged);
+  private static String ofDatagram(byte[] bytes) {
     return PaxosText.knows(bytes) ? PaxosText.ofDatagram(bytes) : MessageText.ofDatagram(bytes);
   }
 
-  private boolean near(long now) {
+  private Parcel send(
+      String from, String to, long now, byte[] bytes, Function<byte[], String> describe) {
+    Parcel parcel = new Parcel(bytes);
+    sent++;
     for (Near near : moments) {
-      if (Math.abs(now - near.moment) <= reach) {
-        return true;
+      boolean close = Math.abs(now - near.moment) <= reach;
+      String text = close ? describe.apply(HistoryGuard.untagged(bytes)) : "";
+      if (!text.isEmpty()) {
+        near.offer(new Heard(sent, from, to, now, text, parcel));
       }
     }
-    return false;
-  }
-
-  private @Nullable Heard heard(String from, String to, long now, String text) {
-    if (text.isEmpty()) {
-      return null;
-    }
-    Heard heard = new Heard(sent++, new Transfer(from, to, now, NEVER, text));
-    for (Near near : moments) {
-      if (Math.abs(now - near.moment) <= reach) {
-        near.offer(heard);
-      }
-    }
-    return heard;
-  }
-
-  /** Of a datagram that comes twice, the first counts. */
-  static void arrived(Parcel parcel, long now) {
-    Heard heard = parcel.heard();
-    if (heard != null && heard.arrived == NEVER) {
-      heard.arrived = now;
-    }
+    return parcel;
   }
 }

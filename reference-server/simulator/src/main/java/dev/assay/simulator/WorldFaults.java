@@ -2,6 +2,7 @@ package dev.assay.simulator;
 
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -27,12 +28,18 @@ abstract class WorldFaults {
   abstract void heal(FaultAction action, Consumer<Evidence> done);
 
   final SimNode node(String name) {
-    return ensemble.node(Ensemble.number(name));
+    return ensemble.node(name);
   }
 
   /** Answers what there is to see a moment later. */
   final void look(Consumer<Evidence> done, Consumer<Findings> at) {
     look(MOMENT, done, at);
+  }
+
+  /** The same for each node of a fault. */
+  final void lookAtEach(
+      FaultAction action, Consumer<Evidence> done, BiConsumer<String, Findings> at) {
+    look(done, findings -> action.nodes().forEach(node -> at.accept(node, findings)));
   }
 
   final void look(long later, Consumer<Evidence> done, Consumer<Findings> at) {

@@ -3,8 +3,6 @@ package dev.assay.simulator;
 import dev.assay.core.run.Seed;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
-import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.node.ClientLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,32 +109,6 @@ public record WorldSettings(
   /** With less there is no room for what is on its way to four followers. */
   private static final long LEAST_MEMORY = 512 << 10;
 
-  private static final double NANOS_A_SECOND = 1e9;
-
-  public WorldSettings {
-    clockRates = Collections.unmodifiableSortedMap(new TreeMap<>(clockRates));
-    whole(OBSERVERS, observers, 0, 100);
-    whole(SNAPSHOT_EVERY, snapshotEvery, 1, Integer.MAX_VALUE);
-    whole(SEGMENT_BYTES, segmentBytes, 100, 1L << 30);
-    whole(MEMORY_BYTES, memoryBytes, LEAST_MEMORY, 1L << 40);
-    whole(REPLY_BYTES, replyBytes, 1 << 10, 1L << 40);
-    whole(TREE_BYTES, treeBytes, 1, 1L << 40);
-    whole(SNAPSHOT_AFTER_BYTES, snapshotAfterBytes, 1, 1L << 40);
-    whole(DISK_KILOBYTES, diskKilobytes, 1, 1L << 30);
-    whole(SYNC_MICROS, syncMicros, 0, MOST_MICROS);
-    whole(SLOW_SYNC_MICROS, slowSyncMicros, 0, MOST_MICROS);
-    whole(LATENCY_MICROS, latencyMicros, 1, MOST_MICROS);
-    whole(DATAGRAM_DELAY_MICROS, datagramDelayMicros, 0, MOST_MICROS);
-    require(datagramLoss >= 0 && datagramLoss <= 1, DATAGRAM_LOSS, "0 and 1", datagramLoss);
-    require(datagramCopies >= 0 && datagramCopies <= 1, DATAGRAM_COPIES, "0 and 1", datagramCopies);
-    clockRates.forEach(
-        (node, rate) -> require(rate >= 0.5 && rate <= 2, CLOCK_RATE + node, "0.5 and 2", rate));
-  }
-
-  private static void whole(String name, long value, long least, long most) {
-    require(value >= least && value <= most, name, least + " and " + most, value);
-  }
-
   private static void require(boolean holds, String name, String range, Object value) {
     if (!holds) {
       throw new IllegalArgumentException(
@@ -144,7 +116,6 @@ public record WorldSettings(
     }
   }
 
-  /** Whether a setting of that name describes the world. */
   public static boolean knows(String name) {
     return NAMES.contains(name) || name.startsWith(CLOCK_RATE);
   }
@@ -156,54 +127,51 @@ public record WorldSettings(
    */
   public static WorldSettings of(Map<String, String> texts) {
     SortedMap<String, Double> rates = new TreeMap<>();
-    for (Map.Entry<String, String> text : texts.entrySet()) {
-      String name = text.getKey();
+    for (String name : texts.keySet()) {
       if (!knows(name)) {
         throw new IllegalArgumentException(
             "unknown setting %s; the simulated world knows %s, %snK"
                 .formatted(name, String.join(", ", NAMES), CLOCK_RATE));
       }
       if (name.startsWith(CLOCK_RATE)) {
-        rates.put(name.substring(CLOCK_RATE.length()), fraction(texts, name, 1));
+        rates.put(name.substring(CLOCK_RATE.length()), fraction(texts, name, 1, "0.5", "2"));
       }
     }
     return new WorldSettings(
-        broadcast(texts.getOrDefault(BroadcastKind.KEY, BroadcastKind.ZAB.word())),
-        Math.toIntExact(Math.min(whole(texts, OBSERVERS, 0), Integer.MAX_VALUE)),
+        parsed(texts, BroadcastKind.KEY, "zab or paxos", BroadcastKind::of, BroadcastKind.ZAB),
+        (int) whole(texts, OBSERVERS, 0, 0, 100),
         truth(texts, READ_ONLY_MODE),
-        Math.toIntExact(Math.min(whole(texts, SNAPSHOT_EVERY, 1_000), Integer.MAX_VALUE)),
-        whole(texts, SEGMENT_BYTES, 4 << 20),
-        whole(texts, MEMORY_BYTES, 4 << 20),
-        whole(texts, REPLY_BYTES, 4 << 20),
-        whole(texts, TREE_BYTES, 1L << 40),
-        whole(texts, SNAPSHOT_AFTER_BYTES, 64 << 20),
-        whole(texts, DISK_KILOBYTES, 100 << 10),
-        whole(texts, SYNC_MICROS, 500),
+        (int) whole(texts, SNAPSHOT_EVERY, 1_000, 1, Integer.MAX_VALUE),
+        whole(texts, SEGMENT_BYTES, 4 << 20, 100, 1L << 30),
+        whole(texts, MEMORY_BYTES, 4 << 20, LEAST_MEMORY, 1L << 40),
+        whole(texts, REPLY_BYTES, 4 << 20, 1 << 10, 1L << 40),
+        whole(texts, TREE_BYTES, 1L << 40, 1, 1L << 40),
+        whole(texts, SNAPSHOT_AFTER_BYTES, 64 << 20, 1, 1L << 40),
+        whole(texts, DISK_KILOBYTES, 100 << 10, 1, 1L << 30),
+        whole(texts, SYNC_MICROS, 500, 0, MOST_MICROS),
         texts.getOrDefault(SLOW_SYNC_NODE, ""),
-        whole(texts, SLOW_SYNC_MICROS, 100_000),
-        rates,
-        fraction(texts, DATAGRAM_LOSS, 0.01),
-        fraction(texts, DATAGRAM_COPIES, 0.02),
-        whole(texts, DATAGRAM_DELAY_MICROS, 0),
-        whole(texts, LATENCY_MICROS, 200),
+        whole(texts, SLOW_SYNC_MICROS, 100_000, 0, MOST_MICROS),
+        Collections.unmodifiableSortedMap(rates),
+        fraction(texts, DATAGRAM_LOSS, 0.01, "0", "1"),
+        fraction(texts, DATAGRAM_COPIES, 0.02, "0", "1"),
+        whole(texts, DATAGRAM_DELAY_MICROS, 0, 0, MOST_MICROS),
+        whole(texts, LATENCY_MICROS, 200, 1, MOST_MICROS),
         truth(texts, TIMERS_FIRST));
   }
 
-  private static BroadcastKind broadcast(String word) {
-    try {
-      return BroadcastKind.of(word);
-    } catch (IllegalArgumentException unknown) {
-      throw new IllegalArgumentException(
-          "the setting broadcast must be zab or paxos, not " + word, unknown);
-    }
+  private static long whole(
+      Map<String, String> texts, String name, long otherwise, long least, long most) {
+    long value = parsed(texts, name, "a whole number", Long::parseLong, otherwise);
+    require(value >= least && value <= most, name, least + " and " + most, value);
+    return value;
   }
 
-  private static long whole(Map<String, String> texts, String name, long otherwise) {
-    return parsed(texts, name, "a whole number", Long::parseLong, otherwise);
-  }
-
-  private static double fraction(Map<String, String> texts, String name, double otherwise) {
-    return parsed(texts, name, "a number", Double::parseDouble, otherwise);
+  private static double fraction(
+      Map<String, String> texts, String name, double otherwise, String least, String most) {
+    double value = parsed(texts, name, "a number", Double::parseDouble, otherwise);
+    boolean within = value >= Double.parseDouble(least) && value <= Double.parseDouble(most);
+    require(within, name, least + " and " + most, value);
+    return value;
   }
 
   private static <T> T parsed(
@@ -211,7 +179,7 @@ public record WorldSettings(
     String text = texts.get(name);
     try {
       return text == null ? otherwise : parse.apply(text);
-    } catch (NumberFormatException malformed) {
+    } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(
           "the setting %s must be %s, not %s".formatted(name, what, text), malformed);
     }
@@ -227,38 +195,16 @@ public record WorldSettings(
   }
 
   /**
-   * An ensemble of the reference server in a world that is like this.
+   * An ensemble of the reference server in a world with these settings.
    *
-   * @param bugs the seeded bugs that are on
-   * @throws IllegalArgumentException if a setting is about a node that there is not, or no node has
-   *     a vote
+   * @param seed differs between the ensembles of one world
+   * @throws IllegalArgumentException if a setting names an unknown node, or no node has a vote
    */
-  public Ensemble ensemble(
-      World world, int nodes, Set<SeededBug> bugs, DeliveryListener deliveries) {
-    return ensemble(world, world.seed(), nodes, bugs, deliveries);
-  }
-
-  /** The same for one of several in a world, each with a seed of its own. */
   public Ensemble ensemble(
       World world, Seed seed, int nodes, Set<SeededBug> bugs, DeliveryListener deliveries) {
     require(observers < nodes, OBSERVERS, "0 and " + (nodes - 1), observers);
-    ServerProgram.Settings server =
-        new ServerProgram.Settings(
-            broadcast,
-            nodes,
-            observers,
-            readOnlyMode,
-            snapshotEvery,
-            segmentBytes,
-            MemoryBudget.of(memoryBytes, snapshotAfterBytes),
-            new ClientLimits(
-                ClientLimits.DEFAULT.connections(),
-                ClientLimits.DEFAULT.pendingPerConnection(),
-                ClientLimits.DEFAULT.watchBytes(),
-                replyBytes,
-                treeBytes),
-            bugs);
-    Ensemble ensemble = new Ensemble(world, seed, nodes, ServerProgram.factory(server, deliveries));
+    Program.Factory servers = ServerProgram.factory(this, nodes, bugs, deliveries);
+    Ensemble ensemble = new Ensemble(world, seed, nodes, servers);
     ensemble.observers(observers);
     shape(ensemble);
     return ensemble;
@@ -281,10 +227,10 @@ public record WorldSettings(
     network.datagrams(
         new Network.Datagrams(datagramLoss, datagramCopies, datagramDelayMicros * 1_000));
     for (String name : ensemble.names()) {
-      SimNode node = ensemble.node(Ensemble.number(name));
+      SimNode node = ensemble.node(name);
       long sync = name.equals(slowSyncNode) ? slowSyncMicros : syncMicros;
       node.simDisk().meanSyncNanos(sync * 1_000);
-      node.simDisk().nanosPerByte(NANOS_A_SECOND / (diskKilobytes << 10));
+      node.simDisk().nanosPerByte(1e9 / (diskKilobytes << 10));
       node.memory().most(memoryBytes);
       node.memory().replyBudget(replyBytes);
       node.clockRate(clockRates.getOrDefault(name, 1.0));

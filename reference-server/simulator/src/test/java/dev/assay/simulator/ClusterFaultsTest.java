@@ -128,13 +128,13 @@ class ClusterFaultsTest {
   void aNodeThatIsDownLosesUnsyncedBytesAllTheSameWhenItsPowerGoes() {
     FaultAction kill = site.nodes("kill", Map.of(), "n1");
     assertProven(site.inject(kill));
-    site.node("n1").simDisk().append("notes", new byte[1]);
+    site.node("n1").simDisk().log().append("notes", new byte[1]);
     for (int i = 0; i < 20; i++) {
-      site.node("n1").simDisk().append("notes" + i, new byte[1]);
+      site.node("n1").simDisk().log().append("notes" + i, new byte[1]);
     }
     FaultAction off = site.nodes("power-loss", Map.of(), "n1");
     assertProven(site.inject(off));
-    assertThat(site.node("n1").simDisk().list().stream().filter(f -> f.startsWith("notes")))
+    assertThat(site.node("n1").simDisk().log().list().stream().filter(f -> f.startsWith("notes")))
         .hasSizeBetween(1, 20);
     assertProven(site.heal(kill));
     assertThat(site.node("n1").up()).isFalse();

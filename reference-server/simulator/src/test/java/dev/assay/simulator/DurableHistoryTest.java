@@ -6,7 +6,6 @@ import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.SnapshotWriter;
 import dev.assay.server.log.Storage;
 import dev.assay.server.log.Zxid;
-import dev.assay.simulator.DurableHistory.Checksum;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,15 +14,14 @@ import org.junit.jupiter.api.Test;
 class DurableHistoryTest {
   private static final int SEGMENT = 400;
   private final Storing world = new Storing(1, SEGMENT);
-  private final Checksum checksum = new Checksum();
   private final List<String> broken = new ArrayList<>();
   private int losses;
   private final DurableHistory history =
-      new DurableHistory(world.disk(1), "n1", checksum, broken::add, () -> losses++);
+      new DurableHistory(world.disk(1), "n1", broken::add, () -> losses++);
 
   private boolean holds(int counter) {
     long zxid = Zxid.of(1, counter);
-    return history.holds(zxid, checksum.of(StoringProgram.payload(zxid)));
+    return history.holds(zxid, DurableHistory.checksum(StoringProgram.payload(zxid)));
   }
 
   @Test
@@ -40,7 +38,7 @@ class DurableHistoryTest {
   void anotherContentDoesNotCount() {
     world.node(1).append(1, 1);
     world.settle();
-    assertThat(history.holds(Zxid.of(1, 1), checksum.of(new byte[] {1}))).isFalse();
+    assertThat(history.holds(Zxid.of(1, 1), DurableHistory.checksum(new byte[] {1}))).isFalse();
   }
 
   @Test
@@ -50,7 +48,7 @@ class DurableHistoryTest {
       world.settle();
       assertThat(holds(counter)).as("%d", counter).isTrue();
     }
-    assertThat(world.disk(1).list().size()).isGreaterThan(5);
+    assertThat(world.disk(1).log().list().size()).isGreaterThan(5);
     assertThat(holds(1)).isTrue();
     assertThat(broken).isEmpty();
   }
@@ -76,7 +74,7 @@ class DurableHistoryTest {
       world.node(1).storage().snapshot(Zxid.of(1, counter), List.of(new byte[9]).iterator());
       world.settle();
     }
-    assertThat(world.disk(1).list()).doesNotContain("log.0000000001");
+    assertThat(world.disk(1).log().list()).doesNotContain("log.0000000001");
     assertThat(holds(1)).isTrue();
     assertThat(holds(30)).isTrue();
     assertThat(holds(40)).isTrue();
@@ -98,7 +96,7 @@ class DurableHistoryTest {
     assertThat(history.holds(Zxid.of(2, 8), 0)).isFalse();
     world.node(1).append(Zxid.of(2, 8), new byte[] {1});
     world.settle();
-    assertThat(history.holds(Zxid.of(2, 8), checksum.of(new byte[] {1}))).isTrue();
+    assertThat(history.holds(Zxid.of(2, 8), DurableHistory.checksum(new byte[] {1}))).isTrue();
     assertThat(broken).isEmpty();
   }
 
@@ -107,8 +105,8 @@ class DurableHistoryTest {
     byte[] log = logOf(1, 3);
     Storing other = new Storing(1, SEGMENT);
     DurableHistory watched = watch(other);
-    other.disk(1).append("log.0000000002", log);
-    other.disk(1).sync("log.0000000002");
+    other.disk(1).log().append("log.0000000002", log);
+    other.disk(1).log().sync("log.0000000002");
     other.settle();
     assertThat(watched.holds(Zxid.of(1, 1), contentOf(1))).isFalse();
   }
@@ -120,14 +118,14 @@ class DurableHistoryTest {
     DurableHistory watched = watch(other);
     SimDisk disk = other.disk(1);
     String name = "log.0000000001";
-    disk.truncate(name, 0);
-    disk.append(name, log);
-    disk.append(name, new byte[] {1, 2, 3});
-    disk.sync(name);
+    disk.log().truncate(name, 0);
+    disk.log().append(name, log);
+    disk.log().append(name, new byte[] {1, 2, 3});
+    disk.log().sync(name);
     other.settle();
     assertThat(watched.holds(Zxid.of(1, 3), contentOf(3))).isTrue();
-    disk.append(name, tail(logOf(1, 4), log.length));
-    disk.sync(name);
+    disk.log().append(name, tail(logOf(1, 4), log.length));
+    disk.log().sync(name);
     other.settle();
     assertThat(watched.holds(Zxid.of(1, 4), contentOf(4))).isFalse();
   }
@@ -136,7 +134,7 @@ class DurableHistoryTest {
   void aSegmentThatAPowerLossMayTakeDoesNotCount() {
     world.node(1).append(1, 2);
     world.settle();
-    world.disk(1).delete("log.0000000001");
+    world.disk(1).log().delete("log.0000000001");
     assertThat(holds(1)).isFalse();
   }
 
@@ -146,7 +144,7 @@ class DurableHistoryTest {
       world.node(1).append(counter, counter);
       world.settle();
       world.node(1).append(Zxid.of(1, counter + 1), new byte[2_000]);
-      world.ensemble.crash(1, true);
+      world.ensemble.node(1).crash(true);
       assertThat(holds(counter)).isTrue();
       world.ensemble.boot(1);
       world.settle();
@@ -165,8 +163,8 @@ class DurableHistoryTest {
     world.node(1).append(1, 3);
     world.settle();
     world.disk(1).aboutToDamage();
-    world.disk(1).delete("log.0000000001");
-    world.disk(1).syncDirectory();
+    world.disk(1).log().delete("log.0000000001");
+    world.disk(1).log().syncDirectory();
     world.settle();
     assertThat(holds(3)).isTrue();
     assertThat(holds(4)).isFalse();
@@ -208,7 +206,7 @@ class DurableHistoryTest {
     world.node(1).storage().snapshot(Zxid.of(1, 3), List.of(new byte[9]).iterator());
     world.settle();
     assertThat(broken).isEmpty();
-    world.disk(1).delete("log.0000000001");
+    world.disk(1).log().delete("log.0000000001");
     assertThat(broken).anyMatch(what -> what.contains("a snapshot without a log"));
   }
 
@@ -219,20 +217,20 @@ class DurableHistoryTest {
     world.settle();
     world.node(1).storage().snapshot(Zxid.of(1, 10), List.of(new byte[9]).iterator());
     world.world.runUntil(
-        Long.MAX_VALUE, () -> world.disk(1).list().contains("snapshot.000000010000000a"));
+        Long.MAX_VALUE, () -> world.disk(1).log().list().contains("snapshot.000000010000000a"));
     world.node(1).append(11, 11);
     world.settle();
-    assertThat(world.disk(1).list()).contains("log.0000000002");
+    assertThat(world.disk(1).log().list()).contains("log.0000000002");
     assertThat(holds(11)).isTrue();
     assertThat(broken).isEmpty();
   }
 
   private DurableHistory watch(Storing other) {
-    return new DurableHistory(other.disk(1), "n1", checksum, broken::add, () -> {});
+    return new DurableHistory(other.disk(1), "n1", broken::add, () -> {});
   }
 
   private int contentOf(int counter) {
-    return checksum.of(StoringProgram.payload(Zxid.of(1, counter)));
+    return DurableHistory.checksum(StoringProgram.payload(Zxid.of(1, counter)));
   }
 
   /** The bytes of a log that holds these entries. */
@@ -243,7 +241,7 @@ class DurableHistoryTest {
       other.node(1).storage().append(new LogEntry(zxid, StoringProgram.payload(zxid)));
       other.settle();
     }
-    return other.disk(1).read("log.0000000001", 0, 1 << 20);
+    return other.disk(1).log().read("log.0000000001", 0, 1 << 20);
   }
 
   private static byte[] tail(byte[] bytes, int from) {
@@ -253,11 +251,11 @@ class DurableHistoryTest {
   /** Has the disk hold these bytes as its log, durably. */
   private void put(byte[]... parts) {
     String name = "log.0000000001";
-    world.disk(1).truncate(name, 0);
+    world.disk(1).log().truncate(name, 0);
     for (byte[] part : parts) {
-      world.disk(1).append(name, part);
+      world.disk(1).log().append(name, part);
     }
-    world.disk(1).sync(name);
+    world.disk(1).log().sync(name);
     world.settle();
   }
 }

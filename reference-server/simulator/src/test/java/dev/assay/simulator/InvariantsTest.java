@@ -78,7 +78,7 @@ class InvariantsTest {
     world.settle();
     deliver(1, 1);
     world.disk(2).aboutToDamage();
-    world.disk(2).delete("log.0000000001");
+    world.disk(2).log().delete("log.0000000001");
     deliver(1, 2);
     invariants.halted("n2", "its data are damaged", true);
     assertThat(world.broken()).isEmpty();

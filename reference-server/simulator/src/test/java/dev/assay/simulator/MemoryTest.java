@@ -47,11 +47,11 @@ class MemoryTest {
     long link = sender.connect(2);
     world.world.runUntil(world.world.now() + SECOND, () -> false);
     StoringProgram idle = world.node(1);
-    ensemble.pause(2, 1);
+    ensemble.node(2).pause(1);
     sender.send(link, new byte[700]);
     sender.memory().most(0);
     assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes more than it has");
-    ensemble.cut("n2", "n1");
+    ensemble.network().cut(new Network.Pair("n2", "n1"));
     assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes more than it has");
     sender.closeLink(link);
     assertThat(sender.memory().tooMuch(idle)).isEmpty();

@@ -7,8 +7,6 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.server.broadcast.BroadcastKind;
-import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.node.ClientLimits;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,11 +138,27 @@ final class OperatorMistakesTest {
 
     Site(long seed) {
       world = new World(new Seed(seed));
-      MemoryBudget budget = MemoryBudget.of(1 << 20, 1 << 20);
-      var settings =
-          new ServerProgram.Settings(
-              broadcast, 4, 1, false, 20, 2_000, budget, ClientLimits.DEFAULT, Set.of());
-      ensemble = new Ensemble(world, 4, ServerProgram.factory(settings, new DeliveryListener() {}));
+      WorldSettings settings =
+          WorldSettings.of(
+              Map.of(
+                  "broadcast",
+                  broadcast.word(),
+                  "observers",
+                  "1",
+                  "snapshotEvery",
+                  "20",
+                  "segmentBytes",
+                  "2000",
+                  "memoryBytes",
+                  "1048576",
+                  "snapshotAfterBytes",
+                  "1048576"));
+      ensemble =
+          new Ensemble(
+              world,
+              world.seed(),
+              4,
+              ServerProgram.factory(settings, 4, Set.of(), new DeliveryListener() {}));
       ensemble.observe(this);
     }
 
@@ -179,8 +193,8 @@ final class OperatorMistakesTest {
     }
 
     Site stop(int node) {
-      if (ensemble.up(node)) {
-        ensemble.crash(node, false);
+      if (ensemble.node(node).up()) {
+        ensemble.node(node).crash(false);
       }
       return this;
     }
@@ -188,15 +202,17 @@ final class OperatorMistakesTest {
     Map<String, byte[]> files(int node) {
       SimDisk disk = ensemble.node(node).simDisk();
       Map<String, byte[]> files = new TreeMap<>();
-      disk.list().forEach(name -> files.put(name, disk.read(name, 0, (int) disk.size(name))));
+      disk.log()
+          .list()
+          .forEach(name -> files.put(name, disk.log().read(name, 0, (int) disk.log().size(name))));
       return files;
     }
 
     Site put(Map<String, byte[]> files, int... nodes) {
       for (int node : nodes) {
         SimDisk disk = ensemble.node(node).simDisk();
-        disk.list().forEach(disk::delete);
-        files.forEach(disk::append);
+        disk.log().list().forEach(disk.log()::delete);
+        files.forEach(disk.log()::append);
       }
       return this;
     }
@@ -243,7 +259,7 @@ final class OperatorMistakesTest {
     }
 
     private boolean serves(int node) {
-      var status = ensemble.status(node);
+      var status = ensemble.node(node).status();
       return status != null && !status.mode().equals("looking");
     }
 

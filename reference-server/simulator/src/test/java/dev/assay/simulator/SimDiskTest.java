@@ -50,13 +50,14 @@ class SimDiskTest {
   }
 
   private String read(String name) {
-    return new String(disk.read(name, 0, (int) disk.size(name)), StandardCharsets.US_ASCII);
+    return new String(
+        disk.log().read(name, 0, (int) disk.log().size(name)), StandardCharsets.US_ASCII);
   }
 
   private void durable(String name, String content) {
-    disk.append(name, bytes(content));
-    disk.sync(name);
-    disk.syncDirectory();
+    disk.log().append(name, bytes(content));
+    disk.log().sync(name);
+    disk.log().syncDirectory();
     settle();
   }
 
@@ -72,18 +73,18 @@ class SimDiskTest {
       durable("stays", "1");
       durable("deleted", "2");
       durable("renamed", "3");
-      disk.append("created", bytes("4"));
-      disk.sync("created");
-      disk.delete("deleted");
-      disk.rename("renamed", "other");
+      disk.log().append("created", bytes("4"));
+      disk.log().sync("created");
+      disk.log().delete("deleted");
+      disk.log().rename("renamed", "other");
       disk.losePower();
       assertThat(read("stays")).as("seed %d", seed).isEqualTo("1");
-      boolean back = disk.size("renamed") >= 0;
-      assertThat(disk.size("other") >= 0).as("one of both names").isNotEqualTo(back);
+      boolean back = disk.log().size("renamed") >= 0;
+      assertThat(disk.log().size("other") >= 0).as("one of both names").isNotEqualTo(back);
       assertThat(read(back ? "renamed" : "other")).isEqualTo("3");
       fates.add(back ? "the renaming is lost" : "the renaming is kept");
-      fates.add(disk.size("deleted") >= 0 ? "the deletion is lost" : "the deletion is kept");
-      fates.add(disk.size("created") >= 0 ? "the creation is kept" : "the creation is lost");
+      fates.add(disk.log().size("deleted") >= 0 ? "the deletion is lost" : "the deletion is kept");
+      fates.add(disk.log().size("created") >= 0 ? "the creation is kept" : "the creation is lost");
     }
     assertThat(fates).hasSize(6);
   }
@@ -93,15 +94,15 @@ class SimDiskTest {
     for (long seed = 1; seed <= 100; seed++) {
       fresh(seed);
       durable("a", "1");
-      disk.rename("a", "b");
-      disk.append("c", bytes("2"));
-      disk.sync("c");
-      disk.syncDirectory();
+      disk.log().rename("a", "b");
+      disk.log().append("c", bytes("2"));
+      disk.log().sync("c");
+      disk.log().syncDirectory();
       settle();
-      disk.delete("b");
-      disk.append("b", bytes("3"));
+      disk.log().delete("b");
+      disk.log().append("b", bytes("3"));
       disk.losePower();
-      assertThat(disk.list()).as("seed %d", seed).contains("c").doesNotContain("a");
+      assertThat(disk.log().list()).as("seed %d", seed).contains("c").doesNotContain("a");
       assertThat(read("c")).isEqualTo("2");
     }
   }
@@ -112,12 +113,12 @@ class SimDiskTest {
     for (long seed = 1; seed <= 200; seed++) {
       fresh(seed);
       durable("f", "");
-      disk.append("f", new byte[100]);
-      disk.sync("f");
-      disk.append("f", new byte[100]);
+      disk.log().append("f", new byte[100]);
+      disk.log().sync("f");
+      disk.log().append("f", new byte[100]);
       settle();
       disk.losePower();
-      sizes.merge(disk.size("f"), 1L, Long::sum);
+      sizes.merge(disk.log().size("f"), 1L, Long::sum);
     }
     assertThat(sizes.firstKey()).isGreaterThanOrEqualTo(100);
     assertThat(sizes.lastKey()).isLessThanOrEqualTo(200);
@@ -126,8 +127,8 @@ class SimDiskTest {
 
   @Test
   void aProcessThatDiesLosesNothingThatItWroteAndHearsOfNoSync() {
-    disk.append("f", bytes("12"));
-    disk.sync("f");
+    disk.log().append("f", bytes("12"));
+    disk.log().sync("f");
     disk.loseProcess();
     boot();
     settle();
@@ -139,16 +140,16 @@ class SimDiskTest {
   void syncsCompleteInTheirOrderAndASlowDiskTakesItsTime() {
     disk.slowDown(SECOND);
     List<Long> asked = new ArrayList<>();
-    disk.append("f", bytes("1"));
+    disk.log().append("f", bytes("1"));
     for (int i = 0; i < 20; i++) {
-      asked.add(disk.sync("f"));
+      asked.add(disk.log().sync("f"));
     }
     assertThat(world.runUntil(SECOND / 2, () -> !synced.isEmpty())).isFalse();
     settle();
     assertThat(synced).isEqualTo(asked);
     disk.slowDown(0);
     long began = world.now();
-    disk.sync("f");
+    disk.log().sync("f");
     assertThat(world.runUntil(began + SECOND / 10, () -> synced.size() == 21)).isTrue();
   }
 
@@ -156,9 +157,9 @@ class SimDiskTest {
   void aFullDiskTakesAPartOfWhatIsWrittenAndTellsTheProcessOnce() {
     durable("f", "12345");
     disk.full(true);
-    disk.append("f", bytes("6789"));
-    disk.append("f", bytes("never"));
-    final long token = disk.sync("f");
+    disk.log().append("f", bytes("6789"));
+    disk.log().append("f", bytes("never"));
+    final long token = disk.log().sync("f");
     settle();
     assertThat(failures).containsExactly("no space left on device");
     assertThat(synced).doesNotContain(token);
@@ -168,7 +169,7 @@ class SimDiskTest {
     disk.loseProcess();
     boot();
     disk.full(false);
-    disk.append("f", bytes("x"));
+    disk.log().append("f", bytes("x"));
     assertThat(read("f")).endsWith("x");
     assertThat(disk.faulty()).isFalse();
   }
@@ -176,13 +177,13 @@ class SimDiskTest {
   @Test
   void aWriteThatFailsFailsOnce() {
     disk.failNext(SimDisk.Failing.WRITE);
-    disk.append("f", bytes("1234"));
+    disk.log().append("f", bytes("1234"));
     settle();
     assertThat(failures).containsExactly("input/output error in a write");
     assertThat(disk.faulty()).isTrue();
     disk.loseProcess();
     boot();
-    disk.append("g", bytes("1"));
+    disk.log().append("g", bytes("1"));
     settle();
     assertThat(failures).hasSize(1);
   }
@@ -195,21 +196,22 @@ class SimDiskTest {
       durable("f", "12345");
       failures.clear();
       synced.clear();
-      disk.append("f", new byte[2_000]);
+      disk.log().append("f", new byte[2_000]);
       disk.failNext(SimDisk.Failing.SYNC);
-      disk.sync("f");
+      disk.log().sync("f");
       settle();
       assertThat(failures).containsExactly("input/output error in a sync");
       assertThat(synced).isEmpty();
       disk.loseProcess();
-      long left = disk.size("f");
-      assertThat(new String(disk.read("f", 0, 5), StandardCharsets.US_ASCII)).isEqualTo("12345");
+      long left = disk.log().size("f");
+      assertThat(new String(disk.log().read("f", 0, 5), StandardCharsets.US_ASCII))
+          .isEqualTo("12345");
       sizes.add(left);
       boot();
-      disk.sync("f");
+      disk.log().sync("f");
       settle();
       disk.losePower();
-      assertThat(disk.size("f")).as("what is left is left").isEqualTo(left);
+      assertThat(disk.log().size("f")).as("what is left is left").isEqualTo(left);
     }
     assertThat(sizes).hasSizeGreaterThan(50);
   }
@@ -219,25 +221,25 @@ class SimDiskTest {
     durable("f", "12345");
     durable("g", "1");
     disk.full(true);
-    disk.append("f", bytes("6"));
-    long length = disk.size("f");
+    disk.log().append("f", bytes("6"));
+    long length = disk.log().size("f");
     disk.full(false);
-    disk.append("f", bytes("7"));
-    disk.truncate("f", 1);
-    disk.rename("g", "h");
-    disk.delete("f");
+    disk.log().append("f", bytes("7"));
+    disk.log().truncate("f", 1);
+    disk.log().rename("g", "h");
+    disk.log().delete("f");
     int before = synced.size();
-    disk.sync("f");
-    disk.syncDirectory();
+    disk.log().sync("f");
+    disk.log().syncDirectory();
     settle();
     assertThat(synced).hasSize(before);
-    assertThat(disk.size("f")).isEqualTo(length);
-    assertThat(disk.list()).containsExactly("f", "g");
+    assertThat(disk.log().size("f")).isEqualTo(length);
+    assertThat(disk.log().list()).containsExactly("f", "g");
   }
 
   @Test
   void aFileThatIsNotThereCannotBeSynced() {
-    assertThatThrownBy(() -> disk.sync("nothing")).hasMessage("no file nothing");
-    assertThat(disk.size("nothing")).isEqualTo(-1);
+    assertThatThrownBy(() -> disk.log().sync("nothing")).hasMessage("no file nothing");
+    assertThat(disk.log().size("nothing")).isEqualTo(-1);
   }
 }

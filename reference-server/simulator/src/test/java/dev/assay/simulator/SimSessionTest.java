@@ -10,12 +10,10 @@ import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
-import dev.assay.server.broadcast.BroadcastKind;
-import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.node.ClientLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -30,18 +28,19 @@ final class SimSessionTest {
   private final Ensemble ensemble =
       new Ensemble(
           world,
+          world.seed(),
           3,
           ServerProgram.factory(
-              new ServerProgram.Settings(
-                  BroadcastKind.ZAB,
-                  3,
-                  0,
-                  false,
-                  1_000,
-                  1 << 20,
-                  MemoryBudget.of(1 << 20, 1 << 20),
-                  ClientLimits.DEFAULT,
-                  Set.of()),
+              WorldSettings.of(
+                  Map.of(
+                      "segmentBytes",
+                      "1048576",
+                      "memoryBytes",
+                      "1048576",
+                      "snapshotAfterBytes",
+                      "1048576")),
+              3,
+              Set.of(),
               new DeliveryListener() {}));
 
   /** What one client was told, in order: replies by what was asked, and notices. */
@@ -103,13 +102,13 @@ final class SimSessionTest {
   }
 
   private void cutClients(int node) {
-    ensemble.cut(FaultAction.CLIENTS, Ensemble.name(node));
-    ensemble.cut(Ensemble.name(node), FaultAction.CLIENTS);
+    ensemble.network().cut(new Network.Pair(FaultAction.CLIENTS, Ensemble.name(node)));
+    ensemble.network().cut(new Network.Pair(Ensemble.name(node), FaultAction.CLIENTS));
   }
 
   private void healClients(int node) {
-    ensemble.heal(FaultAction.CLIENTS, Ensemble.name(node));
-    ensemble.heal(Ensemble.name(node), FaultAction.CLIENTS);
+    ensemble.network().heal(new Network.Pair(FaultAction.CLIENTS, Ensemble.name(node)));
+    ensemble.network().heal(new Network.Pair(Ensemble.name(node), FaultAction.CLIENTS));
   }
 
   private List<Notice.Fired> fired() {
@@ -180,7 +179,7 @@ final class SimSessionTest {
     assertThat(told.get(4))
         .isInstanceOfSatisfying(
             Reply.Data.class, data -> assertThat(data.stat().owner()).isEqualTo(id));
-    ensemble.crash(1, false);
+    ensemble.node(1).crash(false);
     assertThat(ask(set("2"))).isInstanceOf(Reply.Done.class);
   }
 
@@ -197,7 +196,7 @@ final class SimSessionTest {
   @Test
   void aMoveToANodeThatIsDownIsUnknownInTimeAndTriedOn() {
     ask(FOLDER);
-    ensemble.crash(3, false);
+    ensemble.node(3).crash(false);
     long began = world.now();
     submit(new Request.Move("n3"));
     submit(set("1"));
@@ -247,9 +246,9 @@ final class SimSessionTest {
   @Test
   void theEndIsUnknownWhenTheServerDoesNotConfirmIt() {
     ask(FOLDER);
-    ensemble.pause(1, 0);
+    ensemble.node(1).pause(0);
     assertThat(ask(new Request.End(true))).isInstanceOf(Reply.Unknown.class);
-    ensemble.resume(1, 0);
+    ensemble.node(1).resume(0);
     assertThat(ask(set("1"))).isInstanceOf(Reply.Done.class);
   }
 
@@ -297,7 +296,7 @@ final class SimSessionTest {
   @Test
   void aServerThatSaysNothingIsGivenUp() {
     ask(FOLDER);
-    ensemble.pause(1, 0);
+    ensemble.node(1).pause(0);
     long began = world.now();
     submit(set("1"));
     until(() -> count(Reply.class) == 1);

@@ -18,6 +18,7 @@ final class Storing {
     ensemble =
         new Ensemble(
             world,
+            world.seed(),
             nodes,
             (node, _, env) -> {
               StoringProgram program = new StoringProgram(env, segmentBytes);

@@ -40,7 +40,7 @@ final class Worksite {
 
   Worksite(long seed, Map<String, String> settings) {
     world = new World(new Seed(seed));
-    ensemble = WorldSettings.of(settings).ensemble(world, 3, Set.of(), invariants);
+    ensemble = WorldSettings.of(settings).ensemble(world, world.seed(), 3, Set.of(), invariants);
     invariants.watch(ensemble);
     cluster = new SimCluster(ensemble);
     cluster.listen(events::add);
@@ -109,7 +109,7 @@ final class Worksite {
     String[] leader = {""};
     until(() -> {
       for (String node : cluster.nodes()) {
-        var status = ensemble.status(Ensemble.number(node));
+        var status = ensemble.node(Ensemble.number(node)).status();
         if (status != null && status.mode().equals("leader")) {
           leader[0] = node;
         }
@@ -130,7 +130,7 @@ final class Worksite {
         acknowledged > before + 30
             && cluster.nodes().stream()
                 .allMatch(node -> {
-                  var status = ensemble.status(Ensemble.number(node));
+                  var status = ensemble.node(Ensemble.number(node)).status();
                   return status != null && !status.mode().equals("looking");
                 }));
     invariants.end(ensemble);

@@ -39,7 +39,7 @@ class WorldSettingsTest {
 
   private static Ensemble ensemble(Map<String, String> settings) {
     return WorldSettings.of(settings)
-        .ensemble(new World(new Seed(1)), 3, Set.of(), new DeliveryListener() {});
+        .ensemble(new World(new Seed(1)), new Seed(1), 3, Set.of(), new DeliveryListener() {});
   }
 
   @Test
@@ -120,9 +120,9 @@ class WorldSettingsTest {
       int node = number;
       SimDisk disk = ensemble.node(node).simDisk();
       disk.serve(event -> synced[node] += event instanceof Event.Synced ? 1 : 0);
-      disk.append("f", new byte[1]);
+      disk.log().append("f", new byte[1]);
       for (int i = 0; i < 10; i++) {
-        disk.sync("f");
+        disk.log().sync("f");
       }
     }
     world.runUntil(world.now() + SECOND / 2, () -> false);

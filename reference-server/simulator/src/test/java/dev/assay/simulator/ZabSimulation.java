@@ -55,6 +55,7 @@ final class ZabSimulation implements Ensemble.Observer {
     this.ensemble =
         new Ensemble(
             world,
+            world.seed(),
             size,
             (node, _, env) -> {
               RecordingProgram program =
@@ -143,7 +144,7 @@ final class ZabSimulation implements Ensemble.Observer {
     }
     int node = 1 + load.nextInt(size);
     RecordingProgram program = programs.get(node);
-    if (program == null || !ensemble.up(node) || ensemble.status(node) == null) {
+    if (program == null || !ensemble.node(node).up() || ensemble.node(node).status() == null) {
       return;
     }
     if (load.nextInt(4) == 0) {
@@ -167,14 +168,19 @@ final class ZabSimulation implements Ensemble.Observer {
       case 3 -> IntStream.rangeClosed(1, size).forEach(node -> crash(node, true, lasts));
       case 4, 5 -> isolate(one, lasts);
       case 6 -> {
-        ensemble.cut(Ensemble.name(one), Ensemble.name(other));
-        world.after(lasts, () -> ensemble.heal(Ensemble.name(one), Ensemble.name(other)));
+        ensemble.network().cut(new Network.Pair(Ensemble.name(one), Ensemble.name(other)));
+        world.after(
+            lasts,
+            () ->
+                ensemble
+                    .network()
+                    .heal(new Network.Pair(Ensemble.name(one), Ensemble.name(other))));
       }
       case 7 -> {
-        if (ensemble.up(one)) {
+        if (ensemble.node(one).up()) {
           long pause = ++pauses;
-          ensemble.pause(one, pause);
-          world.after(lasts, () -> ensemble.resume(one, pause));
+          ensemble.node(one).pause(pause);
+          world.after(lasts, () -> ensemble.node(one).resume(pause));
         }
       }
       default -> crash(leader(), plan.nextBoolean(), lasts);
@@ -184,7 +190,7 @@ final class ZabSimulation implements Ensemble.Observer {
   private int leader() {
     for (int node = 1; node <= size; node++) {
       RecordingProgram program = programs.get(node);
-      if (program != null && ensemble.up(node) && program.status().mode().equals("leader")) {
+      if (program != null && ensemble.node(node).up() && program.status().mode().equals("leader")) {
         return node;
       }
     }
@@ -192,7 +198,7 @@ final class ZabSimulation implements Ensemble.Observer {
   }
 
   private void crash(int node, boolean power, long lasts) {
-    ensemble.crash(node, power);
+    ensemble.node(node).crash(power);
     world.after(lasts, () -> ensemble.boot(node));
   }
 
@@ -201,13 +207,13 @@ final class ZabSimulation implements Ensemble.Observer {
       if (peer != node) {
         String a = Ensemble.name(node);
         String b = Ensemble.name(peer);
-        ensemble.cut(a, b);
-        ensemble.cut(b, a);
+        ensemble.network().cut(new Network.Pair(a, b));
+        ensemble.network().cut(new Network.Pair(b, a));
         world.after(
             lasts,
             () -> {
-              ensemble.heal(a, b);
-              ensemble.heal(b, a);
+              ensemble.network().heal(new Network.Pair(a, b));
+              ensemble.network().heal(new Network.Pair(b, a));
             });
       }
     }
@@ -216,10 +222,10 @@ final class ZabSimulation implements Ensemble.Observer {
   private void healAll() {
     for (int node = 1; node <= size; node++) {
       for (int peer = 1; peer <= size; peer++) {
-        ensemble.heal(Ensemble.name(node), Ensemble.name(peer));
+        ensemble.network().heal(new Network.Pair(Ensemble.name(node), Ensemble.name(peer)));
       }
       for (long pause = 1; pause <= pauses; pause++) {
-        ensemble.resume(node, pause);
+        ensemble.node(node).resume(pause);
       }
       ensemble.boot(node);
     }
@@ -227,7 +233,7 @@ final class ZabSimulation implements Ensemble.Observer {
 
   private boolean converged() {
     for (int node = 1; node <= size; node++) {
-      if (!ensemble.up(node)
+      if (!ensemble.node(node).up()
           || !program(node).active()
           || !program(node).delivered().equals(program(1).delivered())) {
         return false;
@@ -243,7 +249,8 @@ final class ZabSimulation implements Ensemble.Observer {
   private List<String> states() {
     List<String> states = new ArrayList<>();
     for (int node = 1; node <= size; node++) {
-      states.add(node + (ensemble.up(node) ? "" : " (down)") + " " + ensemble.status(node));
+      states.add(
+          node + (ensemble.node(node).up() ? "" : " (down)") + " " + ensemble.node(node).status());
     }
     return states;
   }
