@@ -20,7 +20,6 @@ public final class JUnitXml {
    * Writes the file.
    *
    * @param began when the run did, as an ISO 8601 instant
-   * @throws IOException when it cannot be written
    */
   public static void write(ReportInput input, String began, Path junitXml) throws IOException {
     String faults = input.spec().faults().isEmpty() ? "no faults" : "with faults";

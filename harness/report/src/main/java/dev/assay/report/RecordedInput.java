@@ -53,7 +53,7 @@ public final class RecordedInput {
         timed
             ? entry -> entry.withTime(entry.time() - first)
             : entry -> entry.withTime(entry.index() * LINE_NANOS);
-    List<Entry> shown = moved(history, moved);
+    List<Entry> shown = history.stream().map(moved).toList();
     List<Guarantee> guarantees =
         judgement.guarantees().stream().map(told -> moved(told, moved)).toList();
     Map<String, String> said = new TreeMap<>(remarks);
@@ -101,10 +101,6 @@ public final class RecordedInput {
     return first > LONGEST_RUN_NANOS ? first : 0;
   }
 
-  private static List<Entry> moved(List<Entry> lines, UnaryOperator<Entry> moved) {
-    return lines.stream().map(moved).toList();
-  }
-
   private static Guarantee moved(Guarantee told, UnaryOperator<Entry> moved) {
     return new Guarantee(
         told.name(),
@@ -112,7 +108,7 @@ public final class RecordedInput {
         told.anomaly(),
         told.reason(),
         told.story(),
-        moved(told.evidence(), moved),
+        told.evidence().stream().map(moved).toList(),
         told.details(),
         told.graph(),
         told.known());

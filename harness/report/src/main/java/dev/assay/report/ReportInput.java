@@ -75,12 +75,10 @@ public record ReportInput(
     return guarantees.stream().filter(guarantee -> guarantee.verdict() == Verdict.INVALID).toList();
   }
 
-  /** Whether the history was recorded by another tool. */
   public boolean recorded() {
     return spec.cluster().equals(RecordedInput.CLUSTER);
   }
 
-  /** The system under its own name. */
   public SystemLabel system() {
     return SystemLabel.of(spec.system(), versions);
   }

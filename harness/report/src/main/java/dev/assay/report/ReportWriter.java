@@ -55,8 +55,6 @@ public final class ReportWriter {
   /**
    * Writes the page; the file appears whole or not at all. It leads to those files of the run that
    * lie beside it by then.
-   *
-   * @throws IOException when it cannot be written
    */
   public static void write(ReportInput input, Path reportHtml) throws IOException {
     PageModel picture = PageModel.of(input, beside(reportHtml));

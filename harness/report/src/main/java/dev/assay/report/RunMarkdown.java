@@ -27,7 +27,6 @@ public final class RunMarkdown {
     this.input = input;
   }
 
-  /** The whole text. */
   public static String of(ReportInput input) {
     return new RunMarkdown(input).written();
   }
@@ -42,7 +41,8 @@ public final class RunMarkdown {
     }
     out.paragraph(Markdown.text(input.reason()));
     input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
-    out.paragraph(Markdown.text(about(input.spec())) + ". Again: " + again());
+    out.paragraph(
+        Markdown.text(about(input.spec())) + ". Again: " + Markdown.code(input.repeatCommand()));
     out.line("| | promise | what was found |");
     out.line("|---|---|---|");
     input.guarantees().forEach(this::row);
@@ -51,10 +51,6 @@ public final class RunMarkdown {
     out.line(Markdown.text(exercised()));
     unavailable();
     return out.written();
-  }
-
-  private String again() {
-    return Markdown.code(input.repeatCommand());
   }
 
   private String about(RunSpec spec) {

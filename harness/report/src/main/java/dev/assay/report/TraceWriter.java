@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -44,39 +45,22 @@ public final class TraceWriter {
   private final JsonGenerator json;
   private final long runEnd;
 
-  /** The groups, by their number, from top to bottom. */
-  private enum Group {
-    CLIENTS(1, "clients"),
-    FAULTS(2, "faults"),
-    NODES(3, "nodes"),
-    MESSAGES(4, "messages between nodes"),
-    RUN(5, "run");
-
-    private final int number;
-    private final String word;
-
-    Group(int number, String word) {
-      this.number = number;
-      this.word = word;
-    }
-  }
-
-  /** The rows of one group. */
+  /** The rows of one group; groups are shown in the order of their numbers. */
   private final class Rows {
-    private final Group group;
+    private final int group;
 
     /** For each name its rows, and until when each of them is taken. */
     private final Map<String, Map<Integer, Long>> lanes = new LinkedHashMap<>();
 
     private int last;
 
-    Rows(Group group) {
+    Rows(int group, String name) {
       this.group = group;
       metadata("process_name");
-      json.writeObjectPropertyStart("args").writeStringProperty("name", group.word);
+      json.writeObjectPropertyStart("args").writeStringProperty("name", name);
       json.writeEndObject().writeEndObject();
       metadata("process_sort_index");
-      json.writeObjectPropertyStart("args").writeNumberProperty("sort_index", group.number);
+      json.writeObjectPropertyStart("args").writeNumberProperty("sort_index", group);
       json.writeEndObject().writeEndObject();
     }
 
@@ -90,20 +74,16 @@ public final class TraceWriter {
         }
       }
       ends.put(++last, to);
-      named(last, name);
+      metadata("thread_name");
+      json.writeNumberProperty("tid", last);
+      json.writeObjectPropertyStart("args").writeStringProperty("name", Wording.visible(name));
+      json.writeEndObject().writeEndObject();
       return last;
     }
 
     private void metadata(String name) {
       json.writeStartObject().writeStringProperty("ph", "M").writeStringProperty("name", name);
-      json.writeNumberProperty("pid", group.number);
-    }
-
-    private void named(int row, String name) {
-      metadata("thread_name");
-      json.writeNumberProperty("tid", row);
-      json.writeObjectPropertyStart("args").writeStringProperty("name", Wording.visible(name));
-      json.writeEndObject().writeEndObject();
+      json.writeNumberProperty("pid", group);
     }
   }
 
@@ -113,11 +93,7 @@ public final class TraceWriter {
     this.runEnd = picture.history().end();
   }
 
-  /**
-   * Writes the file; it appears whole or not at all.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes the file; it appears whole or not at all. */
   public static void write(ReportInput input, Path traceJson) throws IOException {
     Path unfinished = traceJson.resolveSibling(traceJson.getFileName() + ".part");
     try {
@@ -151,15 +127,15 @@ public final class TraceWriter {
   }
 
   private void operations() {
-    Rows rows = new Rows(Group.CLIENTS);
+    Rows rows = new Rows(1, "clients");
     for (Operation operation : picture.history().operations()) {
       Entry asked = operation.invocation();
       long from = operation.start();
       long to = operation.end(runEnd);
-      int client = asked.actor() instanceof Actor.Client(int number) ? number : 0;
+      int client = operation.process();
       boolean flagged = picture.flagged(operation);
       int row = rows.row("client " + client % picture.rows(), from, to);
-      begin("X", (flagged ? "▼ " : "") + Wording.asked(asked), Group.CLIENTS, row, from);
+      begin("X", (flagged ? "▼ " : "") + Wording.asked(asked), rows, row, from);
       json.writeNumberProperty("dur", micros(to - from));
       json.writeStringProperty("cat", operation.outcome().word());
       if (flagged) {
@@ -169,29 +145,30 @@ public final class TraceWriter {
       json.writeStringProperty("outcome", operation.outcome().word());
       text("answer", Wording.answered(operation));
       json.writeNumberProperty("client", client);
-      String node = operation.node();
-      text("node", node == null ? "" : node);
+      text("node", Objects.toString(operation.node(), ""));
       json.writeNumberProperty("line", asked.index() + 1);
       json.writeEndObject().writeEndObject();
     }
   }
 
   private void nodes() {
-    Rows rows = new Rows(Group.NODES);
+    Rows rows = new Rows(3, "nodes");
     for (NodeStory node : picture.nodes()) {
       for (NodeStory.Reign reign : node.reigns()) {
         String name = reign.epoch().isEmpty() ? "leader" : "leader, epoch " + reign.epoch();
-        span(rows, node.name(), name, reign.from(), reign.to(), Map.of());
+        int row = rows.row(node.name(), reign.from(), reign.to());
+        span(rows, row, name, reign.from(), reign.to(), Map.of());
       }
       for (NodeStory.Down down : node.downs()) {
         String name = down.provoked() ? "down" : "down, unprovoked";
-        span(rows, node.name(), name, down.from(), down.to(), Map.of("detail", down.detail()));
+        int row = rows.row(node.name(), down.from(), down.to());
+        span(rows, row, name, down.from(), down.to(), Map.of("detail", down.detail()));
       }
     }
   }
 
   private void faults() {
-    Rows rows = new Rows(Group.FAULTS);
+    Rows rows = new Rows(2, "faults");
     for (FaultEpisode fault : picture.history().faults()) {
       Interval asked = fault.asked(runEnd);
       Interval confirmed = fault.confirmed(runEnd);
@@ -201,10 +178,10 @@ public final class TraceWriter {
       more.put("proof", fault.proof());
       more.put("healed", fault.healProof());
       int row = rows.row(fault.kind(), asked.from(), asked.to());
-      span(Group.FAULTS, row, fault.label() + ", asked", asked.from(), asked.to(), more);
+      span(rows, row, fault.label() + ", asked", asked.from(), asked.to(), more);
       if (fault.proven() && confirmed.to() <= asked.to()) {
         String name = fault.label() + ", proven";
-        span(Group.FAULTS, row, name, confirmed.from(), confirmed.to(), Map.of());
+        span(rows, row, name, confirmed.from(), confirmed.to(), Map.of());
       }
     }
   }
@@ -238,7 +215,7 @@ public final class TraceWriter {
     for (End end : ends) {
       moments.computeIfAbsent(end.at() + " " + end.node(), unseen -> new ArrayList<>()).add(end);
     }
-    Rows rows = new Rows(Group.MESSAGES);
+    Rows rows = new Rows(4, "messages between nodes");
     moments.values().forEach(moment -> moment(rows, moment));
   }
 
@@ -247,31 +224,25 @@ public final class TraceWriter {
     long at = ends.getFirst().at();
     int row = rows.row(ends.getFirst().node(), at, at + MESSAGE_NANOS);
     String words = ends.stream().map(End::words).collect(Collectors.joining("; "));
-    span(Group.MESSAGES, row, words, at, at + MESSAGE_NANOS, Map.of());
+    span(rows, row, words, at, at + MESSAGE_NANOS, Map.of());
     for (End end : ends) {
       if (end.message().arrived() != null) {
-        arrow(end.arrival() ? "f" : "s", end.number(), row, at);
+        // One end of an arrow, bound to the span in which it lies.
+        begin(end.arrival() ? "f" : "s", "message", rows, row, at);
+        json.writeStringProperty("cat", "message").writeNumberProperty("id", end.number());
+        json.writeStringProperty("bp", "e").writeEndObject();
       }
     }
   }
 
-  /** One end of an arrow, bound to the span in which it lies. */
-  private void arrow(String phase, int number, int row, long at) {
-    begin(phase, "message", Group.MESSAGES, row, at);
-    json.writeStringProperty("cat", "message");
-    json.writeNumberProperty("id", number);
-    json.writeStringProperty("bp", "e");
-    json.writeEndObject();
-  }
-
   /** What happened at one moment: phases of the run, nodes that started or died. */
   private void events() {
-    Rows rows = new Rows(Group.RUN);
+    Rows rows = new Rows(5, "run");
     for (Entry event : picture.history().events()) {
       long at = Math.max(0, event.time());
       String who = event.actor() instanceof Actor.Node(String name) ? name : "run";
       int row = rows.row(who, at, at);
-      begin("i", event.f(), Group.RUN, row, at);
+      begin("i", event.f(), rows, row, at);
       json.writeStringProperty("s", event.type() == EntryType.EVENT ? "t" : "p");
       json.writeObjectPropertyStart("args");
       text("value", Wording.value(event.value()));
@@ -279,14 +250,8 @@ public final class TraceWriter {
     }
   }
 
-  private void span(
-      Rows rows, String row, String name, long from, long to, Map<String, String> more) {
-    span(rows.group, rows.row(row, from, to), name, from, to, more);
-  }
-
-  private void span(
-      Group group, int row, String name, long from, long to, Map<String, String> more) {
-    begin("X", name, group, row, from);
+  private void span(Rows rows, int row, String name, long from, long to, Map<String, String> more) {
+    begin("X", name, rows, row, from);
     json.writeNumberProperty("dur", micros(to - from));
     json.writeObjectPropertyStart("args");
     more.forEach(this::text);
@@ -294,11 +259,11 @@ public final class TraceWriter {
   }
 
   /** What all events have; times are microseconds. */
-  private void begin(String phase, String name, Group group, int row, long nanos) {
+  private void begin(String phase, String name, Rows rows, int row, long nanos) {
     json.writeStartObject();
     json.writeStringProperty("ph", phase);
     json.writeStringProperty("name", shown(name));
-    json.writeNumberProperty("pid", group.number).writeNumberProperty("tid", row);
+    json.writeNumberProperty("pid", rows.group).writeNumberProperty("tid", row);
     json.writeNumberProperty("ts", micros(nanos));
   }
 

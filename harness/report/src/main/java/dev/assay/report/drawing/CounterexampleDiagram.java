@@ -59,7 +59,9 @@ public final class CounterexampleDiagram {
     }
     this.known = known;
     this.axis = axis(runEnd);
-    for (int shorter = 1; shorter < CAPTION_LENGTHS.length && tooWide(); shorter++) {
+    for (int shorter = 1;
+        shorter < CAPTION_LENGTHS.length && axis.width() > ElasticAxis.ROOM;
+        shorter++) {
       captionLength = CAPTION_LENGTHS[shorter];
       axis = axis(runEnd);
     }
@@ -81,16 +83,12 @@ public final class CounterexampleDiagram {
     return ROW + NOTE_LINE * notes.values().stream().mapToInt(List::size).max().orElse(0);
   }
 
-  private boolean tooWide() {
-    return axis.width() > ElasticAxis.ROOM;
-  }
-
   private ElasticAxis axis(long runEnd) {
     List<ElasticAxis.Need> needs = new ArrayList<>();
     for (Operation operation : operations) {
       notes.put(operation, notes(operation));
       long end = operation.completion() == null ? operation.start() : operation.end(runEnd);
-      double width = Math.max(width(caption(operation)), noteWidth(operation));
+      double width = Math.max(18 + 7.3 * caption(operation).length(), noteWidth(operation));
       needs.add(new ElasticAxis.Need(operation.start(), end, width));
     }
     around.forEach(each -> needs.add(new ElasticAxis.Need(each.fromNanos(), each.toNanos(), 0)));
@@ -147,7 +145,7 @@ public final class CounterexampleDiagram {
 
   private void guides(Html html, int height) {
     double free = 0;
-    for (long moment : axis.moments()) {
+    for (long moment : axis.moments) {
       double x = LEFT + axis.at(moment);
       Svg.line(html, "guide", x, 4, x, height - 22);
       if (x >= free) {
@@ -250,16 +248,9 @@ public final class CounterexampleDiagram {
   }
 
   private double noteWidth(Operation operation) {
-    int longest =
-        notes.getOrDefault(operation, List.of()).stream()
-            .mapToInt(note -> note.text().length())
-            .max()
-            .orElse(0);
+    List<Note> below = notes.getOrDefault(operation, List.of());
+    int longest = below.stream().mapToInt(note -> note.text().length()).max().orElse(0);
     return longest == 0 ? 0 : 10 + 6.6 * longest;
-  }
-
-  private static double width(String caption) {
-    return 18 + 7.3 * caption.length();
   }
 
   /**
@@ -275,7 +266,9 @@ public final class CounterexampleDiagram {
     /** As wide as the page is on a laptop: what is not needed is given up before it is wider. */
     static final double ROOM = 868;
 
+    /** All moments at which something begins or ends. */
     private final long[] moments;
+
     private final double[] positions;
 
     /** A bar from one moment to another that holds a text as wide. */
@@ -342,11 +335,6 @@ public final class CounterexampleDiagram {
         widths[i] += lacks / (to - from);
       }
       return 0;
-    }
-
-    /** All moments at which something begins or ends. */
-    long[] moments() {
-      return moments.clone();
     }
 
     double at(long moment) {

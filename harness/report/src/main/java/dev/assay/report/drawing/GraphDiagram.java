@@ -38,16 +38,16 @@ public final class GraphDiagram {
   }
 
   public void write(Html html) {
-    int space = layout.ring() && graph.nodes().size() == 2 ? BEND : 0;
+    int space = layout.ring && graph.nodes().size() == 2 ? BEND : 0;
     Svg.openFigure(html, layout.width(), layout.height() + space, graph.title());
     for (Edge edge : graph.edges()) {
-      if (layout.ring()) {
+      if (layout.ring) {
         bent(html, edge);
       } else {
         straight(html, edge);
       }
     }
-    layout.boxes().forEach(box -> box(html, box));
+    layout.boxes.forEach(box -> box(html, box));
     html.close(2);
     html.leaf("figcaption", explanation());
     html.close();
@@ -55,7 +55,7 @@ public final class GraphDiagram {
 
   private String explanation() {
     String shown = Wording.shortened(graph.title(), 200) + ". ";
-    return layout.ring()
+    return layout.ring
         ? shown
             + "Each arrow leads from a transaction to one that must come after it:"
             + " ww, it overwrote what the first wrote; wr, it read that; rw, it overwrote what the"
@@ -80,8 +80,8 @@ public final class GraphDiagram {
 
   /** To the next column: it arrives on the left side, below those that came before. */
   private void straight(Html html, Edge edge) {
-    Box from = layout.box(edge, false);
-    Box to = layout.box(edge, true);
+    Box from = layout.boxes.get(edge.from());
+    Box to = layout.boxes.get(edge.to());
     long all = graph.edges().stream().filter(other -> other.to() == edge.to()).count();
     int number = came.merge(edge.to(), 1, Integer::sum);
     double x = from.left() + from.width();
@@ -99,8 +99,8 @@ public final class GraphDiagram {
 
   /** In a ring: two that join the same nodes bend to different sides. */
   private void bent(Html html, Edge edge) {
-    Box from = layout.box(edge, false);
-    Box to = layout.box(edge, true);
+    Box from = layout.boxes.get(edge.from());
+    Box to = layout.boxes.get(edge.to());
     double length = Math.max(1, Math.hypot(to.x() - from.x(), to.y() - from.y()));
     double bend = bend(edge);
     double middleX = (from.x() + to.x()) / 2 - (to.y() - from.y()) / length * bend;
@@ -112,26 +112,16 @@ public final class GraphDiagram {
             "M%.1f %.1f Q%.1f %.1f %.1f %.1f",
             start[0], start[1], middleX, middleY, end[0], end[1]);
     arrow(html, edge, path, Svg.head(middleX, middleY, end[0], end[1], HEAD));
-    label(
-        html,
-        edge,
-        bend,
-        (start[0] + end[0]) / 4 + middleX / 2,
-        (start[1] + end[1]) / 4 + middleY / 2);
+    double x = (start[0] + end[0]) / 4 + middleX / 2;
+    double y = (start[1] + end[1]) / 4 + middleY / 2;
+    // To the right of an arrow that goes up or down; else above it, or below one that bends down.
+    if (from.x() == to.x()) {
+      Svg.label(html, layout.label(edge), x + LABEL, y + 4, "start");
+    } else {
+      boolean below = (to.x() - from.x()) * bend > 0;
+      Svg.label(html, layout.label(edge), x, below ? y + 8 + LABEL : y - 6, "middle");
+    }
     html.close();
-  }
-
-  /** To the right of an arrow that goes up or down; else above it, or below one that bends down. */
-  private void label(Html html, Edge edge, double bend, double x, double y) {
-    boolean upright = layout.box(edge, false).x() == layout.box(edge, true).x();
-    double below =
-        (layout.box(edge, true).x() - layout.box(edge, false).x()) * bend > 0 ? LABEL : 0;
-    Svg.label(
-        html,
-        layout.label(edge),
-        upright ? x + LABEL : x,
-        upright ? y + 4 : below > 0 ? y + 8 + below : y - 6,
-        upright ? "start" : "middle");
   }
 
   private double bend(Edge edge) {
@@ -201,6 +191,8 @@ public final class GraphDiagram {
 
     private final FailureGraph graph;
     private final List<Box> boxes = new ArrayList<>();
+
+    /** Whether the graph has a cycle. */
     private final boolean ring;
 
     GraphLayout(FailureGraph graph) {
@@ -215,19 +207,6 @@ public final class GraphDiagram {
       } else {
         inColumns(columns);
       }
-    }
-
-    /** Whether something leads back to where it came from. */
-    boolean ring() {
-      return ring;
-    }
-
-    Box box(Edge edge, boolean target) {
-      return boxes.get(target ? edge.to() : edge.from());
-    }
-
-    List<Box> boxes() {
-      return List.copyOf(boxes);
     }
 
     int width() {

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -47,7 +46,9 @@ public final class MessageDiagram {
   public MessageDiagram(List<String> nodes, List<NodeMessage> messages, List<Entry> marks) {
     this.nodes = nodes;
     this.messages =
-        messages.stream().filter(each -> known(each.from()) && known(each.to())).toList();
+        messages.stream()
+            .filter(each -> nodes.contains(each.from()) && nodes.contains(each.to()))
+            .toList();
     this.marks = marks;
     List<Happening> happenings = new ArrayList<>();
     for (NodeMessage message : this.messages) {
@@ -65,10 +66,6 @@ public final class MessageDiagram {
       happening.row().run();
       rows.add(happening.time());
     }
-  }
-
-  private boolean known(String node) {
-    return nodes.contains(node);
   }
 
   public void write(Html html) {
@@ -138,7 +135,7 @@ public final class MessageDiagram {
   private void mark(Html html, Entry mark) {
     double y = y(marked.getOrDefault(mark.index(), 0));
     String words = Wording.cut(words(mark), MARK_LENGTH);
-    if (mark.actor() instanceof Actor.Node(String name) && known(name)) {
+    if (mark.actor() instanceof Actor.Node(String name) && nodes.contains(name)) {
       Svg.text(html, "event", "◆", x(name) - 5, y + 4);
       Svg.text(html, "label event", words, x(name) + 8, y + 4);
     } else {
@@ -148,17 +145,12 @@ public final class MessageDiagram {
 
   private static String words(Entry mark) {
     String value = mark.value() == null ? "" : " " + Wording.value(mark.value());
+    String node = mark.node() == null ? "" : " at " + mark.node();
     return switch (mark.type()) {
-      case INVOKE -> "▶ %s %s%s%s".formatted(mark.actor(), mark.f(), value, node(mark));
-      case OK, FAIL, INFO ->
-          "◀ %s %s%s"
-              .formatted(mark.actor(), mark.type().toString().toLowerCase(Locale.ROOT), value);
+      case INVOKE -> "▶ %s %s%s%s".formatted(mark.actor(), mark.f(), value, node);
+      case OK, FAIL, INFO -> "◀ %s %s%s".formatted(mark.actor(), mark.type().word(), value);
       case EVENT -> mark.f();
     };
-  }
-
-  private static String node(Entry mark) {
-    return mark.node() == null ? "" : " at " + mark.node();
   }
 
   private static String words(NodeMessage message) {

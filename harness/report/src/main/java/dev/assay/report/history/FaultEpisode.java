@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,6 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
         : Standing.ASKED;
   }
 
-  /** Its kind, and whether it flaps. */
   public String label() {
     return Words.fault(kind, Events.fields(begin.invocation()));
   }
@@ -100,7 +100,6 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
     return String.join(", ", parts);
   }
 
-  /** The nodes named as its targets. */
   public List<String> nodes() {
     Object nodes = field(begin.completion(), "nodes");
     if (nodes == null) {
@@ -110,37 +109,28 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   }
 
   private List<String> links() {
-    Object links = field(begin.completion(), "links");
-    if (!(links instanceof List<?> list)) {
+    if (!(field(begin.completion(), "links") instanceof List<?> list)) {
       return List.of();
     }
-    Set<List<String>> pairs = new LinkedHashSet<>();
+    SequencedSet<List<String>> pairs = new LinkedHashSet<>();
     for (Object link : list) {
       if (link instanceof List<?> ends && ends.size() == 2) {
         pairs.add(ends.stream().map(String::valueOf).toList());
       }
     }
     List<String> words = new ArrayList<>();
-    Set<List<String>> said = new LinkedHashSet<>();
-    for (List<String> pair : pairs) {
-      boolean bothWays = pairs.contains(pair.reversed());
-      if (!bothWays || !said.contains(pair.reversed())) {
-        words.add(pair.getFirst() + (bothWays ? " ⇄ " : " → ") + pair.getLast());
-        said.add(pair);
-      }
+    while (!pairs.isEmpty()) {
+      List<String> pair = pairs.getFirst();
+      words.add(String.join(pairs.contains(pair.reversed()) ? " ⇄ " : " → ", pair));
+      pairs.remove(pair);
+      pairs.remove(pair.reversed());
     }
     return words;
   }
 
   private static String said(@Nullable Entry completion) {
-    if (completion == null) {
-      return "";
-    }
-    Object proof = field(completion, "proof");
-    if (proof != null) {
-      return Wording.shortened(String.valueOf(proof), 600);
-    }
-    return completion.error() == null ? "" : Wording.shortened(completion.error(), 600);
+    String error = completion == null ? "" : Objects.toString(completion.error(), "");
+    return Wording.shortened(Objects.toString(field(completion, "proof"), error), 600);
   }
 
   /** A field of a line whose value is a map; null when there is none. */

@@ -17,8 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -153,16 +153,13 @@ public record LogExcerpt(String file, List<Line> lines) {
           }
         });
     TreeMap<Integer, Line> kept = new TreeMap<>();
-    (near.best.isEmpty() ? untimed : near)
-        .best
-        .values()
-        .forEach(rare -> kept.put(rare.line().number(), rare.line()));
-    List<Line> early = begin.lines();
-    List<Line> late = end.lines();
+    Rarest rarest = near.best.isEmpty() ? untimed : near;
+    rarest.best.values().forEach(rare -> kept.put(rare.line().number(), rare.line()));
     for (int at = 0; at < MOST_LINES; at++) {
-      for (List<Line> lines : List.of(early, late)) {
-        if (at < lines.size() && kept.size() < MOST_LINES) {
-          kept.put(lines.get(at).number(), lines.get(at));
+      for (Nearest each : List.of(begin, end)) {
+        Line next = each.lines.pollFirst();
+        if (next != null && kept.size() < MOST_LINES) {
+          kept.put(next.number(), next);
         }
       }
     }
@@ -195,31 +192,21 @@ public record LogExcerpt(String file, List<Line> lines) {
   }
 
   /** The lines that are nearest to one moment. */
-  private static final class Nearest {
-    private final long moment;
-    private final PriorityQueue<Line> farthestFirst;
-
-    private Nearest(long moment) {
-      this.moment = moment;
-      this.farthestFirst = new PriorityQueue<>(nearestFirst().reversed());
+  private record Nearest(long moment, TreeSet<Line> lines) {
+    Nearest(long moment) {
+      this(
+          moment,
+          new TreeSet<>(
+              Comparator.comparingLong((Line line) -> Math.abs(line.nanos() - moment))
+                  .thenComparingInt(Line::number)));
     }
 
-    private Comparator<Line> nearestFirst() {
-      return Comparator.comparingLong((Line line) -> Math.abs(line.nanos() - moment))
-          .thenComparingInt(Line::number);
-    }
-
-    private void offer(Line line) {
-      if (Math.abs(line.nanos() - moment) <= NEAR_NANOS) {
-        farthestFirst.add(line);
-        if (farthestFirst.size() > MOST_LINES) {
-          farthestFirst.remove();
-        }
+    void offer(Line line) {
+      if (Math.abs(line.nanos() - moment) <= NEAR_NANOS
+          && lines.add(line)
+          && lines.size() > MOST_LINES) {
+        lines.removeLast();
       }
-    }
-
-    private List<Line> lines() {
-      return farthestFirst.stream().sorted(nearestFirst()).toList();
     }
   }
 

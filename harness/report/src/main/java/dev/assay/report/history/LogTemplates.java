@@ -13,7 +13,6 @@ final class LogTemplates {
 
   private final long[] counts = new long[1 << BITS];
 
-  /** The number of a line's template. */
   static int of(String line) {
     long hash = 0;
     int word = 0;

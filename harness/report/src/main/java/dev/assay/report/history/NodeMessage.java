@@ -34,11 +34,7 @@ public record NodeMessage(String from, String to, long sent, @Nullable Long arri
     Objects.requireNonNull(text, "text");
   }
 
-  /**
-   * Writes a file of them, in their order.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes a file of them, in their order. */
   public static void write(List<NodeMessage> messages, Path file) throws IOException {
     Files.write(file, messages.stream().map(JSON::writeValueAsString).toList());
   }

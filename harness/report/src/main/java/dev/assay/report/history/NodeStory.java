@@ -6,11 +6,9 @@ import dev.assay.checker.history.Events;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,30 +29,26 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
   /** The stories of all nodes that are named anywhere, by name. */
   public static List<NodeStory> of(RunHistory history) {
     Narrator narrator = new Narrator(history.end());
-    TreeSet<String> names =
-        new TreeSet<>(Comparator.comparingInt(String::length).thenComparing(n -> n));
     for (Entry event : history.events()) {
       if (event.actor() instanceof Actor.Node(String name)) {
-        names.add(name);
-        narrator.hear(event, name);
+        narrator.hear(event, narrator.node(name).name);
       }
     }
-    for (Operation operation : history.operations()) {
-      String node = operation.node();
-      if (node != null) {
-        names.add(node);
-      }
-    }
-    history.faults().forEach(fault -> names.addAll(fault.nodes()));
     narrator.finish();
-    return names.stream().map(narrator::story).toList();
+    for (Operation operation : history.operations()) {
+      if (operation.node() instanceof String name) {
+        narrator.node(name);
+      }
+    }
+    history.faults().forEach(fault -> fault.nodes().forEach(narrator::node));
+    return List.copyOf(narrator.nodes.values());
   }
 
   /** Listens to the events in their order. */
   private static final class Narrator {
     private final long runEnd;
-    private final Map<String, List<Reign>> reigns = new HashMap<>();
-    private final Map<String, List<Down>> downs = new HashMap<>();
+    private final Map<String, NodeStory> nodes =
+        new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(name -> name));
     private final Map<String, Entry> dead = new TreeMap<>();
     private @Nullable String leader;
     private long leaderSince;
@@ -91,8 +85,7 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
 
     private void dethrone(long now) {
       if (leader != null) {
-        Reign reign = new Reign(leaderSince, now, epoch);
-        reigns.computeIfAbsent(leader, name -> new ArrayList<>()).add(reign);
+        node(leader).reigns.add(new Reign(leaderSince, now, epoch));
         leader = null;
       }
     }
@@ -102,8 +95,7 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
       if (death != null) {
         boolean provoked = Boolean.TRUE.equals(FaultEpisode.field(death, "provoked"));
         Object detail = FaultEpisode.field(death, "detail");
-        Down down = new Down(death.time(), now, provoked, Wording.value(detail));
-        downs.computeIfAbsent(node, name -> new ArrayList<>()).add(down);
+        node(node).downs.add(new Down(death.time(), now, provoked, Wording.value(detail)));
       }
     }
 
@@ -112,11 +104,9 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
       List.copyOf(dead.keySet()).forEach(node -> revive(node, runEnd));
     }
 
-    NodeStory story(String name) {
-      return new NodeStory(
-          name,
-          List.copyOf(reigns.getOrDefault(name, List.of())),
-          List.copyOf(downs.getOrDefault(name, List.of())));
+    NodeStory node(String name) {
+      return nodes.computeIfAbsent(
+          name, _ -> new NodeStory(name, new ArrayList<>(), new ArrayList<>()));
     }
   }
 }

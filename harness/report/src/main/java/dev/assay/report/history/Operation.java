@@ -1,9 +1,11 @@
 package dev.assay.report.history;
 
+import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.verdict.KnownThen;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,18 +30,22 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
 
   /** Nanoseconds since the run began; {@code runEnd} when it was never completed. */
   public long end(long runEnd) {
-    return completion == null
-        ? Math.max(start(), runEnd)
-        : Math.max(start(), Math.max(0, completion.time()));
+    return Math.max(start(), completion == null ? runEnd : completion.time());
   }
 
   /** Those that are known from one of its lines on. */
   public List<KnownThen> known(List<KnownThen> all) {
-    return all.stream()
-        .filter(each ->
-            each.line() == invocation.index()
-                || (completion != null && each.line() == completion.index()))
-        .toList();
+    return all.stream().filter(each -> hasLine(line -> line == each.line())).toList();
+  }
+
+  /** Whether the index of its invocation or of its completion passes a test. */
+  public boolean hasLine(LongPredicate test) {
+    return test.test(invocation.index()) || (completion != null && test.test(completion.index()));
+  }
+
+  /** The client's process number; 0 if it is no client's. */
+  public int process() {
+    return invocation.actor() instanceof Actor.Client(int number) ? number : 0;
   }
 
   /** The node it was sent to, or null when the history does not say. */

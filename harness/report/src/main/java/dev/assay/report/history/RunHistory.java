@@ -48,7 +48,6 @@ public record RunHistory(
     return new RunHistory(clients.operations, faults, events, clientEvents, end);
   }
 
-  /** Puts each invocation and its completion together. */
   public static List<Operation> paired(List<Entry> lines) {
     Pairing pairing = new Pairing();
     lines.forEach(pairing::add);

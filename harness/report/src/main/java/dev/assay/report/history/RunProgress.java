@@ -81,7 +81,6 @@ public final class RunProgress {
     }
   }
 
-  /** The next line of the history. */
   public void seen(Entry entry) {
     now = Math.max(now, entry.time());
     course.at(now);
@@ -110,13 +109,9 @@ public final class RunProgress {
         recent.add(new Answer(entry.time(), began == null ? 0 : entry.time() - began));
         forget();
       }
-      case FAIL -> {
-        fail++;
-        course.other(now);
-        open.remove(id);
-      }
-      case INFO -> {
-        info++;
+      case FAIL, INFO -> {
+        fail += entry.type() == EntryType.FAIL ? 1 : 0;
+        info += entry.type() == EntryType.INFO ? 1 : 0;
         course.other(now);
         open.remove(id);
       }
@@ -187,11 +182,7 @@ public final class RunProgress {
   }
 
   private static long quantile(long[] sorted, double share) {
-    if (sorted.length == 0) {
-      return -1;
-    }
-    int at = (int) Math.ceil(share * sorted.length) - 1;
-    return sorted[at] / 1000;
+    return sorted.length == 0 ? -1 : sorted[(int) Math.ceil(share * sorted.length) - 1] / 1000;
   }
 
   /**
@@ -219,8 +210,6 @@ public final class RunProgress {
      * @param faults the stretches in which a fault was in effect
      */
     public record Shape(double seconds, List<Long> ok, List<Long> other, List<Integer> faults) {}
-
-    ProgressChart() {}
 
     void ok(long time) {
       ok[at(time)]++;

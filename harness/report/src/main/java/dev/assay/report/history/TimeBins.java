@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -38,10 +39,7 @@ public record TimeBins(long widthNanos, List<Bin> bins, Map<String, Quantiles> b
   public static TimeBins of(RunHistory history) {
     long width = width(history.end());
     int count = (int) (history.end() / width) + 1;
-    List<List<Operation>> ended = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      ended.add(new ArrayList<>());
-    }
+    var ended = Stream.generate(ArrayList<Operation>::new).limit(count).toList();
     Map<String, Histogram> kinds = new TreeMap<>();
     for (Operation operation : history.operations()) {
       if (operation.completion() != null) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -67,7 +68,7 @@ record CounterexampleSection(PageModel picture) {
     html.close();
     if (shown.left() > 0) {
       String left = "… " + Wording.count(shown.left(), "sentence") + " more in verdict.json …";
-      html.leaf("p", left, "class", "note");
+      html.note(left);
       int next = shown.first().size() + shown.left() + 1;
       html.open("ol", "class", "story", "start", Integer.toString(next));
       shown.last().forEach(sentence -> html.leaf("li", Wording.shortened(sentence, 1000)));
@@ -152,20 +153,17 @@ record CounterexampleSection(PageModel picture) {
       html.close();
     }
     html.open("td").value(Wording.answered(operation)).close();
-    html.leaf("td", Wording.at(operation.start()), "class", "number");
+    html.number(Wording.at(operation.start()));
     long end = operation.end(picture.history().end());
     String took = event ? "" : Wording.lasting(end - operation.start());
-    html.leaf("td", operation.completion() == null ? "" : took, "class", "number");
-    String node = operation.node();
-    html.leaf("td", node == null ? "" : node);
-    html.close();
+    html.number(operation.completion() == null ? "" : took);
+    html.leaf("td", Objects.toString(operation.node(), "")).close();
   }
 
   /** Says what was left out. */
   static void more(Html html, int left, String thing) {
     if (left > 0) {
-      String text = "… and " + Wording.count(left, thing) + ", to be found in the run's files.";
-      html.leaf("p", text, "class", "note");
+      html.note("… and " + Wording.count(left, thing) + ", to be found in the run's files.");
     }
   }
 }

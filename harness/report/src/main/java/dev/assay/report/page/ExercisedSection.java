@@ -77,7 +77,7 @@ record ExercisedSection(PageModel picture) {
       byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault);
     }
     if (byKind.isEmpty()) {
-      html.leaf("p", "No fault was asked for.", "class", "note");
+      html.note("No fault was asked for.");
       return;
     }
     html.open("div", "class", "scroll").open("table", "class", "tally");
@@ -112,7 +112,7 @@ record ExercisedSection(PageModel picture) {
             .map(ExercisedSection::reigns)
             .reduce((a, b) -> a + "; " + b)
             .orElse("none");
-    html.leaf("p", "Leaders seen: " + seen + ".", "class", "note");
+    html.note("Leaders seen: " + seen + ".");
   }
 
   private static String reigns(NodeStory node) {

@@ -1,6 +1,5 @@
 package dev.assay.report.page;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.report.history.Operation;
@@ -10,12 +9,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +70,11 @@ public record OperationPack(
 
     OperationPack pack() {
       int rows = picture.rows();
-      column(operation -> process(operation) % rows);
+      column(operation -> operation.process() % rows);
       differences(operation -> operation.start() / 1000);
       column(operation -> (operation.end(end) - operation.start()) / 1000);
       column(operation -> 4L * kind(operation) + outcome(operation));
-      column(operation -> process(operation) / rows);
+      column(operation -> operation.process() / rows);
       differences(operation -> operation.invocation().index());
       column(operation -> text(operation.invocation().key()));
       column(operation -> text(operation.invocation().value()));
@@ -91,13 +90,10 @@ public record OperationPack(
     }
 
     private List<Integer> flagged() {
-      List<Integer> flagged = new ArrayList<>();
-      for (int i = 0; i < operations.size() && !picture.flagged().isEmpty(); i++) {
-        if (picture.flagged(operations.get(i))) {
-          flagged.add(i);
-        }
-      }
-      return flagged;
+      return IntStream.range(0, picture.flagged().isEmpty() ? 0 : operations.size())
+          .filter(i -> picture.flagged(operations.get(i)))
+          .boxed()
+          .toList();
     }
 
     private void column(ToLongFunction<Operation> number) {
@@ -154,10 +150,6 @@ public record OperationPack(
       }
       String shown = Wording.visible(text);
       return 2L * (dictionary.computeIfAbsent(shown, unseen -> dictionary.size()) + 1);
-    }
-
-    private static int process(Operation operation) {
-      return operation.invocation().actor() instanceof Actor.Client(int number) ? number : 0;
     }
 
     private static int outcome(Operation operation) {

@@ -3,9 +3,7 @@ package dev.assay.report.page;
 import dev.assay.report.text.Html;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,7 +29,6 @@ public final class Page {
    *
    * @param shell the name of the shell's resource
    * @param parts what stands in place of each name between double braces; finished HTML
-   * @throws IOException when it cannot be written
    */
   public static void write(String shell, Map<String, Supplier<String>> parts, Path file)
       throws IOException {
@@ -38,44 +36,20 @@ public final class Page {
     Path unfinished =
         file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
     try {
-      try (Writer out = Files.newBufferedWriter(unfinished, StandardCharsets.UTF_8)) {
-        fill(resource(shell), parts, out);
-      }
+      Files.writeString(unfinished, text(shell, parts));
       Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(unfinished);
     }
   }
 
-  /** The same page as a text. */
   public static String text(String shell, Map<String, Supplier<String>> parts) {
-    StringWriter out = new StringWriter();
-    try {
-      fill(resource(shell), parts, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
+    // The shell's own text and the names of parts alternate.
+    String[] pieces = resource(shell).split("[{]{2}|[}]{2}", -1);
+    for (int i = 1; i < pieces.length; i += 2) {
+      pieces[i] = Objects.requireNonNull(parts.get(pieces[i]), "no such part: " + pieces[i]).get();
     }
-    return out.toString();
-  }
-
-  private static void fill(String shell, Map<String, Supplier<String>> parts, Writer out)
-      throws IOException {
-    int from = 0;
-    while (true) {
-      int open = shell.indexOf("{{", from);
-      if (open < 0) {
-        out.write(shell.substring(from));
-        return;
-      }
-      int close = shell.indexOf("}}", open);
-      Supplier<String> part = parts.get(shell.substring(open + 2, close));
-      if (part == null) {
-        throw new IllegalStateException("no such part: " + shell.substring(open, close + 2));
-      }
-      out.write(shell.substring(from, open));
-      out.write(part.get());
-      from = close + 2;
-    }
+    return String.join("", pieces);
   }
 
   /** What a page has that needs no script. */
@@ -108,7 +82,6 @@ public final class Page {
     }
   }
 
-  /** The resources of these names, one after the other. */
   private static String joined(List<String> names, String prefix, String suffix) {
     StringBuilder text = new StringBuilder();
     for (String name : names) {
@@ -119,9 +92,7 @@ public final class Page {
 
   private static String resource(String name) {
     try (InputStream in = Page.class.getResourceAsStream("/dev/assay/report/" + name)) {
-      if (in == null) {
-        throw new IllegalStateException("the resource " + name + " is not in the class path");
-      }
+      Objects.requireNonNull(in, "the resource " + name + " is not in the class path");
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the resource " + name, e);

@@ -5,6 +5,8 @@ import dev.assay.checker.history.Entry;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
+import dev.assay.report.history.NodeStory.Down;
+import dev.assay.report.history.NodeStory.Reign;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.history.TimeBins.Bin;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * What the page's script draws from, but for the operations themselves. All times are microseconds
@@ -36,7 +39,7 @@ public record PageData(
     List<String> rows,
     List<String> faultRows,
     List<Fault> faults,
-    List<Node> nodes,
+    List<NodeStory> nodes,
     List<Mark> marks,
     Bins bins) {
 
@@ -59,14 +62,8 @@ public record PageData(
       String proof,
       List<String> nodes) {}
 
-  record Node(String name, List<Reign> reigns, List<Down> downs) {}
-
   /** A line of the history, by its index; {@code row} is that of the client, -1 for none. */
   record Mark(long line, int row, long at, String words) {}
-
-  record Reign(long from, long to, String epoch) {}
-
-  record Down(long from, long to, boolean provoked, String detail) {}
 
   /** Latencies in microseconds, -1 where nothing ended ok; counts of operations that ended. */
   record Bins(
@@ -95,10 +92,7 @@ public record PageData(
 
   /** The names of the clients' rows, with the node where a row stayed with one. */
   private static List<String> rows(PageModel picture) {
-    List<Set<String>> nodes = new ArrayList<>();
-    for (int i = 0; i < picture.rows(); i++) {
-      nodes.add(new TreeSet<>());
-    }
+    var nodes = Stream.generate(TreeSet<String>::new).limit(picture.rows()).toList();
     for (Operation operation : picture.history().operations()) {
       String node = operation.node();
       if (node != null && operation.invocation().actor() instanceof Actor.Client(int number)) {
@@ -142,8 +136,8 @@ public record PageData(
     return new Mark(line.index(), row, micros(Math.max(0, line.time())), Wording.visible(words));
   }
 
-  private static Node node(NodeStory node) {
-    return new Node(
+  private static NodeStory node(NodeStory node) {
+    return new NodeStory(
         Wording.visible(node.name()),
         node.reigns().stream()
             .map(r -> new Reign(micros(r.from()), micros(r.to()), Wording.visible(r.epoch())))
@@ -151,7 +145,7 @@ public record PageData(
         node.downs().stream().map(PageData::down).toList());
   }
 
-  private static Down down(NodeStory.Down down) {
+  private static Down down(Down down) {
     return new Down(
         micros(down.from()), micros(down.to()), down.provoked(), Wording.visible(down.detail()));
   }
@@ -194,15 +188,9 @@ public record PageData(
   record TimelineLayout(int axis, int faultRow, int nodeRow, int clientRow, int gap, int height) {
     static TimelineLayout of(PageModel picture) {
       int clientRow = picture.rows() <= 24 ? 18 : picture.rows() <= 60 ? 11 : 6;
-      long faults = picture.history().faults().stream().map(FaultEpisode::kind).distinct().count();
-      int height =
-          28
-              + (int) faults * 18
-              + 10
-              + picture.nodes().size() * 20
-              + 10
-              + picture.rows() * clientRow;
-      return new TimelineLayout(28, 18, 20, clientRow, 10, height + 6);
+      int rows =
+          faultRows(picture).size() * 18 + picture.nodes().size() * 20 + picture.rows() * clientRow;
+      return new TimelineLayout(28, 18, 20, clientRow, 10, 28 + rows + 2 * 10 + 6);
     }
   }
 }

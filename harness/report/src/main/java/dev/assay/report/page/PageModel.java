@@ -93,9 +93,7 @@ public record PageModel(
 
   /** Whether the operation is evidence of a broken guarantee. */
   public boolean flagged(Operation operation) {
-    Entry completion = operation.completion();
-    return flagged.contains(operation.invocation().index())
-        || (completion != null && flagged.contains(completion.index()));
+    return operation.hasLine(flagged::contains);
   }
 
   List<FaultEpisode> provenFaults() {
@@ -155,9 +153,8 @@ public record PageModel(
     void note(Html html, int left, String thing) {
       if (left > 0) {
         String which = moments.length == 0 ? " later" : " farther from the violation";
-        String text =
-            "… and " + Wording.count(left, thing) + which + ", to be found in history.jsonl.";
-        html.leaf("p", text, "class", "note");
+        html.note(
+            "… and " + Wording.count(left, thing) + which + ", to be found in history.jsonl.");
       }
     }
   }

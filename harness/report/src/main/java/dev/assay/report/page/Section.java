@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,7 +78,7 @@ public record Section(String id, String title, Consumer<Html> content) {
               .sorted(Comparator.comparingInt(guarantee -> Wording.badness(guarantee.verdict())))
               .toList();
       if (worstFirst.isEmpty()) {
-        html.leaf("p", "Nothing was judged.", "class", "note");
+        html.note("Nothing was judged.");
         return;
       }
       html.open("div", "class", "scroll").open("table", "class", "guarantees");
@@ -105,10 +106,9 @@ public record Section(String id, String title, Consumer<Html> content) {
   /** What the nodes logged around the violation, as text. */
   record LogsSection(PageModel picture) {
     void write(Html html) {
-      String note =
+      html.note(
           "The rarest lines around the evidence, and those nearest to its beginning and end, by"
-              + " each node's own clock. Of a log without known timestamps, its rarest lines.";
-      html.leaf("p", note, "class", "note");
+              + " each node's own clock. Of a log without known timestamps, its rarest lines.");
       for (LogExcerpt excerpt : picture.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
@@ -144,7 +144,10 @@ public record Section(String id, String title, Consumer<Html> content) {
       }
       html.fact("System", picture.input().system().name());
       html.fact("Cluster", spec.cluster() + ", " + Wording.count(spec.nodes(), "node"));
-      own(html, spec.own());
+      optional(html, "Endpoints", String.join(", ", spec.own().endpoints()));
+      optional(html, "Client", spec.own().client());
+      optional(html, "Description", spec.own().file());
+      optional(html, "Plugin", spec.own().plugin());
       html.fact("Workload", spec.workload());
       html.fact("Clients", Integer.toString(spec.concurrency()));
       String rate = spec.rate() > 0 ? spec.rate() + " operations a second" : "closed loop";
@@ -156,9 +159,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       String pace = "; each for %s, %s apart".formatted(policy.duration(), policy.interval());
       html.fact("Faults", faults + (policy.paced() ? pace : ""));
       html.fact("Seed", Long.toString(spec.seed()));
-      if (!spec.bug().isEmpty()) {
-        html.fact("Seeded bug", spec.bug());
-      }
+      optional(html, "Seeded bug", spec.bug());
       pairs(html, "", spec.settings());
       pairs(html, "version of ", picture.input().versions());
       html.fact("History", Wording.count(picture.input().history().size(), "line"));
@@ -166,23 +167,14 @@ public record Section(String id, String title, Consumer<Html> content) {
       files(html);
     }
 
-    private static void own(Html html, RunSpec.Own own) {
-      if (!own.endpoints().isEmpty()) {
-        html.fact("Endpoints", String.join(", ", own.endpoints()));
-      }
-      if (!own.client().isEmpty()) {
-        html.fact("Client", own.client());
-      }
-      if (!own.file().isEmpty()) {
-        html.fact("Description", own.file());
-      }
-      if (!own.plugin().isEmpty()) {
-        html.fact("Plugin", own.plugin());
-      }
-    }
-
     private static void pairs(Html html, String prefix, Map<String, String> pairs) {
       pairs.forEach((name, value) -> html.fact(prefix + name, value));
+    }
+
+    private static void optional(Html html, String name, String value) {
+      if (!value.isEmpty()) {
+        html.fact(name, value);
+      }
     }
 
     private void files(Html html) {
@@ -214,16 +206,14 @@ public record Section(String id, String title, Consumer<Html> content) {
               .toList();
       NearestInTime nearest = picture.nearest();
       if (events.isEmpty()) {
-        html.leaf("p", "The history holds none.", "class", "note");
+        html.note("The history holds none.");
       } else {
         table(html, nearest.of(events, SHOWN, event -> new Interval(event.time(), event.time())));
       }
       nearest.note(html, events.size() - SHOWN, "event");
       long ofClients = picture.history().clientEvents() - ofEvidence.size();
       if (ofClients > 0) {
-        String text =
-            Wording.count(ofClients, "event") + " of clients not listed: see history.jsonl.";
-        html.leaf("p", text, "class", "note");
+        html.note(Wording.count(ofClients, "event") + " of clients not listed: see history.jsonl.");
       }
     }
 
@@ -287,13 +277,15 @@ public record Section(String id, String title, Consumer<Html> content) {
       unavailable(html);
       List<FaultEpisode> faults = picture.history().faults();
       if (faults.isEmpty()) {
-        html.leaf("p", "No fault was injected.", "class", "note");
+        html.note("No fault was injected.");
         return;
       }
       html.open("ol", "class", "faults");
       NearestInTime nearest = picture.nearest();
       long runEnd = picture.history().end();
-      Map<Long, FaultStrike> strikes = strikes();
+      Map<Long, FaultStrike> strikes = new HashMap<>();
+      FaultStrike.all(picture.input().history(), picture.evidence())
+          .forEach(strike -> strikes.put(strike.fault(), strike));
       nearest
           .of(faults, SHOWN, fault -> fault.asked(runEnd))
           .forEach(fault -> fault(html, fault, strikes.get(fault.id())));
@@ -312,13 +304,6 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("dl", "class", "details");
       lacking.forEach((kind, why) -> html.fact(kind, why));
       html.close(2);
-    }
-
-    private Map<Long, FaultStrike> strikes() {
-      Map<Long, FaultStrike> strikes = new HashMap<>();
-      FaultStrike.all(picture.input().history(), picture.evidence())
-          .forEach(strike -> strikes.put(strike.fault(), strike));
-      return strikes;
     }
 
     private void fault(Html html, FaultEpisode fault, @Nullable FaultStrike strike) {
@@ -384,15 +369,12 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("div", "class", "scroll").open("table", "class", "tally");
       html.leaf("caption", "Latency over the whole run, by kind of operation");
       html.headings("", "ok", "p50", "p95", "p99", "max");
-      picture
-          .bins()
-          .byKind()
-          .forEach((kind, quantiles) -> {
-            html.open("tr").leaf("th", kind, "scope", "row");
-            number(html, Wording.count(quantiles.count()));
-            quantiles(html, quantiles);
-            html.close();
-          });
+      Map<String, Quantiles> byKind = picture.bins().byKind();
+      byKind.forEach((kind, quantiles) -> {
+        html.open("tr").leaf("th", kind, "scope", "row").number(Wording.count(quantiles.count()));
+        quantiles(html, quantiles);
+        html.close();
+      });
       html.close(3);
     }
 
@@ -406,9 +388,9 @@ public record Section(String id, String title, Consumer<Html> content) {
       for (int i = 0; i < bins.bins().size(); i++) {
         Bin bin = bins.bins().get(i);
         html.open("tr").leaf("th", Wording.at(i * bins.widthNanos()), "scope", "row");
-        number(html, Wording.count(bin.ok()));
-        number(html, Wording.count(bin.fail()));
-        number(html, Wording.count(bin.info()));
+        html.number(Wording.count(bin.ok()));
+        html.number(Wording.count(bin.fail()));
+        html.number(Wording.count(bin.info()));
         quantiles(html, bin.latency());
         html.close();
       }
@@ -418,12 +400,8 @@ public record Section(String id, String title, Consumer<Html> content) {
     private static void quantiles(Html html, Quantiles quantiles) {
       for (long micros :
           List.of(quantiles.p50(), quantiles.p95(), quantiles.p99(), quantiles.max())) {
-        number(html, quantiles.count() == 0 ? "–" : Wording.lasting(micros * 1000));
+        html.number(quantiles.count() == 0 ? "–" : Wording.lasting(micros * 1000));
       }
-    }
-
-    private static void number(Html html, String number) {
-      html.leaf("td", number, "class", "number");
     }
   }
 
@@ -433,10 +411,9 @@ public record Section(String id, String title, Consumer<Html> content) {
     private static final int MOST = 36;
 
     void write(Html html) {
-      String note =
+      html.note(
           "Time goes down, one line for each node, one row for each thing that happens: rows are"
-              + " not as far apart as the moments. Heartbeats are left out.";
-      html.leaf("p", note, "class", "note");
+              + " not as far apart as the moments. Heartbeats are left out.");
       List<Entry> evidence =
           picture.input().broken().stream()
               .map(Guarantee::evidence)
@@ -462,13 +439,12 @@ public record Section(String id, String title, Consumer<Html> content) {
       if (!messages.isEmpty()) {
         diagram(html, messages, near);
         if (messages.size() < within.size()) {
-          String text =
+          html.note(
               "The %d nearest of %s that were sent within %s of it; all are in messages.jsonl."
                   .formatted(
                       messages.size(),
                       Wording.count(within.size(), "message"),
-                      Wording.lasting(NodeMessage.NEAR_NANOS));
-          html.leaf("p", text, "class", "note");
+                      Wording.lasting(NodeMessage.NEAR_NANOS)));
         }
       }
       return new HashSet<>(messages);
@@ -476,26 +452,19 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     private void diagram(Html html, List<NodeMessage> messages, String near) {
       long from = messages.getFirst().sent();
-      long to = from;
-      for (NodeMessage message : messages) {
-        Long arrived = message.arrived();
-        to = Math.max(to, arrived == null ? message.sent() : arrived);
-      }
-      long end = to;
-      List<Entry> others = new ArrayList<>();
-      for (Entry entry : picture.input().history()) {
-        boolean told =
-            entry.actor() instanceof Actor.Node || picture.flagged().contains(entry.index());
-        if (told && from <= entry.time() && entry.time() <= end) {
-          others.add(entry);
-        }
-      }
+      long end =
+          messages.stream()
+              .mapToLong(each -> Objects.requireNonNullElse(each.arrived(), each.sent()))
+              .reduce(from, Math::max);
+      List<Entry> others =
+          picture.input().history().stream()
+              .filter(line -> from <= line.time() && line.time() <= end)
+              .filter(line ->
+                  line.actor() instanceof Actor.Node || picture.flagged().contains(line.index()))
+              .toList();
+      List<String> nodes = picture.nodes().stream().map(NodeStory::name).toList();
       html.leaf("h3", "Around " + near + ": " + Wording.at(from) + " to " + Wording.at(end));
-      new MessageDiagram(nodes(), messages, others).write(html);
-    }
-
-    private List<String> nodes() {
-      return picture.nodes().stream().map(NodeStory::name).toList();
+      new MessageDiagram(nodes, messages, others).write(html);
     }
   }
 }

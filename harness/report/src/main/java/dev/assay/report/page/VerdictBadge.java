@@ -3,12 +3,12 @@ package dev.assay.report.page;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
+import java.util.stream.Stream;
 
 /** Draws a verdict as a shape, a mark and a word, so that it can be told without colours. */
 public final class VerdictBadge {
   private VerdictBadge() {}
 
-  /** The large one beside the verdict. */
   public static void large(Html html, Verdict verdict) {
     html.open("svg", "class", "seal", "viewBox", "0 0 64 64", "aria-hidden", "true");
     html.leaf("path", "", "class", "seal-shape", "d", shape(verdict));
@@ -30,20 +30,14 @@ public final class VerdictBadge {
     return html.open("div", "class", "verdict-words").open("h1").leaf("strong", word);
   }
 
-  /** The small one in a table. */
   static void small(Html html, Verdict verdict) {
     html.badge(verdict.word(), Wording.mark(verdict), verdict.word());
   }
 
   /** The small one for a verdict that is given as a word; what is no such word is unknown. */
   public static void word(Html html, String word) {
-    small(
-        html,
-        switch (word) {
-          case "valid" -> Verdict.VALID;
-          case "invalid" -> Verdict.INVALID;
-          default -> Verdict.UNKNOWN;
-        });
+    Stream<Verdict> named = Stream.of(Verdict.values()).filter(each -> each.word().equals(word));
+    small(html, named.findAny().orElse(Verdict.UNKNOWN));
   }
 
   private static void stroke(Html html, String path) {

@@ -50,7 +50,7 @@ record VerdictSection(PageModel picture) {
   /** What was promised: the names alone say little to those who do not know them. */
   private void promises(Html html) {
     for (Guarantee guarantee : picture.input().broken()) {
-      String words = GuaranteeMeanings.words(guarantee.name());
+      String words = meaning(guarantee.name());
       if (!words.isEmpty()) {
         html.open("p", "class", "promise").leaf("b", "Promised by “" + guarantee.name() + "”:");
         html.text(" " + words + ".").close();
@@ -132,60 +132,41 @@ record VerdictSection(PageModel picture) {
     html.close();
   }
 
-  /** Explains each guarantee in a sentence. */
-  static final class GuaranteeMeanings {
-    private static final Map<String, String> WORDS =
-        Map.ofEntries(
-            Map.entry(
-                "linearizable",
-                "all operations on a key happened in one order, and what was over before something"
-                    + " else began comes first in it"),
-            Map.entry(
-                "sequential",
-                "all operations on a key happened in one order, in which each session's keep"
-                    + " theirs"),
-            Map.entry(
-                "session-order",
-                "a session sees its own writes, in their order, and never goes back in time"),
-            Map.entry(
-                "durable",
-                "what was acknowledged is there at the end, on every node, exactly once"),
-            Map.entry(
-                "append", "what was acknowledged is in the list, and all reads agree on order"),
-            Map.entry("counter", "every increment counts once"),
-            Map.entry("queue", "every element comes out once, in order, and none is lost"),
-            Map.entry("converges", "reads may lag, but every acknowledged change shows in the end"),
-            Map.entry(
-                "at-least-once", "every acknowledged element is delivered, perhaps repeatedly"),
-            Map.entry("unique-ids", "no id is generated twice"),
-            Map.entry("one-leader", "at most one node leads at any time"),
-            Map.entry("mutual-exclusion", "at most one client holds the lock at any time"),
-            Map.entry(
-                "fenced", "no work of an earlier epoch is accepted after that of a later one"),
-            Map.entry("configuration", "changes are seen in one order, and no client goes back"),
-            Map.entry(
-                "watches",
-                "who asked for it is told of the next change, once, before any later one"),
-            Map.entry("ephemerals", "an ephemeral node lives exactly as long as its session does"),
-            Map.entry("membership", "a group shows its living members alone"),
-            Map.entry("access", "nobody gets at what belongs to another, or is told of it"),
-            Map.entry("barrier", "no client passes before all have arrived"),
-            Map.entry("ordered-log", "each sent message has one offset, and is polled in order"),
-            Map.entry("unique-names", "no sequential name is given out twice, and they grow"),
-            Map.entry("atomic", "several changes made at once are all seen, or none of them"),
-            Map.entry("replicas-agree", "all nodes hold the same data at the same position"),
-            Map.entry("survives", "no node's process ends but by a fault"),
-            Map.entry("recovers", "the system serves again soon after everything was healed"),
-            Map.entry("progress", "a healthy majority goes on serving"),
-            Map.entry(
-                "exercised",
-                "every kind of operation succeeded and every kind of fault was proven"));
-
-    private GuaranteeMeanings() {}
-
-    /** The sentence, without its full stop; empty for a guarantee that has none here. */
-    static String words(String guarantee) {
-      return WORDS.getOrDefault(guarantee, "");
-    }
+  /** Explains a guarantee in a sentence without its full stop; empty for an unknown one. */
+  private static String meaning(String guarantee) {
+    return switch (guarantee) {
+      case "linearizable" ->
+          "all operations on a key happened in one order, and what was over before something"
+              + " else began comes first in it";
+      case "sequential" ->
+          "all operations on a key happened in one order, in which each session's keep" + " theirs";
+      case "session-order" ->
+          "a session sees its own writes, in their order, and never goes back in time";
+      case "durable" -> "what was acknowledged is there at the end, on every node, exactly once";
+      case "append" -> "what was acknowledged is in the list, and all reads agree on order";
+      case "counter" -> "every increment counts once";
+      case "queue" -> "every element comes out once, in order, and none is lost";
+      case "converges" -> "reads may lag, but every acknowledged change shows in the end";
+      case "at-least-once" -> "every acknowledged element is delivered, perhaps repeatedly";
+      case "unique-ids" -> "no id is generated twice";
+      case "one-leader" -> "at most one node leads at any time";
+      case "mutual-exclusion" -> "at most one client holds the lock at any time";
+      case "fenced" -> "no work of an earlier epoch is accepted after that of a later one";
+      case "configuration" -> "changes are seen in one order, and no client goes back";
+      case "watches" -> "who asked for it is told of the next change, once, before any later one";
+      case "ephemerals" -> "an ephemeral node lives exactly as long as its session does";
+      case "membership" -> "a group shows its living members alone";
+      case "access" -> "nobody gets at what belongs to another, or is told of it";
+      case "barrier" -> "no client passes before all have arrived";
+      case "ordered-log" -> "each sent message has one offset, and is polled in order";
+      case "unique-names" -> "no sequential name is given out twice, and they grow";
+      case "atomic" -> "several changes made at once are all seen, or none of them";
+      case "replicas-agree" -> "all nodes hold the same data at the same position";
+      case "survives" -> "no node's process ends but by a fault";
+      case "recovers" -> "the system serves again soon after everything was healed";
+      case "progress" -> "a healthy majority goes on serving";
+      case "exercised" -> "every kind of operation succeeded and every kind of fault was proven";
+      default -> "";
+    };
   }
 }

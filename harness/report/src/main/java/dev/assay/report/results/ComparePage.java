@@ -26,11 +26,7 @@ public final class ComparePage {
     this.links = links;
   }
 
-  /**
-   * Writes the page; the file appears whole or not at all. Its folder is created.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes the page; the file appears whole or not at all. Its folder is created. */
   public static void write(Comparison comparison, Path file) throws IOException {
     Path folder = file.toAbsolutePath().normalize().getParent();
     if (folder == null) {
@@ -64,7 +60,7 @@ public final class ComparePage {
     run("First", comparison.first());
     run("Second", comparison.second());
     html.close();
-    html.leaf("p", "● marks what differs; a factor is the second by the first.", "class", "note");
+    html.note("● marks what differs; a factor is the second by the first.");
     html.close();
     groups.forEach(this::group);
     return html.close().finished();
@@ -100,6 +96,6 @@ public final class ComparePage {
     html.text(row.name()).close();
     html.open("td").value(row.words(row.first())).close();
     html.open("td").value(row.words(row.second())).close();
-    html.leaf("td", row.change(), "class", "number").close();
+    html.number(row.change()).close();
   }
 }

@@ -16,11 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares two runs, with a row for each property that both have. */
 public final class Comparison {
@@ -114,7 +117,7 @@ public final class Comparison {
     text("set-up", "workload", run -> run.setup().workload());
     text("set-up", "faults", run -> String.join(", ", run.setup().faultWords()));
     number("set-up", "clients", figures -> figures.run().setup().concurrency());
-    text("set-up", "time limit", Comparison::limit);
+    text("set-up", "time limit", run -> Wording.lasting(run.setup().timeLimitMillis() * 1_000_000));
     text("set-up", "seed", run -> Long.toString(run.setup().seed()));
     text("set-up", "seeded bug", run -> run.setup().bug());
     for (String name : names(figures -> figures.run().setup().settings())) {
@@ -123,10 +126,6 @@ public final class Comparison {
     for (String name : names(figures -> figures.run().setup().versions())) {
       text("set-up", "version of " + name, run -> run.setup().versions().getOrDefault(name, ""));
     }
-  }
-
-  private static String limit(RunSummary run) {
-    return Wording.lasting(run.setup().timeLimitMillis() * 1_000_000);
   }
 
   private void operations() {
@@ -151,28 +150,28 @@ public final class Comparison {
     }
   }
 
-  private void latency(String name, String kind, ToLongFunction<TimeBins.Quantiles> quantile) {
-    Function<RunFigures, Long> of =
-        figures -> {
-          TimeBins.Quantiles known = figures.latency().get(kind);
-          return known == null ? -1L : quantile.applyAsLong(known);
-        };
-    rows.add(new Row("latency", name, of.apply(first), of.apply(second), Unit.MICROS));
+  private void latency(String name, String kind, Function<TimeBins.Quantiles, Long> quantile) {
+    add(
+        "latency",
+        name,
+        Unit.MICROS,
+        figures -> Optional.ofNullable(figures.latency().get(kind)).map(quantile).orElse(-1L));
   }
 
   private void faults() {
     number("faults", "leaders seen", figures -> figures.run().findings().leaders());
     for (String kind : names(RunFigures::faults)) {
-      Function<RunFigures, String> words =
-          figures -> {
-            RunFigures.Faults known = figures.faults().get(kind);
-            return known == null
-                ? "–"
-                : "%d asked, %d proven, %d healed"
-                    .formatted(known.asked(), known.proven(), known.healed());
-          };
-      rows.add(new Row("faults", kind, words.apply(first), words.apply(second), Unit.TEXT));
+      add("faults", kind, Unit.TEXT, figures -> tally(figures.faults().get(kind)));
     }
+  }
+
+  private static String tally(@Nullable List<FaultEpisode> faults) {
+    if (faults == null) {
+      return "–";
+    }
+    long proven = faults.stream().filter(FaultEpisode::proven).count();
+    long healed = faults.stream().filter(FaultEpisode::healed).count();
+    return "%d asked, %d proven, %d healed".formatted(faults.size(), proven, healed);
   }
 
   private Set<String> names(Function<RunFigures, Map<String, ?>> map) {
@@ -182,11 +181,15 @@ public final class Comparison {
   }
 
   private void text(String group, String name, Function<RunSummary, String> of) {
-    rows.add(new Row(group, name, of.apply(first.run()), of.apply(second.run()), Unit.TEXT));
+    add(group, name, Unit.TEXT, figures -> of.apply(figures.run()));
   }
 
   private void number(String group, String name, ToLongFunction<RunFigures> of) {
-    rows.add(new Row(group, name, of.applyAsLong(first), of.applyAsLong(second), Unit.COUNT));
+    add(group, name, Unit.COUNT, of::applyAsLong);
+  }
+
+  private void add(String group, String name, Unit unit, Function<RunFigures, Object> value) {
+    rows.add(new Row(group, name, value.apply(first), value.apply(second), unit));
   }
 
   /** As JSON: maps, lists, texts and numbers. Latencies are microseconds. */
@@ -211,7 +214,6 @@ public final class Comparison {
     return json;
   }
 
-  /** As lines of a terminal. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("first:  " + first.run().folder());
@@ -251,10 +253,7 @@ public final class Comparison {
       RunSummary run,
       Map<String, Outcomes> operations,
       Map<String, TimeBins.Quantiles> latency,
-      Map<String, Faults> faults) {
-
-    /** How many faults of a kind were asked for, proven in effect, and proven healed. */
-    record Faults(long asked, long proven, long healed) {}
+      Map<String, List<FaultEpisode>> faults) {
 
     /**
      * Reads a run's folder.
@@ -266,14 +265,7 @@ public final class Comparison {
       RunSummary run = RunSummary.read(folder, Standing.OPEN);
       List<Entry> lines = History.read(folder.resolve("history.jsonl")).entries();
       RunHistory history = RunHistory.of(lines);
-      Map<String, Faults> faults = new TreeMap<>();
-      for (FaultEpisode fault : history.faults()) {
-        Faults one = new Faults(1, fault.proven() ? 1 : 0, fault.healed() ? 1 : 0);
-        faults.merge(
-            fault.kind(),
-            one,
-            (a, b) -> new Faults(a.asked + b.asked, a.proven + b.proven, a.healed + b.healed));
-      }
+      var faults = history.faults().stream().collect(Collectors.groupingBy(FaultEpisode::kind));
       Map<String, Outcomes> operations = new TreeMap<>();
       history.tallies(lines).forEach(tally -> operations.put(tally.f(), tally.total()));
       return new RunFigures(run, operations, TimeBins.of(history).byKind(), faults);

@@ -39,17 +39,12 @@ public final class ResultsPage {
     this.served = served;
   }
 
-  /**
-   * Writes {@code index.html} into the folder of results; it appears whole or not at all.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes {@code index.html} into the folder of results; it appears whole or not at all. */
   public static void write(Results results, Path root) throws IOException {
     Page.write(
         "results.html", new ResultsPage(results, root, false).parts(), root.resolve("index.html"));
   }
 
-  /** The page as a server shows it. */
   public static String served(Results results, Path root) {
     return Page.text("results.html", new ResultsPage(results, root, true).parts());
   }
@@ -71,7 +66,7 @@ public final class ResultsPage {
       html.open("section", "id", "live").leaf("h2", "Under way");
       boolean busy = results.runs().stream().anyMatch(run -> run.standing() == Standing.RUNNING);
       html.open("div", "id", "live-runs", "class", busy ? "busy" : "");
-      html.leaf("p", "Asking…", "class", "note").close(2);
+      html.note("Asking…").close(2);
     }
     runs();
     new TrendsSection(results.runs(), this::link).write(html);
@@ -135,7 +130,7 @@ public final class ResultsPage {
     html.single("input", "type", "checkbox", "aria-label", "compare " + path).close();
     html.open("td");
     html.badge(run.standing().tone(), run.standing().mark(), run.standing().word()).close();
-    html.leaf("td", began(setup.started()), "class", "number");
+    html.number(began(setup.started()));
     html.open("th", "scope", "row").open("a", "href", link(run), "class", "value");
     html.text(setup.workload().isEmpty() ? path : setup.workload()).close();
     html.text(" ").leaf("span", faults(setup), "class", "about");
@@ -146,9 +141,9 @@ public final class ResultsPage {
       html.leaf("p", Wording.shortened(run.findings().reason(), 240), "class", "about");
     }
     html.close().leaf("td", setup.system() + " · " + setup.cluster(), "class", "system");
-    html.leaf("td", Long.toString(setup.seed()), "class", "number");
-    html.leaf("td", Wording.count(run.findings().ok()), "class", "number");
-    html.leaf("td", Wording.count(Math.round(run.okPerSecond())), "class", "number").close();
+    html.number(Long.toString(setup.seed()));
+    html.number(Wording.count(run.findings().ok()));
+    html.number(Wording.count(Math.round(run.okPerSecond()))).close();
   }
 
   private static String[] attributes(RunSummary run, String path) {
@@ -194,7 +189,7 @@ public final class ResultsPage {
     for (Batch batch : batches) {
       html.open("tr").open("td");
       VerdictBadge.word(html, batch.verdict());
-      html.close().leaf("td", began(batch.began()), "class", "number");
+      html.close().number(began(batch.began()));
       html.open("th", "scope", "row").leaf("a", batch.about(), "href", Page.link(batch.page()));
       html.close().leaf("td", batch.found()).close();
     }
@@ -208,10 +203,7 @@ public final class ResultsPage {
 
   private String link(RunSummary run) {
     String folder = Page.link(path(run)) + "/";
-    return switch (run.standing()) {
-      case VALID, INVALID, UNKNOWN -> folder + "report.html";
-      case RUNNING, OPEN, UNREADABLE -> folder;
-    };
+    return run.standing().judged() ? folder + "report.html" : folder;
   }
 
   /**
@@ -231,7 +223,7 @@ public final class ResultsPage {
       html.open("section", "id", "trends").leaf("h2", "Trends");
       Map<List<String>, List<RunSummary>> groups = groups();
       if (groups.isEmpty()) {
-        html.leaf("p", "No run was judged yet.", "class", "note").close();
+        html.note("No run was judged yet.").close();
         return;
       }
       html.open("div", "class", "scroll").open("table", "class", "trends");
@@ -251,14 +243,10 @@ public final class ResultsPage {
       Map<List<String>, List<RunSummary>> groups =
           new TreeMap<>((a, b) -> String.join("\n", a).compareTo(String.join("\n", b)));
       for (RunSummary run : runs.reversed()) {
-        switch (run.standing()) {
-          case VALID, INVALID, UNKNOWN ->
-              groups
-                  .computeIfAbsent(
-                      List.of(run.setup().workload(), run.setup().system(), run.setup().cluster()),
-                      unseen -> new ArrayList<>())
-                  .add(run);
-          case RUNNING, OPEN, UNREADABLE -> {}
+        if (run.standing().judged()) {
+          RunSummary.Setup setup = run.setup();
+          List<String> name = List.of(setup.workload(), setup.system(), setup.cluster());
+          groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(run);
         }
       }
       return groups;
@@ -268,12 +256,12 @@ public final class ResultsPage {
       html.open("tr", "data-workload", name.getFirst(), "data-system", name.get(1));
       html.open("th", "scope", "row").text(name.getFirst()).text(" ");
       html.leaf("span", name.get(1) + " · " + name.get(2), "class", "about").close();
-      number(html, members.size());
-      number(html, count(members, Standing.INVALID));
-      number(html, count(members, Standing.UNKNOWN));
+      html.number(Wording.count(members.size()));
+      html.number(Wording.count(count(members, Standing.INVALID)));
+      html.number(Wording.count(count(members, Standing.UNKNOWN)));
       double[] rates = members.stream().mapToDouble(RunSummary::okPerSecond).sorted().toArray();
-      number(html, Math.round(members.getLast().okPerSecond()));
-      number(html, Math.round(rates[rates.length / 2]));
+      html.number(Wording.count(Math.round(members.getLast().okPerSecond())));
+      html.number(Wording.count(Math.round(rates[rates.length / 2])));
       html.open("td");
       picture(html, members.subList(Math.max(0, members.size() - SHOWN), members.size()));
       html.close(2);
@@ -281,10 +269,6 @@ public final class ResultsPage {
 
     private static long count(List<RunSummary> members, Standing standing) {
       return members.stream().filter(run -> run.standing() == standing).count();
-    }
-
-    private static void number(Html html, long number) {
-      html.leaf("td", Wording.count(number), "class", "number");
     }
 
     private void picture(Html html, List<RunSummary> members) {
@@ -313,16 +297,13 @@ public final class ResultsPage {
     }
 
     private static String shape(Standing standing, double x, double y) {
-      return switch (standing) {
-        case INVALID -> path("M%.1f %.1f m-4 -4 l8 8 m0 -8 l-8 8", x, y);
-        case UNKNOWN -> path("M%.1f %.1f m0 -5 l5 5 l-5 5 l-5 -5 Z", x, y);
-        case VALID, RUNNING, OPEN, UNREADABLE ->
-            path("M%.1f %.1f m-3.5 0 a3.5 3.5 0 1 0 7 0 a3.5 3.5 0 1 0 -7 0", x, y);
-      };
-    }
-
-    private static String path(String form, double x, double y) {
-      return String.format(Locale.ROOT, form, x, y);
+      String figure =
+          switch (standing) {
+            case INVALID -> "m-4 -4 l8 8 m0 -8 l-8 8";
+            case UNKNOWN -> "m0 -5 l5 5 l-5 5 l-5 -5 Z";
+            default -> "m-3.5 0 a3.5 3.5 0 1 0 7 0 a3.5 3.5 0 1 0 -7 0";
+          };
+      return String.format(Locale.ROOT, "M%.1f %.1f %s", x, y, figure);
     }
   }
 }

@@ -185,12 +185,6 @@ public final class ResultsScan {
    * @param hunts of seeded bugs, newest first
    */
   public record Results(List<RunSummary> runs, List<Batch> suites, List<Batch> hunts) {
-    public Results {
-      runs = List.copyOf(runs);
-      suites = List.copyOf(suites);
-      hunts = List.copyOf(hunts);
-    }
-
     /**
      * Many runs with one page.
      *

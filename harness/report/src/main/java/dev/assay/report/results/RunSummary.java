@@ -56,12 +56,11 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
     /** The class of its colours in the style sheet. */
     String tone() {
-      return switch (this) {
-        case INVALID -> "invalid";
-        case UNKNOWN -> "unknown";
-        case VALID -> "valid";
-        case RUNNING, OPEN, UNREADABLE -> "waived";
-      };
+      return judged() ? word : "waived";
+    }
+
+    boolean judged() {
+      return this == VALID || this == INVALID || this == UNKNOWN;
     }
   }
 
@@ -85,39 +84,20 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       long seed,
       String bug,
       Map<String, String> settings,
-      Map<String, String> versions) {
-    public Setup {
-      faultWords = List.copyOf(faultWords);
-      faults = List.copyOf(faults);
-      settings = new TreeMap<>(settings);
-      versions = new TreeMap<>(versions);
-    }
-  }
+      Map<String, String> versions) {}
 
   /**
    * What came of it.
    *
    * @param guarantees the verdict's word of each promise, by name
    * @param anomalies of the promises that were broken
-   * @param faultsAsked how many were begun
    */
   public record Findings(
       String reason,
       Map<String, String> guarantees,
       List<String> anomalies,
       long ok,
-      long fail,
-      long info,
-      long faultsAsked,
-      long faultsProven,
-      long leaders) {
-    static final Findings NONE = new Findings("", Map.of(), List.of(), 0, 0, 0, 0, 0, 0);
-
-    public Findings {
-      guarantees = new TreeMap<>(guarantees);
-      anomalies = List.copyOf(anomalies);
-    }
-  }
+      long leaders) {}
 
   /** Operations that ended ok, for each second that clients were to work. */
   public double okPerSecond() {
@@ -134,7 +114,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     Setup setup = setup(LeanJson.read(folder.resolve("run.json"), NOT_LISTED));
     Path verdict = folder.resolve("verdict.json");
     if (!Files.exists(verdict)) {
-      return new RunSummary(folder, unjudged, setup, Findings.NONE);
+      return new RunSummary(folder, unjudged, setup, findings(LeanJson.EMPTY));
     }
     LeanJson json = LeanJson.read(verdict, NOT_LISTED);
     Standing standing =
@@ -147,12 +127,9 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     return new RunSummary(folder, standing, setup, findings(json));
   }
 
-  /** A folder whose files cannot be read. */
   static RunSummary unreadable(Path folder, String why) {
-    Setup nothing =
-        new Setup("", "", "", 0, "", List.of(), List.of(), 0, 0, 0, "", Map.of(), Map.of());
-    Findings reason = new Findings(why, Map.of(), List.of(), 0, 0, 0, 0, 0, 0);
-    return new RunSummary(folder, Standing.UNREADABLE, nothing, reason);
+    Findings reason = new Findings(why, Map.of(), List.of(), 0, 0);
+    return new RunSummary(folder, Standing.UNREADABLE, setup(LeanJson.EMPTY), reason);
   }
 
   private static Setup setup(LeanJson json) {
@@ -186,10 +163,6 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
             .distinct()
             .toList(),
         json.inner("operations").number("ok"),
-        json.inner("operations").number("fail"),
-        json.inner("operations").number("info"),
-        json.inner("faults").number("asked"),
-        json.inner("faults").number("proven"),
         json.number("leaders"));
   }
 
@@ -199,6 +172,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
    */
   record LeanJson(JsonNode fields) {
     private static final JsonMapper JSON = new JsonMapper();
+    static final LeanJson EMPTY = new LeanJson(JSON.createObjectNode());
 
     /**
      * Reads a file.

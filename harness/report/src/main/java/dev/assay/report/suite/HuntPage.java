@@ -25,11 +25,7 @@ public final class HuntPage {
     this.table = table;
   }
 
-  /**
-   * Writes the page; the file appears whole or not at all.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes the page; the file appears whole or not at all. */
   public static void write(HuntTable table, Path file) throws IOException {
     String title = "Seeded bugs · " + Wording.title(table.verdict());
     Page.write("hunt.html", Page.parts(title, STYLES, () -> new HuntPage(table).body()), file);
@@ -37,15 +33,11 @@ public final class HuntPage {
 
   private String body() {
     html.masthead("hunt of seeded bugs on " + table.where());
-    link(Kind.BUG);
-    link(Kind.TWIN);
-    link(Kind.EQUIVALENT);
+    List.of(Kind.values()).forEach(this::link);
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");
     summary();
-    rows(Kind.BUG);
-    rows(Kind.TWIN);
-    rows(Kind.EQUIVALENT);
+    List.of(Kind.values()).forEach(this::rows);
     reading();
     return html.close().finished();
   }
@@ -76,9 +68,8 @@ public final class HuntPage {
 
   private String good(Kind kind) {
     List<Row> rows = of(kind);
-    return rows.stream().filter(row -> row.verdict() == Verdict.VALID).count()
-        + " of "
-        + rows.size();
+    long good = rows.stream().filter(row -> row.verdict() == Verdict.VALID).count();
+    return good + " of " + rows.size();
   }
 
   private String headline() {
@@ -104,7 +95,7 @@ public final class HuntPage {
       return;
     }
     html.open("section", "id", kind.id).leaf("h2", kind.title);
-    html.leaf("p", kind.caption, "class", "note");
+    html.note(kind.caption);
     html.open("div", "class", "scroll").open("table", "class", "hunt");
     html.headings("Name", "Outcome", "Anomalies seen", "From each base seed", "Rate");
     rows.forEach(this::row);
@@ -124,7 +115,7 @@ public final class HuntPage {
     row.seen().forEach(anomaly -> html.leaf("li", anomaly));
     html.close(2).open("td").open("ul", "class", "seen");
     row.tries().forEach(one -> html.leaf("li", one.text(), "class", one.verdict().word()));
-    html.close(2).leaf("td", Math.round(row.rate() * 100) + " %", "class", "number").close();
+    html.close(2).number(Math.round(row.rate() * 100) + " %").close();
   }
 
   private void details(Row row) {

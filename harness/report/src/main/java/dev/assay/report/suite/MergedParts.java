@@ -49,18 +49,13 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     });
     for (int index : missing()) {
       Part part = found.get(index);
-      cases.add(
-          lacking(
-              index,
-              part == null
-                  ? "No result of it was found."
-                  : "It began at "
-                      + part.began()
-                      + " and has not ended: "
-                      + part.done()
-                      + " of "
-                      + Wording.count(part.planned(), whole.unit())
-                      + " are done."));
+      String why =
+          part == null
+              ? "No result of it was found."
+              : "It began at %s and has not ended: %s of %s are done."
+                  .formatted(
+                      part.began(), part.done(), Wording.count(part.planned(), whole.unit()));
+      cases.add(lacking(index, why));
     }
     cases.sort(Comparator.comparing(Part.Case::status));
     return cases;

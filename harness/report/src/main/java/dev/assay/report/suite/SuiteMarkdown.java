@@ -4,7 +4,6 @@ import dev.assay.report.suite.SuiteTable.Row;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Markdown;
 import dev.assay.report.text.Wording;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -22,7 +21,6 @@ public final class SuiteMarkdown {
     this.table = table;
   }
 
-  /** The whole text. */
   public static String of(SuiteTable table) {
     return new SuiteMarkdown(table).written();
   }
@@ -40,7 +38,11 @@ public final class SuiteMarkdown {
             + Markdown.code(table.command()));
     rows();
     stories();
-    notes();
+    if (!table.notProven().isEmpty()) {
+      String kinds = String.join(", ", table.notProven());
+      out.line("- " + Markdown.text("Asked for and never proven: " + kinds + "."));
+    }
+    table.notes().forEach(note -> out.line("- " + Markdown.text(note)));
     return out.written();
   }
 
@@ -83,14 +85,5 @@ public final class SuiteMarkdown {
     row.violations().forEach(out::story);
     out.line("");
     out.paragraph("Again: " + Markdown.code(row.command()));
-  }
-
-  private void notes() {
-    List<String> notes = new ArrayList<>();
-    if (!table.notProven().isEmpty()) {
-      notes.add("Asked for and never proven: " + String.join(", ", table.notProven()) + ".");
-    }
-    notes.addAll(table.notes());
-    notes.forEach(note -> out.line("- " + Markdown.text(note)));
   }
 }

@@ -30,11 +30,7 @@ public final class SuitePage {
     this.table = table;
   }
 
-  /**
-   * Writes the page; the file appears whole or not at all.
-   *
-   * @throws IOException when it cannot be written
-   */
+  /** Writes the page; the file appears whole or not at all. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
     Page.write("hunt.html", Page.parts(title, STYLES, () -> new SuitePage(table).body()), file);
@@ -171,12 +167,9 @@ public final class SuitePage {
 
     void write(Html html) {
       html.open("section", "id", "matrix").leaf("h2", "Matrix");
-      html.leaf(
-          "p",
+      html.note(
           "Each cell shows the gravest of the runs that were asked for the fault, and leads to its"
-              + " report.",
-          "class",
-          "note");
+              + " report.");
       html.open("div", "class", "scroll", "tabindex", "0").open("table", "class", "matrix");
       head(html);
       html.open("tbody");

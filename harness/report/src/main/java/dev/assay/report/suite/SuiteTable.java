@@ -97,7 +97,6 @@ public record SuiteTable(
       String report,
       long millis,
       long operations) {
-    /** The kinds in words. */
     String faults() {
       return kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
     }

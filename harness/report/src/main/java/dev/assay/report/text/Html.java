@@ -26,11 +26,8 @@ public final class Html {
     }
     out.setLength(startTagEnd - 1);
     for (int i = 0; i < attributes.length; i += 2) {
-      out.append(' ')
-          .append(attributes[i])
-          .append("=\"")
-          .append(escaped(attributes[i + 1]))
-          .append('"');
+      String value = escaped(attributes[i + 1]);
+      out.append(' ').append(attributes[i]).append("=\"").append(value).append('"');
     }
     startTagEnd = out.append('>').length();
     return this;
@@ -93,6 +90,16 @@ public final class Html {
     return leaf("bdi", text, "class", "value");
   }
 
+  /** A remark in small print. */
+  public Html note(String text) {
+    return leaf("p", text, "class", "note");
+  }
+
+  /** A table cell that is aligned as a number. */
+  public Html number(String text) {
+    return leaf("td", text, "class", "number");
+  }
+
   /** A name and what it is, in a list of them. */
   public Html fact(String name, String value) {
     return open("div").leaf("dt", name).leaf("dd", value).close();
@@ -131,7 +138,6 @@ public final class Html {
     return close(2);
   }
 
-  /** All that was written. */
   public String finished() {
     if (!open.isEmpty()) {
       throw new IllegalStateException("still open: " + open);

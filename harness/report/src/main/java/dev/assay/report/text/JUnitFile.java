@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import javax.xml.transform.TransformerConfigurationException;
 import javax.xml.transform.sax.SAXTransformerFactory;
 import javax.xml.transform.sax.TransformerHandler;
@@ -24,6 +25,9 @@ import org.xml.sax.helpers.AttributesImpl;
  * would see blanks in a counterexample.
  */
 public final class JUnitFile {
+  /** Attributes that are left out when they are empty. */
+  private static final Set<String> OPTIONAL = Set.of("time", "timestamp", "type");
+
   private final String name;
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final List<Case> cases = new ArrayList<>();
@@ -71,30 +75,35 @@ public final class JUnitFile {
           ((SAXTransformerFactory) SAXTransformerFactory.newInstance()).newTransformerHandler();
       xml.setResult(new StreamResult(text));
       xml.startDocument();
-      suite(seconds, timestamp).write(xml);
+      suite(xml, seconds, timestamp);
       xml.endDocument();
     } catch (SAXException | TransformerConfigurationException e) {
       throw new IOException("cannot write " + file, e);
     }
   }
 
-  private Element suite(String seconds, String timestamp) {
-    Element suite =
-        new Element("testsuite")
-            .with("name", name)
-            .with("tests", Integer.toString(cases.size()))
-            .with("failures", count(Kind.FAILURE))
-            .with("errors", count(Kind.ERROR))
-            .with("skipped", count(Kind.SKIPPED))
-            .optional("time", seconds)
-            .optional("timestamp", timestamp);
+  private void suite(ContentHandler xml, String seconds, String timestamp) throws SAXException {
+    String[] attributes = {
+      "name", name,
+      "tests", Integer.toString(cases.size()),
+      "failures", count(Kind.FAILURE),
+      "errors", count(Kind.ERROR),
+      "skipped", count(Kind.SKIPPED),
+      "time", seconds,
+      "timestamp", timestamp
+    };
+    open(xml, "testsuite", attributes);
     if (!properties.isEmpty()) {
-      Element all = suite.add("properties");
-      properties.forEach(
-          (key, value) -> all.add("property").with("name", key).with("value", value));
+      open(xml, "properties");
+      for (Map.Entry<String, String> each : properties.entrySet()) {
+        leaf(xml, "property", "", "name", each.getKey(), "value", each.getValue());
+      }
+      xml.endElement("", "", "properties");
     }
-    cases.forEach(one -> testCase(suite.add("testcase"), one));
-    return suite;
+    for (Case one : cases) {
+      testCase(xml, one);
+    }
+    xml.endElement("", "", "testsuite");
   }
 
   private String count(Kind kind) {
@@ -104,58 +113,34 @@ public final class JUnitFile {
             .count());
   }
 
-  private static void testCase(Element element, Case one) {
-    element
-        .with("classname", one.className())
-        .with("name", one.name())
-        .optional("time", one.seconds());
-    Problem problem = one.problem();
-    if (problem != null) {
-      Element why = element.add(problem.kind().name().toLowerCase(Locale.ROOT));
-      why.optional("type", problem.type()).with("message", problem.message());
-      why.text = problem.text();
+  private static void testCase(ContentHandler xml, Case one) throws SAXException {
+    open(xml, "testcase", "classname", one.className(), "name", one.name(), "time", one.seconds());
+    if (one.problem() instanceof Problem(Kind kind, String type, String message, String text)) {
+      leaf(xml, kind.name().toLowerCase(Locale.ROOT), text, "type", type, "message", message);
     }
     if (!one.output().isEmpty()) {
-      element.add("system-out").text = one.output();
+      leaf(xml, "system-out", one.output());
     }
+    xml.endElement("", "", "testcase");
   }
 
-  /** An XML element whose attributes keep their order, unlike those of a DOM element. */
-  private static final class Element {
-    private final String tag;
-    private final AttributesImpl attributes = new AttributesImpl();
-    private final List<Element> children = new ArrayList<>();
-    private String text = "";
-
-    Element(String tag) {
-      this.tag = tag;
-    }
-
-    Element with(String name, String value) {
-      attributes.addAttribute("", name, name, "CDATA", Wording.visible(value));
-      return this;
-    }
-
-    Element optional(String name, String value) {
-      return value.isEmpty() ? this : with(name, value);
-    }
-
-    /** Appends a child and returns it. */
-    Element add(String childTag) {
-      children.add(new Element(childTag));
-      return children.getLast();
-    }
-
-    void write(ContentHandler xml) throws SAXException {
-      xml.startElement("", tag, tag, attributes);
-      if (!text.isEmpty()) {
-        char[] characters = Wording.visible(text).toCharArray();
-        xml.characters(characters, 0, characters.length);
+  /** {@code attributes}: names and values in turn. */
+  private static void open(ContentHandler xml, String tag, String... attributes)
+      throws SAXException {
+    AttributesImpl all = new AttributesImpl();
+    for (int i = 0; i < attributes.length; i += 2) {
+      if (!attributes[i + 1].isEmpty() || !OPTIONAL.contains(attributes[i])) {
+        all.addAttribute("", "", attributes[i], "CDATA", Wording.visible(attributes[i + 1]));
       }
-      for (Element child : children) {
-        child.write(xml);
-      }
-      xml.endElement("", tag, tag);
     }
+    xml.startElement("", "", tag, all);
+  }
+
+  private static void leaf(ContentHandler xml, String tag, String text, String... attributes)
+      throws SAXException {
+    open(xml, tag, attributes);
+    char[] characters = Wording.visible(text).toCharArray();
+    xml.characters(characters, 0, characters.length);
+    xml.endElement("", "", tag);
   }
 }

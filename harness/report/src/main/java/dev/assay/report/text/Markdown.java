@@ -3,6 +3,7 @@ package dev.assay.report.text;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.page.ShortenedList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Writes Markdown for the page of a CI job. Texts of the system under test are hostile: every
@@ -55,17 +56,14 @@ public final class Markdown {
   /** The text on one line, with nothing in it that Markdown or HTML would take for markup. */
   public static String text(String text) {
     String shown = Wording.visible(Wording.shortened(text.strip(), LONGEST));
-    StringBuilder safe = new StringBuilder(shown.length() + 16);
-    shown
+    return shown
         .replaceAll("\\s+", " ")
         .codePoints()
-        .forEach(c -> {
-          if (Character.isLetterOrDigit(c) || PLAIN.indexOf(c) >= 0) {
-            safe.appendCodePoint(c);
-          } else {
-            safe.append("&#").append(c).append(';');
-          }
-        });
-    return safe.toString();
+        .mapToObj(c -> plain(c) ? Character.toString(c) : "&#" + c + ";")
+        .collect(Collectors.joining());
+  }
+
+  private static boolean plain(int character) {
+    return Character.isLetterOrDigit(character) || PLAIN.indexOf(character) >= 0;
   }
 }

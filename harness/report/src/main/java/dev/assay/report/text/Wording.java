@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The wording of the page: times, counts, outcomes and faults. */
@@ -23,16 +24,9 @@ public final class Wording {
     if (text.codePoints().allMatch(Wording::shows)) {
       return text;
     }
-    StringBuilder shown = new StringBuilder(text.length() + 16);
-    text.codePoints()
-        .forEach(c -> {
-          if (shows(c)) {
-            shown.appendCodePoint(c);
-          } else {
-            shown.append(String.format(Locale.ROOT, "\\u%04x", c));
-          }
-        });
-    return shown.toString();
+    return text.codePoints()
+        .mapToObj(c -> shows(c) ? Character.toString(c) : "\\u%04x".formatted(c))
+        .collect(Collectors.joining());
   }
 
   private static boolean shows(int character) {
@@ -131,7 +125,6 @@ public final class Wording {
     return count(number) + " " + thing + (number == 1 ? "" : "s");
   }
 
-  /** Who a line belongs to. */
   public static String actor(Actor actor) {
     return switch (actor) {
       case Actor.Client(int number) -> "process " + number;
@@ -142,14 +135,9 @@ public final class Wording {
 
   /** What an operation asked for: {@code write x 3}. */
   public static String asked(Entry invocation) {
-    StringBuilder text = new StringBuilder(invocation.f());
-    if (invocation.key() != null) {
-      text.append(' ').append(shortened(invocation.key(), VALUE_LENGTH));
-    }
-    if (invocation.value() != null) {
-      text.append(' ').append(value(invocation.value()));
-    }
-    return text.toString();
+    String key = invocation.key() == null ? "" : " " + shortened(invocation.key(), VALUE_LENGTH);
+    String value = invocation.value() == null ? "" : " " + value(invocation.value());
+    return invocation.f() + key + value;
   }
 
   /**
