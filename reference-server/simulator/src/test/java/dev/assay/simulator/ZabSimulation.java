@@ -52,32 +52,29 @@ final class ZabSimulation implements Ensemble.Observer {
     int segment = List.of(500, 5_000, 1 << 20).get(plan.nextInt(3));
     MemoryBudget budget = MemoryBudget.of(List.of(1 << 10, 1 << 20).get(plan.nextInt(2)), 1 << 20);
     List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
-    this.ensemble =
-        new Ensemble(
-            world,
-            world.seed(),
-            size,
-            (node, _, env) -> {
-              RecordingProgram program =
-                  new RecordingProgram(
-                      this,
+    Program.Factory factory =
+        (node, _, env) -> {
+          RecordingProgram program =
+              new RecordingProgram(
+                  this,
+                  node,
+                  env,
+                  new ZabSettings(
                       node,
-                      env,
-                      new ZabSettings(
-                          node,
-                          nodes.subList(0, voting),
-                          nodes.subList(voting, size),
-                          200,
-                          10,
-                          5,
-                          snapshotEvery,
-                          segment,
-                          budget,
-                          Set.copyOf(bugs)));
-              programs.put(node, program);
-              invariants.begun(node, program);
-              return program;
-            });
+                      nodes.subList(0, voting),
+                      nodes.subList(voting, size),
+                      200,
+                      10,
+                      5,
+                      snapshotEvery,
+                      segment,
+                      budget,
+                      Set.copyOf(bugs)));
+          programs.put(node, program);
+          invariants.begun(node, program);
+          return program;
+        };
+    this.ensemble = new Ensemble(world, seed, size, factory);
     ensemble.observers(size - voting);
     invariants.watch(ensemble);
     ensemble.observe(this);

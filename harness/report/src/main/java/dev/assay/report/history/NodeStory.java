@@ -36,7 +36,8 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
     }
     narrator.finish();
     for (Operation operation : history.operations()) {
-      if (operation.node() instanceof String name) {
+      String name = operation.node();
+      if (name != null) {
         narrator.node(name);
       }
     }
