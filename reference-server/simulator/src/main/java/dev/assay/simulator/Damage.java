@@ -21,22 +21,12 @@ import org.jspecify.annotations.Nullable;
  * is not the newest segment. Snapshots count only once they are whole, so the newest one may be
  * damaged anywhere; older ones are never read.
  */
-final class Damage {
-  private final SimDisk disk;
-  private final Place place;
-  private final String what;
-  private final BooleanSupplier there;
-  private final Runnable repair;
+record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged, Runnable repair) {
 
   /** A part of a file, from its beginning on, that may be damaged. */
-  private record Place(String name, SimFile file, int end) {}
+  record Place(String name, SimFile file, int end) {}
 
-  private Damage(SimDisk disk, Place place, String what, BooleanSupplier there, Runnable repair) {
-    this.disk = disk;
-    this.place = place;
-    this.what = what;
-    this.there = there;
-    this.repair = repair;
+  Damage {
     disk.aboutToDamage();
   }
 
@@ -54,13 +44,9 @@ final class Damage {
     SimFile file = place.file();
     int offset = (int) (place.end() * millionths / 1_000_000);
     byte flipped = (byte) (file.content()[offset] ^ 1 << bit);
-    Damage damage =
-        new Damage(
-            disk,
-            place,
-            "bit " + bit + " of byte " + offset + " of " + place.name() + " is flipped",
-            () -> file.length() > offset && file.content()[offset] == flipped,
-            () -> file.flip(offset, bit));
+    String what = "bit " + bit + " of byte " + offset + " of " + place.name() + " is flipped";
+    BooleanSupplier unchanged = () -> file.length() > offset && file.content()[offset] == flipped;
+    Damage damage = new Damage(disk, place, what, unchanged, () -> file.flip(offset, bit));
     file.flip(offset, bit);
     return damage;
   }
@@ -74,13 +60,9 @@ final class Damage {
     SimFile file = place.file();
     SimFile before = file.copy();
     int offset = 1 + (int) ((place.end() - 1) * millionths / 1_000_000);
+    String what = place.name() + " ends at byte " + offset + " and not at " + place.end();
     Damage damage =
-        new Damage(
-            disk,
-            place,
-            place.name() + " ends at byte " + offset + " and not at " + place.end(),
-            () -> file.length() == offset,
-            () -> file.restore(before));
+        new Damage(disk, place, what, () -> file.length() == offset, () -> file.restore(before));
     file.damageFrom(offset);
     return damage;
   }
@@ -124,13 +106,9 @@ final class Damage {
     return new Place(name, file, file.durable());
   }
 
-  String what() {
-    return what;
-  }
-
   /** Whether the file is as it was damaged. */
   boolean there() {
-    return place.file().equals(disk.find(place.name())) && there.getAsBoolean();
+    return place.file().equals(disk.find(place.name())) && unchanged.getAsBoolean();
   }
 
   /** Puts back what was there, as from a mirror; nothing when the node has replaced it. */

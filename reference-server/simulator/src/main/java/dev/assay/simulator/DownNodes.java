@@ -18,7 +18,6 @@ final class DownNodes {
   DownNodes(Ensemble ensemble, Consumer<NodeEvent> events) {
     this.ensemble = ensemble;
     this.events = events;
-    ensemble.names().forEach(node -> keptDownBy.put(node, new TreeSet<>()));
   }
 
   /** A fault does not want the node to be booted: it is down, or will be soon. */
@@ -72,10 +71,6 @@ final class DownNodes {
   }
 
   private Set<Integer> faults(String node) {
-    Set<Integer> faults = keptDownBy.get(node);
-    if (faults == null) {
-      throw new IllegalArgumentException("no node " + node);
-    }
-    return faults;
+    return keptDownBy.computeIfAbsent(node, _ -> new TreeSet<>());
   }
 }

@@ -9,6 +9,7 @@ import dev.assay.server.env.Event;
 import dev.assay.server.node.ClientLimits;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -193,7 +194,9 @@ final class SimNode implements Env {
       return;
     }
     witness(event);
-    memory.taken(event);
+    if (event instanceof Event.LinkMessage(long link, byte[] message)) {
+      Objects.requireNonNull(links.get(link)).read(name, message.length);
+    }
     running.on(event);
     String tooMuch = memory.tooMuch(running);
     if (!tooMuch.isEmpty() && up()) {
@@ -300,10 +303,8 @@ final class SimNode implements Env {
     }
     long id = ++nextId;
     clients.put(id, connection);
-    connection.receiverAtTo(
-        receiver(
-            request -> new Event.FromClient(id, (ClientRequest) request),
-            new Event.ClientGone(id)));
+    Function<Object, Event> received = request -> new Event.FromClient(id, (ClientRequest) request);
+    connection.receiverAtTo(receiver(received, new Event.ClientGone(id)));
     return true;
   }
 
@@ -404,16 +405,6 @@ final class SimNode implements Env {
     /** What the socket of a client takes before the node has to keep its responses. */
     long socketBytes() {
       return replyBudget / 64;
-    }
-
-    /** Its program is about to handle an event. */
-    void taken(Event event) {
-      if (event instanceof Event.LinkMessage(long link, byte[] message)) {
-        Connection connection = links.get(link);
-        if (connection != null) {
-          connection.read(name, message.length);
-        }
-      }
     }
 
     /** What it holds when that is more than it may; empty when all is well. */

@@ -13,30 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** A request that all ensembles answer, and one answer of theirs. */
-public final class Gathering {
+/**
+ * A request that all ensembles answer, and the merging of their answers.
+ *
+ * @param positions how far the client has followed the ensembles
+ * @param known whether the client has a session already at the ensemble of that name
+ */
+public record Gathering(Asked asked, View view, Positions positions, Predicate<String> known) {
   private static final int CVERSION = 36;
   private static final int CHILDREN = 56;
 
-  private final Asked asked;
-  private final View view;
-  private final Positions positions;
-  private final Predicate<String> known;
-
   private record Watches(byte[] frame, boolean any) {}
-
-  /**
-   * About one request.
-   *
-   * @param positions how far the client has followed the ensembles
-   * @param known whether the client has a session already at the ensemble of that name
-   */
-  public Gathering(Asked asked, View view, Positions positions, Predicate<String> known) {
-    this.asked = asked;
-    this.view = view;
-    this.positions = positions;
-    this.known = known;
-  }
 
   /** What each ensemble is asked that has to do with it, by its name. */
   public SortedMap<String, byte[]> frames() {

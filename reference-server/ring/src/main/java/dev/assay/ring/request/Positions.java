@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * How far a client has followed each ensemble. It knows one number, that of the last answer that it
@@ -70,12 +71,9 @@ public final class Positions {
 
   /** As it is stored, for the next router. */
   String write() {
-    StringBuilder text = new StringBuilder();
-    for (Seen each : all()) {
-      text.append("seen ").append(each.number).append(' ').append(each.ensemble).append(' ');
-      text.append(each.position).append('\n');
-    }
-    return text.toString();
+    return all().stream()
+        .map(each -> "seen " + each.number + " " + each.ensemble + " " + each.position + "\n")
+        .collect(Collectors.joining());
   }
 
   /** One line of that. */
