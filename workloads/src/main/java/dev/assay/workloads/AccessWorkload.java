@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
@@ -34,7 +33,7 @@ import java.util.random.RandomGenerator;
 record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return AccessGenerator.first(new Dice(seed));
+    return new AccessGenerator(new Dice(seed), 0, Map.of(), List.of(), new TreeSet<>());
   }
 
   /** On a session that has not proven who it is. */
@@ -77,10 +76,6 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       listening = Collections.unmodifiableSortedSet(new TreeSet<>(listening));
     }
 
-    static AccessGenerator first(Dice dice) {
-      return new AccessGenerator(dice, 0, Map.of(), List.of(), new TreeSet<>());
-    }
-
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       return new Step(
@@ -112,10 +107,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))) {
-        return this;
-      }
+    public Generator after(Context context, int process, Entry entry) {
       Map<Integer, String> now = new TreeMap<>(inside);
       List<String> entered = new ArrayList<>(recent);
       SortedSet<Integer> hear = new TreeSet<>(listening);
@@ -183,7 +175,6 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       this.paths = paths;
     }
 
-    /** Whose a node is. */
     static String owner(String key) {
       return key.substring(key.indexOf('/') + 1);
     }
@@ -197,17 +188,16 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       if (!(operation.value() instanceof Map<?, ?> value)) {
         throw new IllegalArgumentException("nobody asks for " + operation);
       }
-      String user = String.valueOf(value.get("user"));
       if (proven) {
         carryOut(operation, value, conversation);
-      } else {
-        conversation.look(
-            new Request.Prove(user, "secret"),
-            _ -> {
-              proven = true;
-              carryOut(operation, value, conversation);
-            });
+        return;
       }
+      conversation.look(
+          new Request.Prove(String.valueOf(value.get("user")), "secret"),
+          _ -> {
+            proven = true;
+            carryOut(operation, value, conversation);
+          });
     }
 
     private void carryOut(Operation operation, Map<?, ?> value, Conversation conversation) {

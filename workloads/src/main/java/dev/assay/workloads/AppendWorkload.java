@@ -1,7 +1,6 @@
 package dev.assay.workloads;
 
 import dev.assay.core.generator.Dice;
-import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -32,21 +32,17 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String APPEND = "append";
   static final String READ = "read";
   private static final int CLIENTS_PER_LIST = 2;
-  private static final int OPERATIONS_PER_LIST = 150;
+  private static final Keys KEYS = new Keys("a", 150);
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
-        seed,
-        Math.max(1, concurrency / CLIENTS_PER_LIST),
-        "a",
-        OPERATIONS_PER_LIST,
-        (own, _) -> new AppendGenerator(new Dice(own), 0));
+    return KEYS.generator(
+        seed, concurrency / CLIENTS_PER_LIST, (own, _) -> new AppendGenerator(new Dice(own), 0));
   }
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return Generators.eachNode(TreeWorkload.onEach(keys, READ, null));
+    return TreeWorkload.onEachNode(keys, READ, null);
   }
 
   @Override
@@ -55,13 +51,8 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
     switch (operation.f()) {
       case APPEND -> {
         long element = TreeWorkload.value(operation, "an element is a number");
-        new Conversation.Update(
-                path,
-                "the append",
-                "the list was read as",
-                "" + element,
-                list -> Optional.of(list + " " + element))
-            .in(conversation);
+        Function<String, Optional<String>> next = list -> Optional.of(list + " " + element);
+        conversation.update(path, "the append", "the list was read as", "" + element, next);
       }
       case READ ->
           conversation.sync(
@@ -86,10 +77,8 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       return random.nextDouble() < READS
-          ? new Step(new Operation(READ, null, null), new AppendGenerator(dice.next(), nextElement))
-          : new Step(
-              new Operation(APPEND, null, nextElement),
-              new AppendGenerator(dice.next(), nextElement + 1));
+          ? new Step(READ, null, new AppendGenerator(dice.next(), nextElement))
+          : new Step(APPEND, nextElement, new AppendGenerator(dice.next(), nextElement + 1));
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.assay.workloads;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
-import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Mode;
@@ -17,9 +16,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Banks between whose accounts is transferred. Several are worked on at once, about one for two
@@ -54,27 +53,24 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   private static final int FAR_AHEAD = 1_000_000_000;
 
   private static final int CLIENTS_PER_BANK = 2;
-  private static final int OPERATIONS_PER_BANK = 300;
+  private static final Keys KEYS = new Keys("bank", 300);
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
+    return KEYS.generator(
         seed,
-        Math.max(1, concurrency / CLIENTS_PER_BANK),
-        "bank",
-        OPERATIONS_PER_BANK,
+        concurrency / CLIENTS_PER_BANK,
         (own, number) ->
             new BankGenerator(
-                new Dice(own), number * OPERATIONS_PER_BANK, BankGenerator.State.CLOSED, 0));
+                new Dice(own), number * KEYS.operations(), BankGenerator.State.CLOSED, 0));
   }
 
   @Override
   public Generator finalReads(List<String> keys) {
     Operation read = BankGenerator.read();
-    return Generators.eachNode(TreeWorkload.onEach(keys, read.f(), read.value()));
+    return TreeWorkload.onEachNode(keys, read.f(), read.value());
   }
 
-  /** An account as it was read. */
   private record Account(long balance, int version) {}
 
   @Override
@@ -119,55 +115,37 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private void transfer(String bank, Operation operation, Conversation conversation) {
-    String from = path(bank, field(operation, "from"));
-    String to = path(bank, field(operation, "to"));
+    String from = field(operation, "from").toString();
+    String to = field(operation, "to").toString();
     long amount = TreeWorkload.number(operation, "amount");
     long id = TreeWorkload.number(operation, "id");
     boolean doomed = operation.value() instanceof Map<?, ?> value && value.containsKey(DOOMED);
-    account(
-        from,
+    collect(
+        bank,
+        List.of(from, to),
+        new LinkedHashMap<>(),
         conversation,
-        giver ->
-            account(
-                to,
-                conversation,
-                taker -> {
-                  if (giver == null || taker == null) {
-                    conversation.fail("the bank is not open");
-                  } else if (giver.balance() < amount) {
-                    conversation.fail("insufficient");
-                  } else {
-                    int version = taker.version() + (doomed ? FAR_AHEAD : 0);
-                    write(
-                        new Request.SetData(
-                            from, NumberText.of(giver.balance() - amount, id), giver.version()),
-                        new Request.SetData(
-                            to, NumberText.of(taker.balance() + amount, id), version),
-                        conversation);
-                  }
-                }));
+        found -> {
+          Account giver = found.get(from);
+          Account taker = found.get(to);
+          if (giver == null || taker == null) {
+            conversation.fail("the bank is not open");
+          } else if (giver.balance() < amount) {
+            conversation.fail("insufficient");
+          } else {
+            byte[] less = NumberText.of(giver.balance() - amount, id);
+            byte[] more = NumberText.of(taker.balance() + amount, id);
+            int version = taker.version() + (doomed ? FAR_AHEAD : 0);
+            Request.Single give = new Request.SetData(path(bank, from), less, giver.version());
+            Request.Single take = new Request.SetData(path(bank, to), more, version);
+            conversation.change(
+                new Request.Multi(List.of(give, take)), "the transfer", moved(conversation));
+          }
+        });
   }
 
-  private static void write(Request.SetData give, Request.SetData take, Conversation conversation) {
-    conversation.change(
-        new Request.Multi(List.of(give, take)),
-        "the transfer",
-        Map.of(Refusal.BAD_VERSION, () -> conversation.fail(MOVED)));
-  }
-
-  /** Reads an account; null when it is absent. */
-  private static void account(
-      String path, Conversation conversation, Consumer<@Nullable Account> next) {
-    String error = "an account was read as";
-    conversation.read(
-        path,
-        error,
-        data ->
-            NumberText.first(data.data())
-                .ifPresentOrElse(
-                    balance -> next.accept(new Account(balance, data.version())),
-                    () -> conversation.fail(error + " " + NumberText.shown(data.data()))),
-        () -> next.accept(null));
+  private static Map<Refusal, Runnable> moved(Conversation conversation) {
+    return Map.of(Refusal.BAD_VERSION, () -> conversation.fail(MOVED));
   }
 
   private void read(
@@ -188,6 +166,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
         });
   }
 
+  /** Reads accounts one after the other, and leaves out those that are absent. */
   private void collect(
       String bank,
       List<String> left,
@@ -198,15 +177,21 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
       next.accept(found);
       return;
     }
-    account(
+    String error = "an account was read as";
+    Runnable rest = () -> collect(bank, left.subList(1, left.size()), found, conversation, next);
+    conversation.read(
         path(bank, left.getFirst()),
-        conversation,
-        account -> {
-          if (account != null) {
-            found.put(left.getFirst(), account);
+        error,
+        data -> {
+          OptionalLong balance = NumberText.first(data.data());
+          if (balance.isEmpty()) {
+            conversation.fail(error + " " + NumberText.shown(data.data()));
+          } else {
+            found.put(left.getFirst(), new Account(balance.getAsLong(), data.version()));
+            rest.run();
           }
-          collect(bank, left.subList(1, left.size()), found, conversation, next);
-        });
+        },
+        rest);
   }
 
   private void check(String bank, Map<String, Account> found, Conversation conversation) {
@@ -221,7 +206,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
         Conversation.expect(
             Reply.Done.class,
             done -> conversation.ok(balances, done.zxid()),
-            Map.of(Refusal.BAD_VERSION, () -> conversation.fail(MOVED)),
+            moved(conversation),
             reply -> conversation.fail("the check was answered by " + reply)));
   }
 
@@ -273,7 +258,6 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
       return new Operation(OPEN, null, value);
     }
 
-    /** The read of all accounts. */
     static Operation read() {
       return new Operation(READ, null, Map.of("accounts", ACCOUNTS));
     }

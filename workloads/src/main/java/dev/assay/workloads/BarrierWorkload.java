@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
@@ -8,6 +7,7 @@ import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return BarrierGenerator.first(new Dice(seed));
+    return new BarrierGenerator(new Dice(seed), Map.of(), Map.of(), ClientPauses.NONE);
   }
 
   @Override
@@ -89,17 +89,9 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static void exit(String folder, Conversation conversation) {
     Runnable left = () -> conversation.ok(null, null);
+    Runnable waits = () -> conversation.fail(WAITS);
     conversation.names(
-        folder,
-        PARTIES_ERROR,
-        names -> {
-          if (present(names) == 0) {
-            left.run();
-          } else {
-            conversation.fail(WAITS);
-          }
-        },
-        left);
+        folder, PARTIES_ERROR, names -> (present(names) == 0 ? left : waits).run(), left);
   }
 
   /**
@@ -114,32 +106,25 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   record BarrierGenerator(
       Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses rests)
-      implements Generator {
+      implements OfClients {
     static final long ROUND_NANOS = 3_000_000_000L;
     private static final int GROUP = 3;
     private static final long POLL_NANOS = 25_000_000;
     private static final long LONGEST_PAUSE_NANOS = 60_000_000;
 
-    /** A round, and when it began. */
     record Round(int number, long startNanos) {}
 
     /** How far a party is in a round. */
     record Party(int round, Stage stage) {}
 
-    /** What comes next. */
+    /** The next operation of a party, in order. */
     enum Stage {
-      ENTER(BarrierWorkload.ENTER),
-      PASS(BarrierWorkload.PASS),
-      LEAVE(BarrierWorkload.LEAVE),
-      EXIT(BarrierWorkload.EXIT),
+      ENTER,
+      PASS,
+      LEAVE,
+      EXIT,
       /** It is through, or it was lost. */
-      OUT("");
-
-      private final String f;
-
-      Stage(String f) {
-        this.f = f;
-      }
+      OUT;
 
       Stage next() {
         return switch (this) {
@@ -149,10 +134,6 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
           case EXIT, OUT -> OUT;
         };
       }
-    }
-
-    static BarrierGenerator first(Dice dice) {
-      return new BarrierGenerator(dice, Map.of(), Map.of(), ClientPauses.NONE);
     }
 
     @Override
@@ -186,7 +167,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
     private Operation operation(Context context, int slot) {
       long size = members(context, group(context, slot)).size();
       Map<String, Object> value = Maps.fields(PARTY, (long) slot, PARTIES, size);
-      return new Operation(party(context, slot).stage().f, key(context, slot), value);
+      return new Operation(Notices.word(party(context, slot).stage()), key(context, slot), value);
     }
 
     private static int groups(Context context) {
@@ -229,10 +210,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))) {
-        return this;
-      }
+    public Generator after(Context context, int process, Entry entry) {
       int slot = process % context.slots();
       Party party = party(context, slot);
       boolean expired = Notices.isOver(entry) && party.stage() != Stage.ENTER;

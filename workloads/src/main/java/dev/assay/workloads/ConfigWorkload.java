@@ -1,12 +1,12 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +33,8 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
     for (String key : keys) {
       changes.add(new Operation(WatchWorkload.WRITE, key, -1L - changes.size()));
     }
-    return Generators.phases(
-        everywhere(keys, WatchWorkload.SYNCED),
-        Generators.sequence(changes),
-        everywhere(keys, WatchWorkload.SYNCED));
-  }
-
-  private static Generator everywhere(List<String> keys, Object how) {
-    return Generators.eachNode(TreeWorkload.onEach(keys, WatchWorkload.OBSERVE, how));
+    Generator looks = TreeWorkload.onEachNode(keys, WatchWorkload.OBSERVE, WatchWorkload.SYNCED);
+    return Generators.phases(looks, Generators.sequence(changes), looks);
   }
 
   @Override
@@ -59,7 +53,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   record ConfigGenerator(
       Dice dice, long changes, Map<Integer, Watcher> watchers, ClientPauses rests)
-      implements Generator {
+      implements OfClients {
     private static final List<String> KEYS = List.of("k0", "k1", "k2");
     private static final long PATIENCE_NANOS = 1_500_000_000;
     private static final long FAILURE_PAUSE_NANOS = 50_000_000;
@@ -130,10 +124,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))) {
-        return this;
-      }
+    public Generator after(Context context, int process, Entry entry) {
       int slot = process % context.slots();
       Watcher watcher = after(watcher(context, process), context.nowNanos(), entry);
       boolean wrote = entry.type().completes() && entry.f().equals(WatchWorkload.WRITE);

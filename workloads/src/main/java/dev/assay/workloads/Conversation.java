@@ -46,7 +46,6 @@ final class Conversation {
     return session.session();
   }
 
-  /** As {@link Coordination#tellsBeforeAnswers}. */
   boolean tellsBeforeAnswers() {
     return session.tellsBeforeAnswers();
   }
@@ -133,15 +132,23 @@ final class Conversation {
     ok(null, done.zxid());
   }
 
-  /** Creates a node in a folder, which comes into being with its first one. */
-  void createIn(String folder, Request.Create node, String what, Consumer<Reply.Done> done) {
+  /** Creates a node, and its folder if that is missing. */
+  void create(String path, byte[] data, Mode mode, String what, Consumer<Reply.Done> done) {
+    Request node = new Request.Create(path, data, mode);
+    String folder = path.substring(0, path.lastIndexOf('/'));
     Runnable again = () -> change(node, what, done, Map.of());
     change(node, what, done, Map.of(Refusal.NO_NODE, () -> folder(folder, again)));
   }
 
-  /** As {@link #createIn}, which is all that the operation does. */
-  void createIn(String folder, Request.Create node, String what) {
-    createIn(folder, node, what, this::done);
+  /** The same as a whole operation. */
+  void create(String path, byte[] data, Mode mode, String what) {
+    create(path, data, mode, what, this::done);
+  }
+
+  /** Deletes a node as a whole operation, which fails with {@code gone} if there is none. */
+  void delete(String path, String what, String gone) {
+    Request delete = new Request.Delete(path, TreeWorkload.ANY_VERSION);
+    change(delete, what, Map.of(Refusal.NO_NODE, () -> fail(gone)));
   }
 
   /** Sets a node, which comes into being with its first write. */
@@ -169,43 +176,42 @@ final class Conversation {
   }
 
   /**
-   * Replaces what a node holds by what follows from it, under the condition that it did not change
-   * meanwhile. When it did, this begins again, now after a {@code sync}; after a reply that leaves
-   * open what happened it does not.
+   * Replaces a node's text under the condition of its version. After a refusal this starts over,
+   * now with a {@code sync}; after an indefinite reply it does not.
    *
    * @param what the change's name
    * @param read the beginning of the error when the node holds something else
-   * @param first what is written where there is no node
-   * @param next what is written; nothing where the node holds something else
+   * @param first the text for a node that is absent
+   * @param next the new text; empty if the node holds something else
    */
-  record Update(
+  void update(
       String path,
       String what,
       String read,
       String first,
       Function<String, Optional<String>> next) {
-    void in(Conversation conversation) {
-      attempt(MOST_UPDATES, conversation);
-    }
+    rewrite(path, what, read, first, next, MOST_UPDATES);
+  }
 
-    /** Every earlier attempt was definitely refused, so at most one takes effect. */
-    private void attempt(int attempts, Conversation conversation) {
-      Map<Refusal, Runnable> refused =
-          overtaken(
-              attempts > 1
-                  ? () -> conversation.sync(path, () -> attempt(attempts - 1, conversation))
-                  : () -> conversation.fail(CONTENDED));
-      Consumer<Request> write = request -> conversation.change(request, what, refused);
-      conversation.read(
-          path,
-          read,
-          data ->
-              next.apply(new String(data.data(), US_ASCII))
-                  .map(text -> new Request.SetData(path, text.getBytes(US_ASCII), data.version()))
-                  .ifPresentOrElse(
-                      write, () -> conversation.fail(read + " " + NumberText.shown(data.data()))),
-          () -> write.accept(new Request.Create(path, first.getBytes(US_ASCII), Mode.PERSISTENT)));
-    }
+  /** Every earlier attempt was definitely refused, so at most one takes effect. */
+  private void rewrite(
+      String path,
+      String what,
+      String read,
+      String first,
+      Function<String, Optional<String>> next,
+      int attempts) {
+    Runnable again = () -> sync(path, () -> rewrite(path, what, read, first, next, attempts - 1));
+    Map<Refusal, Runnable> refused = overtaken(attempts > 1 ? again : () -> fail(CONTENDED));
+    Consumer<Request> write = request -> change(request, what, refused);
+    read(
+        path,
+        read,
+        data ->
+            next.apply(new String(data.data(), US_ASCII))
+                .map(text -> new Request.SetData(path, text.getBytes(US_ASCII), data.version()))
+                .ifPresentOrElse(write, () -> fail(read + " " + NumberText.shown(data.data()))),
+        () -> write.accept(new Request.Create(path, first.getBytes(US_ASCII), Mode.PERSISTENT)));
   }
 
   /**
@@ -286,7 +292,6 @@ final class Conversation {
     completion.accept(new Outcome.Fail(error));
   }
 
-  /** The outcome of the operation is unknown. */
   void unknown(String error) {
     completion.accept(new Outcome.Info(error));
   }

@@ -27,16 +27,14 @@ record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String INCREASE = "increase";
   static final String READ = "read";
   private static final int CLIENTS_PER_COUNTER = 2;
-  private static final int OPERATIONS_PER_COUNTER = 300;
+  private static final Keys KEYS = new Keys("c", 300);
   private static final double READS = 0.3;
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
+    return KEYS.generator(
         seed,
-        Math.max(1, concurrency / CLIENTS_PER_COUNTER),
-        "c",
-        OPERATIONS_PER_COUNTER,
+        concurrency / CLIENTS_PER_COUNTER,
         (own, _) -> Generators.repeat(own, CounterWorkload::next));
   }
 
@@ -47,7 +45,7 @@ record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return Generators.eachNode(TreeWorkload.onEach(keys, READ, null));
+    return TreeWorkload.onEachNode(keys, READ, null);
   }
 
   @Override
@@ -55,9 +53,8 @@ record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
     String path = paths.of(TreeWorkload.key(operation, "a counter"));
     switch (operation.f()) {
       case INCREASE ->
-          new Conversation.Update(
-                  path, "the increment", "the count was read as", "1", CounterWorkload::more)
-              .in(conversation);
+          conversation.update(
+              path, "the increment", "the count was read as", "1", CounterWorkload::more);
       case READ -> conversation.sync(path, () -> conversation.value(path, NumberText::shown, 0L));
       default -> throw new IllegalArgumentException("a counter cannot do " + operation);
     }

@@ -1,15 +1,13 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Mode;
-import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
-import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.RequiredCoverage;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +58,14 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return ElectionGenerator.first(new Dice(seed), Math.max(1, concurrency / CLIENTS_PER_ELECTION));
+    return new ElectionGenerator(
+        new Dice(seed),
+        Math.max(1, concurrency / CLIENTS_PER_ELECTION),
+        0,
+        Map.of(),
+        ClientPauses.NONE);
   }
 
-  /** A node of a candidate, as its name has it. */
   private record Standing(String candidate, long epoch) {
     static Optional<Standing> of(String name) {
       int dash = name.lastIndexOf('-');
@@ -78,22 +81,27 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     String key = TreeWorkload.key(operation, "an election");
     String folder = paths.of(key);
     switch (operation.f()) {
-      case CAMPAIGN -> campaign(folder, TreeWorkload.number(operation, CANDIDATE), conversation);
+      case CAMPAIGN -> {
+        long candidate = TreeWorkload.number(operation, CANDIDATE);
+        String path = folder + "/" + name(candidate);
+        Consumer<Reply.Done> done = reply -> stands(candidate, reply, conversation);
+        conversation.create(
+            path, NumberText.of(candidate), Mode.EPHEMERAL_SEQUENTIAL, "the candidacy", done);
+      }
       case LEAD ->
           conversation.sync(
               folder, () -> lead(folder, TreeWorkload.number(operation, CANDIDATE), conversation));
-      case PUBLISH ->
-          new FencedResource(paths.of(key + "-resource"))
-              .write(
-                  TreeWorkload.number(operation, EPOCH),
-                  TreeWorkload.number(operation, ITEM),
-                  conversation);
+      case PUBLISH -> {
+        long epoch = TreeWorkload.number(operation, EPOCH);
+        long item = TreeWorkload.number(operation, ITEM);
+        new FencedResource(paths.of(key + "-resource")).write(epoch, item, conversation);
+      }
       case RESIGN -> {
         long epoch = TreeWorkload.number(operation, EPOCH);
         String name =
             name(TreeWorkload.number(operation, CANDIDATE))
                 + String.format(Locale.ROOT, "%010d", epoch);
-        resign(folder + "/" + name, conversation);
+        conversation.delete(folder + "/" + name, "the resignation", GONE);
       }
       default -> throw new IllegalArgumentException("an election does not know " + operation);
     }
@@ -101,15 +109,6 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static String name(long candidate) {
     return "c" + candidate + "-";
-  }
-
-  private static void campaign(String folder, long candidate, Conversation conversation) {
-    conversation.createIn(
-        folder,
-        new Request.Create(
-            folder + "/" + name(candidate), NumberText.of(candidate), Mode.EPHEMERAL_SEQUENTIAL),
-        "the candidacy",
-        done -> stands(candidate, done, conversation));
   }
 
   private static void stands(long candidate, Reply.Done done, Conversation conversation) {
@@ -125,11 +124,8 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private static void lead(String folder, long candidate, Conversation conversation) {
-    conversation.names(
-        folder,
-        "the candidates were read as",
-        names -> first(names, candidate, conversation),
-        () -> conversation.fail(GONE));
+    Consumer<List<String>> found = names -> first(names, candidate, conversation);
+    conversation.names(folder, "the candidates were read as", found, () -> conversation.fail(GONE));
   }
 
   private static void first(List<String> names, long candidate, Conversation conversation) {
@@ -146,13 +142,6 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     } else {
       conversation.fail(WAITS);
     }
-  }
-
-  private static void resign(String path, Conversation conversation) {
-    conversation.change(
-        new Request.Delete(path, ANY_VERSION),
-        "the resignation",
-        Map.of(Refusal.NO_NODE, () -> conversation.fail(GONE)));
   }
 
   /**
@@ -189,10 +178,6 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       }
     }
 
-    static ElectionGenerator first(Dice dice, int elections) {
-      return new ElectionGenerator(dice, elections, 0, Map.of(), ClientPauses.NONE);
-    }
-
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       Candidate candidate = candidates.get(process % context.slots());
@@ -221,9 +206,8 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))
-          || entry.type() == EntryType.INVOKE) {
+    public Generator after(Context context, int process, Entry entry) {
+      if (entry.type() == EntryType.INVOKE) {
         return this;
       }
       int slot = process % context.slots();
@@ -251,9 +235,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     /** Some servers tell a candidate its epoch only once it leads. */
     private static long epoch(Entry entry) {
-      return entry.value() instanceof Map<?, ?> value && value.get(EPOCH) instanceof Long epoch
-          ? epoch
-          : -1;
+      return Events.fields(entry).get(EPOCH) instanceof Long epoch ? epoch : -1;
     }
 
     private static @Nullable Candidate stands(int process, Entry entry) {
@@ -261,8 +243,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       String election = entry.key();
       return session != null
               && election != null
-              && entry.value() instanceof Map<?, ?> value
-              && value.get(CANDIDATE) instanceof Long number
+              && Events.fields(entry).get(CANDIDATE) instanceof Long number
           ? new Candidate(process, session, election, number, epoch(entry), false)
           : null;
     }

@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
@@ -14,7 +13,9 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Nodes that belong to sessions: they are there as long as their session lives, and gone when it
@@ -37,7 +38,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return EphemeralGenerator.first(new Dice(seed));
+    return new EphemeralGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE);
   }
 
   @Override
@@ -68,13 +69,10 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   /** Creates an ephemeral node in a folder, which comes into being with its first one. */
   static void own(String folder, long number, Conversation conversation) {
-    conversation.createIn(
-        folder,
-        new Request.Create(path(folder, number), Conversation.NOTHING, Coordination.Mode.EPHEMERAL),
-        "the creation");
+    conversation.create(
+        path(folder, number), Conversation.NOTHING, Coordination.Mode.EPHEMERAL, "the creation");
   }
 
-  /** Where the node of a number is. */
   static String path(String folder, long number) {
     return folder + "/" + PREFIX + number;
   }
@@ -114,22 +112,17 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   /** The numbers of the nodes in a folder, in order, after a {@code sync}. */
   static void list(String folder, Conversation conversation) {
-    conversation.sync(folder, () -> names(folder, conversation));
+    Consumer<Reply.Names> found = reply -> conversation.ok(numbers(reply.names()), null);
+    Runnable absent = () -> conversation.ok(List.of(), null);
+    Request list = new Request.GetChildren(folder);
+    conversation.sync(
+        folder,
+        () -> conversation.look(list, "the list of names", Reply.Names.class, found, absent));
   }
 
-  private static void names(String folder, Conversation conversation) {
-    conversation.look(
-        new Request.GetChildren(folder),
-        "the list of names",
-        Reply.Names.class,
-        reply ->
-            conversation.ok(
-                reply.names().stream()
-                    .map(name -> NumberText.shown(name.substring(PREFIX.length())))
-                    .sorted(NumberText.ORDER)
-                    .toList(),
-                null),
-        () -> conversation.ok(List.of(), null));
+  private static List<Object> numbers(List<String> names) {
+    Stream<String> digits = names.stream().map(name -> name.substring(PREFIX.length()));
+    return digits.map(NumberText::shown).sorted(NumberText.ORDER).toList();
   }
 
   /**
@@ -153,10 +146,6 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final int LISTS = 25;
     private static final int ENDS = 3;
 
-    static EphemeralGenerator first(Dice dice) {
-      return new EphemeralGenerator(dice, 0, Map.of(), ClientPauses.NONE);
-    }
-
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       Operation operation = draw(owned.getOrDefault(process, 0), context.nodes(), random);
@@ -167,20 +156,13 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     private Operation draw(int owns, List<String> nodes, RandomGenerator random) {
       int point = random.nextInt(100) - MOVES;
       if (point < 0) {
-        String node = nodes.get(random.nextInt(nodes.size()));
-        return new Operation(MOVE, null, node);
-      }
-      if (point < TOUCHES) {
-        return new Operation(TOUCH, null, null);
+        return new Operation(MOVE, null, nodes.get(random.nextInt(nodes.size())));
       }
       if (point < TOUCHES + LISTS) {
-        return new Operation(LIST, null, null);
-      }
-      if (owns > 0 && point < TOUCHES + LISTS + ENDS) {
-        return new Operation(LEAVE, null, null);
+        return new Operation(point < TOUCHES ? TOUCH : LIST, null, null);
       }
       if (owns > 0 && point < TOUCHES + LISTS + 2 * ENDS) {
-        return new Operation(DIE, null, null);
+        return new Operation(point < TOUCHES + LISTS + ENDS ? LEAVE : DIE, null, null);
       }
       return owns < MOST_OWNED
           ? new Operation(OWN, null, nextNumber)
@@ -188,8 +170,8 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process)) || !entry.type().completes()) {
+    public Generator after(Context context, int process, Entry entry) {
+      if (!entry.type().completes()) {
         return this;
       }
       Map<Integer, Integer> owns = owned;

@@ -1,8 +1,8 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
@@ -43,8 +43,10 @@ import org.jspecify.annotations.Nullable;
  * delete the lock node, which may be another client's. So a second ephemeral node, the witness, is
  * created and deleted together with the lock node: when it is gone, the session is another one, and
  * the release is refused. Its outcome is then unknown, so that the client begins anew.
+ *
+ * @param fenced whether the resource compares tokens
  */
-record LockWorkload(String name, NodePaths paths, Work work) implements TreeWorkload {
+record LockWorkload(String name, NodePaths paths, boolean fenced) implements TreeWorkload {
   static final String ACQUIRE = "acquire";
   static final String WORK = "work";
   static final String RELEASE = "release";
@@ -64,12 +66,6 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
     return new LockGenerator(new Dice(seed), locks, 0, Map.of());
   }
 
-  /** Whether the resource looks at tokens. */
-  enum Work {
-    PLAIN,
-    FENCED
-  }
-
   @Override
   public void carryOut(Operation operation, Conversation conversation) {
     String lock = TreeWorkload.key(operation, "a lock");
@@ -78,11 +74,11 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
       case ACQUIRE -> acquire(lock, item, conversation);
       case WORK -> {
         String resource = paths.of(lock + "-resource");
-        switch (work) {
-          case PLAIN -> conversation.put(resource, NumberText.of(item), "work");
-          case FENCED ->
-              new FencedResource(resource)
-                  .write(TreeWorkload.number(operation, TOKEN), item, conversation);
+        if (fenced) {
+          long token = TreeWorkload.number(operation, TOKEN);
+          new FencedResource(resource).write(token, item, conversation);
+        } else {
+          conversation.put(resource, NumberText.of(item), "work");
         }
       }
       case RELEASE -> release(lock, item, conversation);
@@ -189,9 +185,8 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))
-          || entry.type() == EntryType.INVOKE) {
+    public Generator after(Context context, int process, Entry entry) {
+      if (entry.type() == EntryType.INVOKE) {
         return this;
       }
       int slot = process % context.slots();
@@ -206,19 +201,15 @@ record LockWorkload(String name, NodePaths paths, Work work) implements TreeWork
     private static @Nullable Holder acquired(int process, Entry entry) {
       String session = entry.session();
       String lock = entry.key();
-      return entry.type() == EntryType.OK
-              && entry.f().equals(ACQUIRE)
-              && session != null
-              && lock != null
-              && entry.value() instanceof Map<?, ?> value
-              && value.get(ITEM) instanceof Long item
-          ? new Holder(
-              process,
-              session,
-              lock,
-              value.get(TOKEN) instanceof Long token ? token : Nil.NIL,
-              item)
-          : null;
+      if (entry.type() == EntryType.OK
+          && entry.f().equals(ACQUIRE)
+          && session != null
+          && lock != null
+          && Events.fields(entry).get(ITEM) instanceof Long item) {
+        Object token = Events.fields(entry).get(TOKEN) instanceof Long number ? number : Nil.NIL;
+        return new Holder(process, session, lock, token, item);
+      }
+      return null;
     }
 
     /** Whether the process may now know that it is the holder no more. */

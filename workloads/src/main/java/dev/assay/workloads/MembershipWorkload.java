@@ -1,14 +1,11 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Coordination.Refusal;
-import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.workloads.EphemeralWorkload.EphemeralGenerator;
@@ -39,7 +36,7 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return MembershipGenerator.first(new Dice(seed));
+    return new MembershipGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE);
   }
 
   @Override
@@ -68,12 +65,8 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
     return TreeWorkload.value(operation, "a member is named by a number");
   }
 
-  /** Deletes the node of a number. */
   static void quit(String group, long number, Conversation conversation) {
-    conversation.change(
-        new Request.Delete(EphemeralWorkload.path(group, number), ANY_VERSION),
-        "the deletion",
-        Map.of(Refusal.NO_NODE, () -> conversation.fail(GONE)));
+    conversation.delete(EphemeralWorkload.path(group, number), "the deletion", GONE);
   }
 
   /**
@@ -96,10 +89,6 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
     /** Who is a member of what, as its process knows. */
     record Membership(String group, Object number) {}
 
-    static MembershipGenerator first(Dice dice) {
-      return new MembershipGenerator(dice, 0, Map.of(), ClientPauses.NONE);
-    }
-
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       Operation operation = draw(memberships.getOrDefault(process, List.of()), random);
@@ -113,11 +102,8 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
       if (point < LISTS) {
         return new Operation(MEMBERS, group, null);
       }
-      if (!own.isEmpty() && point < LISTS + ENDS) {
-        return new Operation(LEAVE, null, null);
-      }
       if (!own.isEmpty() && point < LISTS + 2 * ENDS) {
-        return new Operation(DIE, null, null);
+        return new Operation(point < LISTS + ENDS ? LEAVE : DIE, null, null);
       }
       if (own.size() == MOST_MEMBERSHIPS || (!own.isEmpty() && point < LISTS + 2 * ENDS + QUITS)) {
         Membership membership = own.get(random.nextInt(own.size()));
@@ -127,9 +113,8 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))
-          || entry.type() == EntryType.INVOKE) {
+    public Generator after(Context context, int process, Entry entry) {
+      if (entry.type() == EntryType.INVOKE) {
         return this;
       }
       List<Membership> own = after(memberships.getOrDefault(process, List.of()), entry);

@@ -28,7 +28,6 @@ record NodePaths(String root, String prefix, List<String> folders, boolean movin
     return new NodePaths("/", "/" + key + "-", List.of("/" + key), true);
   }
 
-  /** A node in the run's folder. */
   String of(String name) {
     return prefix + name;
   }

@@ -1,6 +1,7 @@
 package dev.assay.workloads;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Notice;
@@ -30,9 +31,8 @@ record Notices(NodePaths paths) {
    * another one. That the session has ended is not said with it.
    */
   static boolean isOver(Entry event) {
-    return event.f().equals(SESSION)
-        && event.value() instanceof Map<?, ?> value
-        && (EXPIRED.equals(value.get(STATE)) || GIVEN_UP.equals(value.get(STATE)));
+    Object state = event.f().equals(SESSION) ? Events.fields(event).get(STATE) : null;
+    return EXPIRED.equals(state) || GIVEN_UP.equals(state);
   }
 
   Client.Notice of(Notice notice) {

@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
@@ -14,12 +13,15 @@ import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Queues into which unique elements are put, and out of which they are taken. Several are worked on
@@ -48,16 +50,14 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
   private static final String PREFIX = "n";
   private static final int MOST_LISTS = 3;
   private static final int CLIENTS_PER_QUEUE = 3;
-  private static final int OPERATIONS_PER_QUEUE = 600;
+  private static final Keys KEYS = new Keys("q", 600);
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
+    return KEYS.generator(
         seed,
-        Math.max(1, concurrency / CLIENTS_PER_QUEUE),
-        "q",
-        OPERATIONS_PER_QUEUE,
-        (own, number) -> new QueueGenerator(new Dice(own), number * OPERATIONS_PER_QUEUE, 0));
+        concurrency / CLIENTS_PER_QUEUE,
+        (own, number) -> new QueueGenerator(new Dice(own), number * KEYS.operations(), 0));
   }
 
   @Override
@@ -65,7 +65,6 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     return Generators.eachNode(drains(keys));
   }
 
-  /** Empties these queues, one after the other. */
   static Generator drains(List<String> keys) {
     return Generators.concat(
         keys.stream().<Generator>map(key -> new Drain(key, Drain.NONE, 0)).toList());
@@ -82,71 +81,53 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     switch (operation.f()) {
       case ENQUEUE -> {
         byte[] element = NumberText.of(TreeWorkload.value(operation, "an element is a number"));
-        conversation.createIn(
-            folder,
-            new Request.Create(folder + "/" + PREFIX, element, Mode.PERSISTENT_SEQUENTIAL),
-            "the creation");
+        conversation.create(
+            folder + "/" + PREFIX, element, Mode.PERSISTENT_SEQUENTIAL, "the creation");
       }
       case DEQUEUE -> dequeue(folder, MOST_LISTS, conversation);
       default -> throw new IllegalArgumentException("a queue cannot do " + operation);
     }
   }
 
+  /** Lists the folder, at most {@code lists} times, and takes its lowest element. */
   private static void dequeue(String folder, int lists, Conversation conversation) {
     Runnable empty = () -> conversation.ok(Nil.NIL, null);
+    Runnable again =
+        lists > 1
+            ? () -> dequeue(folder, lists - 1, conversation)
+            : () -> conversation.fail(Conversation.CONTENDED);
     Consumer<List<String>> found =
         names -> {
-          if (names.isEmpty()) {
-            empty.run();
-          } else {
-            new Turn(folder, names.stream().sorted().toList(), lists).take(conversation);
-          }
+          Stream<String> nodes = names.stream().sorted().map(name -> folder + "/" + name);
+          take(nodes.iterator(), names.isEmpty() ? empty : again, conversation);
         };
     String error = "the list of names was answered by";
     conversation.sync(folder, () -> conversation.names(folder, error, found, empty));
   }
 
-  /**
-   * One list of names, from the lowest that is left on.
-   *
-   * @param lists how many lists may be asked for, with this one
-   */
-  private record Turn(String folder, List<String> left, int lists) {
-    void take(Conversation conversation) {
-      if (left.isEmpty()) {
-        if (lists > 1) {
-          dequeue(folder, lists - 1, conversation);
-        } else {
-          conversation.fail(Conversation.CONTENDED);
-        }
-        return;
-      }
-      String path = folder + "/" + left.getFirst();
-      conversation.read(
-          path,
-          "the element was read as",
-          data ->
-              delete(
-                  new Request.Delete(path, data.version()),
-                  NumberText.shown(data.data()),
-                  conversation),
-          () -> next().take(conversation));
+  /** Takes the first of these nodes that is still there; runs {@code none} if all are gone. */
+  private static void take(Iterator<String> left, Runnable none, Conversation conversation) {
+    if (!left.hasNext()) {
+      none.run();
+      return;
     }
+    String path = left.next();
+    Runnable gone = () -> take(left, none, conversation);
+    conversation.read(
+        path, "the element was read as", data -> delete(path, data, gone, conversation), gone);
+  }
 
-    private void delete(Request.Delete delete, Object element, Conversation conversation) {
-      conversation.change(
-          delete,
-          element,
-          Conversation.expect(
-              Reply.Done.class,
-              done -> conversation.ok(element, done.zxid()),
-              Map.of(Refusal.NO_NODE, () -> next().take(conversation)),
-              reply -> conversation.unexpected("the deletion", reply)));
-    }
-
-    private Turn next() {
-      return new Turn(folder, left.subList(1, left.size()), lists);
-    }
+  private static void delete(
+      String path, Reply.Data data, Runnable gone, Conversation conversation) {
+    Object element = NumberText.shown(data.data());
+    conversation.change(
+        new Request.Delete(path, data.version()),
+        element,
+        Conversation.expect(
+            Reply.Done.class,
+            done -> conversation.ok(element, done.zxid()),
+            Map.of(Refusal.NO_NODE, gone),
+            reply -> conversation.unexpected("the deletion", reply)));
   }
 
   /**
@@ -164,12 +145,8 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       return random.nextDouble() < (length >= LONG ? PUTS_WHEN_LONG : PUTS)
-          ? new Step(
-              new Operation(ENQUEUE, null, nextElement),
-              new QueueGenerator(dice.next(), nextElement + 1, length))
-          : new Step(
-              new Operation(DEQUEUE, null, null),
-              new QueueGenerator(dice.next(), nextElement, length));
+          ? new Step(ENQUEUE, nextElement, new QueueGenerator(dice.next(), nextElement + 1, length))
+          : new Step(DEQUEUE, null, new QueueGenerator(dice.next(), nextElement, length));
     }
 
     @Override
@@ -194,7 +171,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
    * @param process whose operation is open; {@link #NONE} or {@link #DONE}
    * @param notBeforeNanos when the next one may begin
    */
-  record Drain(String key, int process, long notBeforeNanos) implements Generator {
+  record Drain(String key, int process, long notBeforeNanos) implements OfClients {
     private static final int NONE = -1;
     private static final int DONE = -2;
     private static final long PAUSE_NANOS = 50_000_000;
@@ -211,17 +188,13 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
         return new Next.Pending(notBeforeNanos, this);
       }
       int free = context.free().getFirst();
-      return new Next.Emit(
-          new Operation(DEQUEUE, key, null),
-          free,
-          context.nowNanos(),
-          new Drain(key, free, notBeforeNanos));
+      Operation dequeue = new Operation(DEQUEUE, key, null);
+      return new Next.Emit(dequeue, free, context.nowNanos(), new Drain(key, free, notBeforeNanos));
     }
 
     @Override
-    public Generator update(Context context, Entry entry) {
-      boolean mine = entry.actor() instanceof Actor.Client(int number) && number == process;
-      if (!mine || !entry.type().completes()) {
+    public Generator after(Context context, int client, Entry entry) {
+      if (client != process || !entry.type().completes()) {
         return this;
       }
       if (entry.type() == EntryType.OK) {

@@ -4,7 +4,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
-import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Refusal;
@@ -40,39 +39,28 @@ import org.jspecify.annotations.Nullable;
  *
  * All other failures (not connected, ...) carry another error and say nothing about the value.
  *
- * @param reads whether a read is {@code sync} + read (then operations are linearizable) or plain
- *     (then they are sequential, and there is no compare-and-set)
+ * @param linearizable whether a read is {@code sync} + read (then operations are linearizable) or
+ *     plain (then they are sequential, and there is no compare-and-set)
  */
-record RegisterWorkload(String name, NodePaths paths, Reads reads) implements TreeWorkload {
+record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
+    implements TreeWorkload {
   /** The error of a compare-and-set that found another value. */
   static final String MISMATCH = "mismatch";
 
   private static final int ACTIVE_KEYS = 5;
-  private static final int OPERATIONS_PER_KEY = 200;
-
-  enum Reads {
-    LINEARIZABLE,
-    LOCAL
-  }
-
-  private boolean linearizable() {
-    return reads == Reads.LINEARIZABLE;
-  }
+  private static final Keys KEYS = new Keys("r", 200);
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
+    return KEYS.generator(
         seed,
         ACTIVE_KEYS,
-        "r",
-        OPERATIONS_PER_KEY,
-        (own, _) ->
-            new RegisterGenerator(new Dice(own), linearizable(), 0, RegisterGenerator.NONE));
+        (own, _) -> new RegisterGenerator(new Dice(own), linearizable, 0, RegisterGenerator.NONE));
   }
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return Generators.eachNode(TreeWorkload.onEach(keys, "read", null));
+    return TreeWorkload.onEachNode(keys, "read", null);
   }
 
   @Override
@@ -81,7 +69,7 @@ record RegisterWorkload(String name, NodePaths paths, Reads reads) implements Tr
     switch (operation.f()) {
       case "read" -> {
         Runnable read = () -> conversation.value(path, NumberText::shown, Nil.NIL);
-        if (linearizable()) {
+        if (linearizable) {
           conversation.sync(path, read);
         } else {
           read.run();
@@ -148,19 +136,18 @@ record RegisterWorkload(String name, NodePaths paths, Reads reads) implements Tr
     public Step step(Context context, int process, RandomGenerator random) {
       double kind = random.nextDouble();
       if (kind < READS) {
-        return step(new Operation("read", null, null), nextValue);
+        return step("read", null, nextValue);
       }
       if (kind < READS + WRITES || !compareAndSets || lastSeen == NONE) {
-        return step(new Operation("write", null, nextValue), nextValue + 1);
+        return step("write", nextValue, nextValue + 1);
       }
       boolean wrong = random.nextDouble() < WRONG_GUESSES;
       long expected = wrong ? random.nextLong(nextValue) : lastSeen;
-      return step(new Operation("cas", null, List.of(expected, nextValue)), nextValue + 1);
+      return step("cas", List.of(expected, nextValue), nextValue + 1);
     }
 
-    private Step step(Operation operation, long next) {
-      return new Step(
-          operation, new RegisterGenerator(dice.next(), compareAndSets, next, lastSeen));
+    private Step step(String f, @Nullable Object value, long next) {
+      return new Step(f, value, new RegisterGenerator(dice.next(), compareAndSets, next, lastSeen));
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,11 +97,8 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     if (!"multi".equals(change.get("op"))) {
       return single(change);
     }
-    List<Request.Single> parts = new ArrayList<>();
-    if (change.get("parts") instanceof List<?> asked) {
-      asked.forEach(part -> parts.add(single(map(part))));
-    }
-    return new Request.Multi(parts);
+    List<?> parts = change.get("parts") instanceof List<?> asked ? asked : List.of();
+    return new Request.Multi(parts.stream().map(part -> single(map(part))).toList());
   }
 
   private Request.Single single(Map<?, ?> change) {
@@ -118,12 +116,10 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private static Mode mode(String word) {
-    for (Mode mode : Mode.values()) {
-      if (Notices.word(mode).equals(word)) {
-        return mode;
-      }
-    }
-    throw new IllegalArgumentException("no such mode: " + word);
+    return Stream.of(Mode.values())
+        .filter(mode -> Notices.word(mode).equals(word))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no such mode: " + word));
   }
 
   private void change(Map<?, ?> change, Conversation conversation) {
@@ -159,9 +155,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private static Map<String, Object> shown(String path, Stat stat) {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("path", path);
-    shown.put("czxid", stat.czxid());
+    Map<String, Object> shown = Maps.fields("path", path, "czxid", stat.czxid());
     shown.put("mzxid", stat.mzxid());
     shown.put("pzxid", stat.pzxid());
     shown.put("ctime", stat.ctimeMillis());
@@ -187,15 +181,11 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
 
     void go() {
-      @Nullable String next = left.pollFirst();
-      if (next == null) {
+      String path = left.pollFirst();
+      if (path == null) {
         conversation.ok(nodes, null);
-      } else {
-        data(next);
+        return;
       }
-    }
-
-    private void data(String path) {
       conversation.read(
           path(path),
           "a node was read as",
@@ -358,11 +348,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     private static void apply(Map<?, ?> change, SortedSet<String> known) {
       if (change.get("parts") instanceof List<?> parts) {
-        for (Object part : parts) {
-          if (part instanceof Map<?, ?> map) {
-            apply(map, known);
-          }
-        }
+        parts.forEach(part -> apply(map(part), known));
         return;
       }
       @Nullable Object created = change.get(CREATED);

@@ -46,12 +46,7 @@ record Rounds(
       return new Next.Pending(start + afterNanos, this);
     }
     return switch (round.next(context)) {
-      case Next.Emit emit ->
-          new Next.Emit(
-              emit.operation(),
-              emit.process(),
-              emit.atNanos(),
-              with(emit.after(), start, afterNanos));
+      case Next.Emit emit -> emit.then(with(emit.after(), start, afterNanos));
       case Next.Pending(long retryAt, Generator after) ->
           new Next.Pending(retryAt, with(after, start, afterNanos));
       case Next.Exhausted exhausted -> {

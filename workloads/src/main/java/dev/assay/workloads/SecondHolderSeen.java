@@ -16,12 +16,7 @@ final class SecondHolderSeen implements RequiredCoverage {
   private final Map<String, Object> first = new TreeMap<>();
   private boolean seen;
 
-  /**
-   * Waits for that.
-   *
-   * @param work the operation that is done under a number
-   * @param number what the number is called in its value
-   */
+  /** Takes the name of the work operation, and of the field that holds its number. */
   SecondHolderSeen(String work, String number) {
     this.work = work;
     this.number = number;

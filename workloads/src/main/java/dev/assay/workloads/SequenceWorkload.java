@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String DROP = "drop";
   private static final String PREFIX = "n";
   private static final int ACTIVE_KEYS = 3;
-  private static final int OPERATIONS_PER_KEY = 200;
+  private static final Keys KEYS = new Keys("q", 200);
 
   /** Above the number of keys that are read at the end. */
   private static final long FINAL_KEYS = 100_000;
@@ -54,13 +55,11 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return TreeWorkload.keys(
+    return KEYS.generator(
         seed,
         ACTIVE_KEYS,
-        "q",
-        OPERATIONS_PER_KEY,
         (own, number) ->
-            new SequenceGenerator(new Dice(own), number * OPERATIONS_PER_KEY, List.of()));
+            new SequenceGenerator(new Dice(own), number * KEYS.operations(), List.of()));
   }
 
   @Override
@@ -89,11 +88,9 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static void next(String folder, long id, Conversation conversation) {
     String prefix = folder + "/" + PREFIX;
-    conversation.createIn(
-        folder,
-        new Request.Create(prefix, NumberText.of(id), Mode.PERSISTENT_SEQUENTIAL),
-        "the creation",
-        done -> given(prefix, done, conversation));
+    Consumer<Reply.Done> done = reply -> given(prefix, reply, conversation);
+    conversation.create(
+        prefix, NumberText.of(id), Mode.PERSISTENT_SEQUENTIAL, "the creation", done);
   }
 
   private static void given(String prefix, Reply.Done done, Conversation conversation) {
@@ -131,15 +128,12 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       if (given.isEmpty() || random.nextDouble() >= DROPS) {
-        return new Step(
-            new Operation(NEXT, null, nextId),
-            new SequenceGenerator(dice.next(), nextId + 1, given));
+        return new Step(NEXT, nextId, new SequenceGenerator(dice.next(), nextId + 1, given));
       }
       List<Long> left = new ArrayList<>(given);
       int chosen = random.nextBoolean() ? left.size() - 1 : random.nextInt(left.size());
       Long number = left.remove(chosen);
-      return new Step(
-          new Operation(DROP, null, number), new SequenceGenerator(dice.next(), nextId, left));
+      return new Step(DROP, number, new SequenceGenerator(dice.next(), nextId, left));
     }
 
     @Override

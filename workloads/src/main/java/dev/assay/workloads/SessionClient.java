@@ -24,11 +24,6 @@ record SessionClient(
   /** The operation that makes the run's folders. */
   static final Operation SET_UP = new Operation("set-up", null, null);
 
-  SessionClient(
-      Coordination coordination, NodePaths paths, BiConsumer<Operation, Conversation> work) {
-    this(coordination, paths, work, _ -> {});
-  }
-
   @Override
   public void listen(Consumer<Notice> listener) {
     Notices notices = new Notices(paths);

@@ -34,10 +34,8 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
   /** The keys must be there first: the creation of one takes two requests, which is no pipeline. */
   @Override
   public Generator main(Seed seed, int concurrency) {
-    List<Object> creations = new ArrayList<>();
-    for (int i = 0; i < KEYS.size(); i++) {
-      creations.add(List.of("w", KEYS.get(i), (long) i));
-    }
+    List<?> creations =
+        KEYS.stream().map(key -> List.of("w", key, (long) KEYS.indexOf(key))).toList();
     Operation init = new Operation(Bursts.INIT, null, creations);
     return Generators.concat(
         List.of(TreeWorkload.untilOk(init), new BurstGenerator(new Dice(seed), KEYS, KEYS.size())));

@@ -6,7 +6,6 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * A set to which unique numbers are added, each one once. Every addition that was acknowledged must
@@ -71,10 +71,10 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
 
   private void add(long element, Conversation conversation) {
     String bucket = paths.of("s" + element / BUCKET_SIZE);
-    conversation.createIn(
-        bucket,
-        new Request.Create(
-            bucket + "/e" + element, Conversation.NOTHING, Coordination.Mode.PERSISTENT),
+    conversation.create(
+        bucket + "/e" + element,
+        Conversation.NOTHING,
+        Coordination.Mode.PERSISTENT,
         "the addition");
   }
 
@@ -83,10 +83,8 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
         paths.root(),
         NAMES_ERROR,
         buckets -> {
-          List<Object> elements = new ArrayList<>();
-          List<String> sorted =
-              buckets.stream().filter(name -> name.startsWith("s")).sorted().toList();
-          readBuckets(sorted.iterator(), elements, conversation);
+          Stream<String> sorted = buckets.stream().filter(name -> name.startsWith("s")).sorted();
+          readBuckets(sorted.iterator(), new ArrayList<>(), conversation);
         });
   }
 
@@ -128,12 +126,10 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
       if (now >= readAt) {
         long nextRead = started + FIRST_READ_NANOS + (long) (GROWTH * (now - started));
         return new Step(
-            new Operation("read", null, null),
-            new SetGenerator(dice.next(), nextElement, started, nextRead));
+            "read", null, new SetGenerator(dice.next(), nextElement, started, nextRead));
       }
       return new Step(
-          new Operation("add", null, nextElement),
-          new SetGenerator(dice.next(), nextElement + 1, started, readAt));
+          "add", nextElement, new SetGenerator(dice.next(), nextElement + 1, started, readAt));
     }
   }
 }

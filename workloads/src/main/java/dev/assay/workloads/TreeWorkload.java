@@ -1,5 +1,7 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.generator.Generators.KeyGenerators;
@@ -12,6 +14,7 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +23,6 @@ interface TreeWorkload extends Workload {
   /** Of a change that does not ask which version a node has. */
   int ANY_VERSION = -1;
 
-  /** Where the run's nodes live. */
   NodePaths paths();
 
   /** Does one operation of a client. */
@@ -28,7 +30,7 @@ interface TreeWorkload extends Workload {
 
   @Override
   default Client client(Coordination session) {
-    return new SessionClient(session, paths(), this::carryOut);
+    return new SessionClient(session, paths(), this::carryOut, _ -> {});
   }
 
   /** The key of an operation on something that has one. */
@@ -56,14 +58,32 @@ interface TreeWorkload extends Workload {
     throw new IllegalArgumentException("there is no %s: %s".formatted(field, operation));
   }
 
+  /** A generator whose state follows the entries of clients. */
+  interface OfClients extends Generator {
+    /** The generator after an entry of this process. */
+    default Generator after(Context context, int process, Entry entry) {
+      return this;
+    }
+
+    @Override
+    default Generator update(Context context, Entry entry) {
+      return entry.actor() instanceof Actor.Client(int process)
+          ? after(context, process, entry)
+          : this;
+    }
+  }
+
   /** Asks any client that is free and does not pause, and waits while there is none. */
-  interface Eager extends Generator {
+  interface Eager extends OfClients {
     /** An operation, and the generator after it. */
-    record Step(Operation operation, Generator after) {}
+    record Step(Operation operation, Generator after) {
+      Step(String f, @Nullable Object value, Generator after) {
+        this(new Operation(f, null, value), after);
+      }
+    }
 
     Dice dice();
 
-    /** Until when who pauses. */
     default ClientPauses rests() {
       return ClientPauses.NONE;
     }
@@ -95,35 +115,29 @@ interface TreeWorkload extends Workload {
     return Generators.sequence(List.of());
   }
 
-  /** Makes the operations on one key. */
-  @FunctionalInterface
-  interface KeyGenerator {
-    Generator of(Seed seed, long number);
-  }
-
   /**
-   * Works on several keys at once.
+   * Keys that are used one after the other, each for a bounded number of operations.
    *
-   * @param active on how many
-   * @param prefix of the keys' names, before their numbers
-   * @param operations on each key, at most
+   * @param prefix what precedes the number in a key's name
    */
-  static Generator keys(
-      Seed seed, int active, String prefix, int operations, KeyGenerator generator) {
-    KeyGenerators keys =
-        new KeyGenerators() {
-          @Override
-          public String key(long number) {
-            return prefix + number;
-          }
+  record Keys(String prefix, int operations) {
+    /** Works on {@code active} keys at once, at least one; {@code ofKey} gets a key's number. */
+    Generator generator(Seed seed, int active, BiFunction<Seed, Long, Generator> ofKey) {
+      KeyGenerators keys =
+          new KeyGenerators() {
+            @Override
+            public String key(long number) {
+              return prefix + number;
+            }
 
-          @Override
-          public Generator generator(long number) {
-            return Generators.limit(
-                operations, generator.of(seed.fork("key").fork(number), number));
-          }
-        };
-    return Generators.perKey(seed.fork("keys"), active, keys);
+            @Override
+            public Generator generator(long number) {
+              return Generators.limit(
+                  operations, ofKey.apply(seed.fork("key").fork(number), number));
+            }
+          };
+      return Generators.perKey(seed.fork("keys"), Math.max(1, active), keys);
+    }
   }
 
   /** Asks for the next operation again and again, with growing pauses, until one succeeds. */
@@ -133,6 +147,11 @@ interface TreeWorkload extends Workload {
 
   static Generator untilOk(Operation operation) {
     return untilOk(Generators.once(operation));
+  }
+
+  /** Runs {@link #onEach} on every node. */
+  static Generator onEachNode(List<String> keys, String f, @Nullable Object value) {
+    return Generators.eachNode(onEach(keys, f, value));
   }
 
   /** The same operation on each key, one after the other, each until it succeeds. */

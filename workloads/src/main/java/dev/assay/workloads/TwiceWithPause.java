@@ -1,9 +1,9 @@
 package dev.assay.workloads;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
-import java.util.Map;
 
 /**
  * Two generators one after the other, the second not before a session that was left when the first
@@ -29,14 +29,9 @@ record TwiceWithPause(Generator first, Generator second, long startNanos, long t
   @Override
   public Next next(Context context) {
     long start = startNanos < 0 ? context.nowNanos() : startNanos;
-    Next answer = first.next(context);
-    return switch (answer) {
+    return switch (first.next(context)) {
       case Next.Emit emit ->
-          new Next.Emit(
-              emit.operation(),
-              emit.process(),
-              emit.atNanos(),
-              new TwiceWithPause(emit.after(), second, start, timeoutNanos));
+          emit.then(new TwiceWithPause(emit.after(), second, start, timeoutNanos));
       case Next.Pending(long retryAt, Generator after) ->
           new Next.Pending(retryAt, new TwiceWithPause(after, second, start, timeoutNanos));
       case Next.Exhausted _ -> later(context, start);
@@ -54,8 +49,7 @@ record TwiceWithPause(Generator first, Generator second, long startNanos, long t
   public Generator update(Context context, Entry entry) {
     long timeout = timeoutNanos;
     if (entry.f().equals(Notices.SESSION)
-        && entry.value() instanceof Map<?, ?> value
-        && value.get(Notices.TIMEOUT) instanceof Long millis) {
+        && Events.fields(entry).get(Notices.TIMEOUT) instanceof Long millis) {
       timeout = Math.max(timeout, millis * 1_000_000);
     }
     return new TwiceWithPause(first.update(context, entry), second, startNanos, timeout);

@@ -1,10 +1,9 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
-import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Mode;
@@ -13,7 +12,6 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -49,14 +47,14 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return WatchGenerator.first(new Dice(seed));
+    return new WatchGenerator(new Dice(seed), 0, List.of());
   }
 
   @Override
   public Generator finalReads(List<String> keys) {
     List<String> last =
         keys.reversed().stream().filter(key -> key.startsWith("k")).limit(FINAL_KEYS).toList();
-    return Generators.eachNode(TreeWorkload.onEach(last, OBSERVE, null));
+    return TreeWorkload.onEachNode(last, OBSERVE, null);
   }
 
   @Override
@@ -79,10 +77,10 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
         }
       }
       case ADD ->
-          conversation.createIn(
-              path,
-              new Request.Create(
-                  path + "/" + number(operation), Conversation.NOTHING, Mode.PERSISTENT),
+          conversation.create(
+              path + "/" + number(operation),
+              Conversation.NOTHING,
+              Mode.PERSISTENT,
               "the addition");
       case LIST -> list(path, conversation);
       default -> throw new IllegalArgumentException("a watched node cannot do " + operation);
@@ -164,16 +162,14 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
       due = List.copyOf(due);
     }
 
-    static WatchGenerator first(Dice dice) {
-      return new WatchGenerator(dice, 0, List.of());
-    }
-
     @Override
     public Next next(Context context) {
       for (Due look : due) {
         if (context.free().contains(look.process())) {
           Operation operation = new Operation(look.f(), look.key(), null);
-          return new Next.Emit(operation, look.process(), context.nowNanos(), without(look));
+          List<Due> left = due.stream().filter(other -> !other.equals(look)).toList();
+          Generator after = new WatchGenerator(dice, changes, left);
+          return new Next.Emit(operation, look.process(), context.nowNanos(), after);
         }
       }
       return Eager.super.next(context);
@@ -214,17 +210,8 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
       return "d" + (changes / GENERATION + random.nextInt(ACTIVE_FOLDERS));
     }
 
-    private Generator without(Due look) {
-      List<Due> left = new ArrayList<>(due);
-      left.remove(look);
-      return new WatchGenerator(dice, changes, left);
-    }
-
     @Override
-    public Generator update(Context context, Entry entry) {
-      if (!(entry.actor() instanceof Actor.Client(int process))) {
-        return this;
-      }
+    public Generator after(Context context, int process, Entry entry) {
       return switch (entry.type()) {
         case EVENT -> told(process, entry);
         // The process is not used again, and its watches are gone.
@@ -238,12 +225,10 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     private Generator told(int process, Entry event) {
       String key = event.key();
-      if (key == null
-          || !event.f().equals(Notices.WATCH)
-          || !(event.value() instanceof Map<?, ?> value)) {
+      if (key == null || !event.f().equals(Notices.WATCH) || !(event.value() instanceof Map)) {
         return this;
       }
-      boolean children = "children-changed".equals(value.get(Notices.CHANGE));
+      boolean children = "children-changed".equals(Events.fields(event).get(Notices.CHANGE));
       Due look = new Due(process, children ? LIST : OBSERVE, key);
       List<Due> more = Stream.concat(due.stream(), Stream.of(look)).distinct().toList();
       return new WatchGenerator(dice, changes, more);

@@ -12,12 +12,9 @@ import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
-import dev.assay.workloads.AccessWorkload.AccessGenerator;
 import dev.assay.workloads.BarrierWorkload.BarrierGenerator;
 import dev.assay.workloads.ConfigWorkload.ConfigGenerator;
-import dev.assay.workloads.ElectionWorkload.ElectionGenerator;
 import dev.assay.workloads.EphemeralWorkload.EphemeralGenerator;
-import dev.assay.workloads.MembershipWorkload.MembershipGenerator;
 import dev.assay.workloads.SessionWorkload.BurstGenerator;
 import dev.assay.workloads.WatchWorkload.WatchGenerator;
 import java.util.ArrayList;
@@ -95,11 +92,11 @@ class GeneratorLawsTest {
   }
 
   private static Generator owners() {
-    return EphemeralGenerator.first(new Dice(SEED));
+    return Workloads.named("ephemeral").main(SEED, 8);
   }
 
   private static Generator watches() {
-    return WatchGenerator.first(new Dice(SEED));
+    return Workloads.named("watch").main(SEED, 8);
   }
 
   @Test
@@ -109,11 +106,11 @@ class GeneratorLawsTest {
             bursts(),
             owners(),
             watches(),
-            ElectionGenerator.first(new Dice(SEED), 2),
-            MembershipGenerator.first(new Dice(SEED)),
+            Workloads.named("election").main(SEED, 8),
+            Workloads.named("membership").main(SEED, 8),
             new ConfigGenerator(new Dice(SEED), 0, Map.of(), ClientPauses.NONE),
-            BarrierGenerator.first(new Dice(SEED)),
-            AccessGenerator.first(new Dice(SEED)))) {
+            Workloads.named("barrier").main(SEED, 8),
+            Workloads.named("access").main(SEED, 8))) {
       assertThat(generator.next(context(0, List.of()))).isInstanceOf(Next.Pending.class);
       for (int process : all()) {
         assertThat(emit(generator, context(0, List.of(process))).process()).isEqualTo(process);
@@ -317,7 +314,7 @@ class GeneratorLawsTest {
 
   @Test
   void aRoundOfABarrierEndsAtItsDeadlineThoughOthersNeverCome() {
-    Generator generator = BarrierGenerator.first(new Dice(SEED));
+    Generator generator = Workloads.named("barrier").main(SEED, 8);
     List<Integer> one = List.of(0);
     long now = 0;
     Set<Object> keys = new HashSet<>();

@@ -42,7 +42,6 @@ public final class Meter {
     return new Meter(nanos, limits, heapBytes, total, unit);
   }
 
-  /** One step is done. */
   public void step() {
     steps++;
     if (steps % STEPS_PER_LOOK == 0) {

@@ -8,17 +8,18 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Words;
+import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Tally;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -70,10 +71,8 @@ public final class AccessChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    AccessAudit audit =
-        new AccessAudit(
-            new Findings(NAME, List.of(TRESPASS, OVERHEARD, LOCKED_OUT, VANISHED, MISSED, TWICE)),
-            new HashMap<>());
+    Tally tally = new Tally(NAME, TRESPASS, OVERHEARD, LOCKED_OUT, VANISHED, MISSED, TWICE);
+    AccessAudit audit = new AccessAudit(tally, new HashMap<>());
     for (Entry entry : history) {
       if (entry.type() == EntryType.EVENT && entry.actor() instanceof Actor.Client(int process)) {
         audit.of(process).events.put(entry.index(), entry);
@@ -84,9 +83,9 @@ public final class AccessChecker implements Checker {
       refused += audit.did(operation) ? 1 : 0;
     }
     audit.unexplained();
-    return audit.findings.conclude(
+    tally.doubtIf(refused == 0, "Nobody was refused the node of another.");
+    return tally.conclude(
         Map.of("refused", refused),
-        refused == 0 ? Optional.of("Nobody was refused the node of another.") : Optional.empty(),
         "All %d attempts on nodes of others were refused, and every user got at its own."
             .formatted(refused));
   }
@@ -98,7 +97,7 @@ public final class AccessChecker implements Checker {
   /** One process: what it was told, and what it has. */
   private static final class Client {
     private final TreeMap<Long, Entry> events = new TreeMap<>();
-    private final Map<Entry, OperationRecord> explained = new HashMap<>();
+    private final Set<Entry> explained = new HashSet<>();
     private final Map<String, OperationRecord> inside = new HashMap<>();
     private @Nullable OperationRecord listen;
 
@@ -109,7 +108,7 @@ public final class AccessChecker implements Checker {
   }
 
   /** Looks at one operation after the other. */
-  private record AccessAudit(Findings findings, Map<Integer, Client> clients) {
+  private record AccessAudit(Tally tally, Map<Integer, Client> clients) {
     private Client of(int process) {
       return clients.computeIfAbsent(process, _ -> new Client());
     }
@@ -156,7 +155,7 @@ public final class AccessChecker implements Checker {
                   key.equals(event.key())
                       && Objects.equals(TOLD.get(f), Events.fields(event).get("change")))
               .findFirst();
-      told.ifPresent(event -> client.explained.put(event, operation));
+      told.ifPresent(client.explained::add);
       OperationRecord listen = client.listen;
       boolean whole = during.stream().noneMatch(event -> event.f().equals("session"));
       if (listen != null
@@ -177,32 +176,29 @@ public final class AccessChecker implements Checker {
           if (!event.f().equals("watch") || !key.contains("/")) {
             continue;
           }
-          String what = "Process %d is told of %s".formatted(process, key);
           if (!owner(key).equals("p" + process)) {
-            String sentence = what + ", which belongs to " + owner(key);
-            findings.note(OVERHEARD, () -> told(sentence, event));
-          } else if (!client.explained.containsKey(event)) {
-            String sentence = what + ", and has not changed it, or was told already";
-            findings.note(TWICE, () -> told(sentence, event));
+            tally.violation(OVERHEARD, () -> notified(event, "which belongs to " + owner(key)));
+          } else if (!client.explained.contains(event)) {
+            tally.violation(
+                TWICE, () -> notified(event, "and has not changed it, or was told already"));
           }
         }
       });
     }
 
-    private static Finding told(String sentence, Entry event) {
-      return new Finding(sentence, List.of(sentence + "."), List.of(event));
+    private static Story notified(Entry event, String flaw) {
+      String sentence = "Process %s is told of %s, %s".formatted(event.actor(), event.key(), flaw);
+      return Story.of("%s", sentence).then("%s.", sentence).showing(event);
     }
 
     private void note(String anomaly, String what, OperationRecord... operations) {
       OperationRecord last = operations[operations.length - 1];
-      String sentence = "%s %s".formatted(Words.operation(last), what);
-      findings.note(
+      tally.violation(
           anomaly,
           () ->
-              new Finding(
-                  sentence,
-                  List.of("However, %s.".formatted(sentence)),
-                  Finding.lines(operations)));
+              Story.of("%s %s", last, what)
+                  .then("However, %s %s.", last, what)
+                  .showing(operations));
     }
   }
 }

@@ -101,21 +101,20 @@ public final class AppendChecker implements Checker {
   record ReadAudit(Appended list, Tally tally) {
     /** Whether all reads are prefixes of the longest one, without what cannot be explained. */
     boolean audit() {
-      Appended.@Nullable Read longest = list.longest();
+      @Nullable Read longest = list.longest();
       boolean fine = true;
-      for (Appended.Read read : list.reads()) {
+      for (Read read : list.reads()) {
         fine &= auditElements(read);
         if (longest != null
             && !longest.shown().subList(0, read.shown().size()).equals(read.shown())) {
-          Appended.Read other = longest;
-          tally.violation(INCOMPATIBLE_ORDER, () -> incompatible(other, read));
+          tally.violation(INCOMPATIBLE_ORDER, () -> incompatible(longest, read));
           fine = false;
         }
       }
       return fine;
     }
 
-    private boolean auditElements(Appended.Read read) {
+    private boolean auditElements(Read read) {
       Set<Object> seen = new HashSet<>();
       boolean fine = true;
       for (Object element : read.shown()) {
@@ -134,7 +133,7 @@ public final class AppendChecker implements Checker {
       return fine;
     }
 
-    private Story duplicated(Object element, Appended.Read read) {
+    private Story duplicated(Object element, Read read) {
       String name = Appended.name(element);
       return Story.of("%s%s comes twice in %s", name, Words.of(list.key()), read.operation())
           .then("Let %s be appended once.", name)
@@ -143,7 +142,7 @@ public final class AppendChecker implements Checker {
           .broken(read.operation(), "it shows %s twice", name);
     }
 
-    private Story phantom(Object element, @Nullable OperationRecord append, Appended.Read read) {
+    private Story phantom(Object element, @Nullable OperationRecord append, Read read) {
       String name = Appended.name(element);
       String what =
           append == null
@@ -160,7 +159,7 @@ public final class AppendChecker implements Checker {
           .broken(read.operation(), "%s cannot be there", name);
     }
 
-    private Story incompatible(Appended.Read longest, Appended.Read read) {
+    private Story incompatible(Read longest, Read read) {
       int place = 0;
       while (longest.shown().get(place).equals(read.shown().get(place))) {
         place++;
@@ -198,28 +197,27 @@ public final class AppendChecker implements Checker {
     }
 
     void audit() {
-      Appended.@Nullable Read longest = list.longest();
+      @Nullable Read longest = list.longest();
       List<?> order = longest == null ? List.of() : longest.shown();
-      Appended.@Nullable Read[] lastWith = new Appended.Read[order.size() + 1];
-      Appended.@Nullable Read[] firstWith = new Appended.Read[order.size() + 1];
-      for (Appended.Read read : list.reads()) {
+      @Nullable Read[] lastWith = new Read[order.size() + 1];
+      @Nullable Read[] firstWith = new Read[order.size() + 1];
+      for (Read read : list.reads()) {
         int length = read.shown().size();
-        Appended.@Nullable Read last = lastWith[length];
+        @Nullable Read last = lastWith[length];
         lastWith[length] = last == null || read.begin() > last.begin() ? read : last;
-        Appended.@Nullable Read first = firstWith[length];
+        @Nullable Read first = firstWith[length];
         firstWith[length] = first == null || read.end() < first.end() ? read : first;
       }
       for (int length = order.size() - 1; length > 0; length--) {
-        Appended.@Nullable Read longer = firstWith[length + 1];
-        Appended.@Nullable Read first = firstWith[length];
+        @Nullable Read longer = firstWith[length + 1];
+        @Nullable Read first = firstWith[length];
         boolean sooner = longer != null && (first == null || longer.end() < first.end());
         firstWith[length] = sooner ? longer : first;
       }
       go(order, lastWith, firstWith);
     }
 
-    private void go(
-        List<?> order, Appended.@Nullable Read[] lastWith, Appended.@Nullable Read[] firstWith) {
+    private void go(List<?> order, @Nullable Read[] lastWith, @Nullable Read[] firstWith) {
       Bound after = null;
       for (int place = 1; place <= order.size(); place++) {
         Object element = order.get(place - 1);
@@ -229,7 +227,7 @@ public final class AppendChecker implements Checker {
           after = later(after, new Bound(append.invoke().index(), append, element));
           compare(after, new Bound(append.returnIndex(), append, element), true);
         }
-        Appended.@Nullable Read first = firstWith[place];
+        @Nullable Read first = firstWith[place];
         if (first != null) {
           compare(after, new Bound(first.end(), first.operation(), element), true);
         }
@@ -244,22 +242,18 @@ public final class AppendChecker implements Checker {
       }
     }
 
-    private static @Nullable Bound without(Appended.@Nullable Read read, @Nullable Object element) {
+    private static @Nullable Bound without(@Nullable Read read, @Nullable Object element) {
       return read == null ? null : new Bound(read.begin(), read.operation(), element);
     }
 
     private static @Nullable Bound later(@Nullable Bound one, @Nullable Bound other) {
-      if (one == null || other == null) {
-        return one == null ? other : one;
-      }
-      return other.index() > one.index() ? other : one;
+      return one == null || (other != null && other.index() > one.index()) ? other : one;
     }
 
     private void compare(@Nullable Bound after, Bound before, boolean shown) {
-      if (after == null || after.index() < before.index()) {
-        return;
+      if (after != null && after.index() >= before.index()) {
+        tally.violation(anomaly(after, before, shown), () -> counterexample(after, before, shown));
       }
-      tally.violation(anomaly(after, before, shown), () -> counterexample(after, before, shown));
     }
 
     private static String anomaly(Bound after, Bound before, boolean shown) {
@@ -306,6 +300,17 @@ public final class AppendChecker implements Checker {
     }
   }
 
+  /** An acknowledged read and its result. */
+  record Read(OperationRecord operation, List<?> shown) {
+    long begin() {
+      return operation.invoke().index();
+    }
+
+    long end() {
+      return operation.returnIndex();
+    }
+  }
+
   /**
    * What a history says of one list.
    *
@@ -313,16 +318,6 @@ public final class AppendChecker implements Checker {
    * @param reads the acknowledged ones
    */
   record Appended(String key, Map<Object, OperationRecord> appends, List<Read> reads) {
-    /** A read and what it shows. */
-    record Read(OperationRecord operation, List<?> shown) {
-      long begin() {
-        return operation.invoke().index();
-      }
-
-      long end() {
-        return operation.returnIndex();
-      }
-    }
 
     static Appended of(String key, List<OperationRecord> operations) {
       Appended list = new Appended(key, new LinkedHashMap<>(), new ArrayList<>());
@@ -346,7 +341,6 @@ public final class AppendChecker implements Checker {
       return list;
     }
 
-    /** The appends that were acknowledged. */
     List<OperationRecord> acknowledged() {
       return appends.values().stream().filter(each -> each.outcome() == EntryType.OK).toList();
     }
@@ -356,7 +350,6 @@ public final class AppendChecker implements Checker {
       return reads.stream().max(Comparator.comparingInt(read -> read.shown.size())).orElse(null);
     }
 
-    /** The element as text. */
     static String name(@Nullable Object element) {
       return "element " + (element == null ? "null" : EntryJson.valueText(element));
     }

@@ -37,7 +37,6 @@ final class Bank {
 
   final String key;
 
-  /** The successful reads. */
   final List<OperationRecord> reads = new ArrayList<>();
 
   /** The acknowledged transfers, doomed or not. */
@@ -153,14 +152,14 @@ final class Bank {
    */
   Set<String> unexpected(Balances shown) {
     Set<String> unexpected = new TreeSet<>();
-    shown
-        .amounts()
-        .forEach((account, amount) -> {
-          boolean explained = amount == 0 || opaqueTransfers || transferAccounts.contains(account);
-          if (terms != null && !terms.accounts().contains(account) && (opened() || !explained)) {
-            unexpected.add(account);
-          }
-        });
+    for (var each : shown.amounts().entrySet()) {
+      String account = each.getKey();
+      boolean explained =
+          each.getValue() == 0 || opaqueTransfers || transferAccounts.contains(account);
+      if (terms != null && !terms.accounts().contains(account) && (opened() || !explained)) {
+        unexpected.add(account);
+      }
+    }
     return unexpected;
   }
 }

@@ -76,7 +76,6 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     return "The history cannot be judged: " + e.getMessage();
   }
 
-  /** One pass over a history. */
   private final class Audit {
     private final Tally tally =
         new Tally(NAME, WRONG_TOTAL, TORN, NIL_BALANCE, NEGATIVE, NOT_REFUSED);

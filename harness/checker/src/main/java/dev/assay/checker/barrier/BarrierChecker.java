@@ -14,7 +14,6 @@ import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,6 @@ public final class BarrierChecker implements Checker {
     return Judging.of(NAME, () -> new Audit(Operations.ofClients(history)).judge());
   }
 
-  /** One check. */
   private static final class Audit {
     private final Tally tally = new Tally(NAME, ENTERED_EARLY, LEFT_EARLY);
     private final List<OperationRecord> operations;
@@ -92,7 +90,7 @@ public final class BarrierChecker implements Checker {
         }
         for (OperationRecord exit : round.exits()) {
           exited++;
-          round.parties().forEach(party -> lookForLeaving(round, party, exit));
+          round.byNumber().values().forEach(party -> lookForLeaving(round, party, exit));
         }
       }
       tally.doubtIf(passed == 0 || proven == 0, "No round was entered and left by all.");
@@ -103,7 +101,7 @@ public final class BarrierChecker implements Checker {
 
     private void lookForEntry(Round round, OperationRecord pass) {
       TreeSet<Long> begun = new TreeSet<>();
-      for (Round.Party party : round.parties()) {
+      for (Round.Party party : round.byNumber().values()) {
         if (party.begunToEnter(pass.returnIndex())) {
           begun.add(party.number());
         }
@@ -194,7 +192,9 @@ public final class BarrierChecker implements Checker {
 
     private void add(OperationRecord operation) {
       long number = Values.number(operation.invoke(), "party");
-      Party party = byNumber.computeIfAbsent(number, Party::of);
+      Party party =
+          byNumber.computeIfAbsent(
+              number, _ -> new Party(number, new ArrayList<>(), new ArrayList<>()));
       boolean failed = operation.outcome() == EntryType.FAIL;
       boolean ok = operation.outcome() == EntryType.OK;
       switch (operation.invoke().f()) {
@@ -214,10 +214,6 @@ public final class BarrierChecker implements Checker {
       }
     }
 
-    Collection<Party> parties() {
-      return byNumber.values();
-    }
-
     /**
      * What one party did in a round, in order.
      *
@@ -225,9 +221,6 @@ public final class BarrierChecker implements Checker {
      * @param leaves its attempts to leave that did not fail
      */
     record Party(long number, List<OperationRecord> enters, List<OperationRecord> leaves) {
-      static Party of(long number) {
-        return new Party(number, new ArrayList<>(), new ArrayList<>());
-      }
 
       /** Whether it had begun to enter before this position. */
       boolean begunToEnter(long index) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,14 +98,12 @@ public final class ConfigChecker implements Checker {
       Map<Object, Sight> versions = new HashMap<>();
       Map<String, Sight> sessions = new HashMap<>();
       for (Sight sight : key.sights()) {
-        if (sight.isLook() && sight.version() >= 0) {
-          lookForPhantom(sight);
-        }
         if (sight.version() >= 0) {
-          Sight sameVersion = values.putIfAbsent(sight.version(), sight);
-          Sight sameValue = versions.putIfAbsent(sight.value(), sight);
-          lookForFork(sameVersion, sight);
-          lookForFork(sameValue, sight);
+          if (sight.isLook()) {
+            lookForPhantom(sight);
+          }
+          lookForFork(values.putIfAbsent(sight.version(), sight), sight);
+          lookForFork(versions.putIfAbsent(sight.value(), sight), sight);
         }
         lookBack(sessions, sight);
       }
@@ -123,13 +122,11 @@ public final class ConfigChecker implements Checker {
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        tally.violation(
+        report(
             FORKED,
-            () ->
-                counterexample(
-                    before,
-                    sight,
-                    "to all the same version has the same value, and a value is written once"));
+            before,
+            sight,
+            "to all the same version has the same value, and a value is written once");
       }
     }
 
@@ -143,11 +140,7 @@ public final class ConfigChecker implements Checker {
         sessions.put(session, sight);
       } else if (sight.isLook()
           && before.operation().returnIndex() < sight.operation().invoke().index()) {
-        tally.violation(
-            WENT_BACK,
-            () ->
-                counterexample(
-                    before, sight, "in session %s time does not go back".formatted(session)));
+        report(WENT_BACK, before, sight, "in session %s time does not go back".formatted(session));
       }
     }
 
@@ -161,22 +154,12 @@ public final class ConfigChecker implements Checker {
       Numbered.inRealTime(
           all,
           (earlier, later) -> {
-            Sight before = sights.get(earlier.operation());
-            Sight sight = sights.get(later.operation());
-            if (before == null || sight == null) {
-              return;
-            }
+            Sight before = Objects.requireNonNull(sights.get(earlier.operation()));
+            Sight sight = Objects.requireNonNull(sights.get(later.operation()));
             if (!sight.isLook() && sight.version() <= before.version()) {
-              tally.violation(
-                  OUT_OF_ORDER,
-                  () ->
-                      counterexample(before, sight, "a change has a version above all before it"));
+              report(OUT_OF_ORDER, before, sight, "a change has a version above all before it");
             } else if (sight.synced() && sight.version() < before.version()) {
-              tally.violation(
-                  STALE,
-                  () ->
-                      counterexample(
-                          before, sight, "it began after that, and was brought up to date"));
+              report(STALE, before, sight, "it began after that, and was brought up to date");
             }
           });
     }
@@ -196,6 +179,10 @@ public final class ConfigChecker implements Checker {
           .then("However, %s shows it.", look.operation())
           .showing(write)
           .broken(look.operation(), "it shows %s, which cannot be there", value);
+    }
+
+    private void report(String anomaly, Sight before, Sight sight, String why) {
+      tally.violation(anomaly, () -> counterexample(before, sight, why));
     }
 
     private Story counterexample(Sight before, Sight sight, String why) {

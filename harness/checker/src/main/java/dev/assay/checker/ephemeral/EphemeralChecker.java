@@ -66,7 +66,6 @@ public final class EphemeralChecker implements Checker {
     return Judging.of(terms.guarantee(), () -> new Walk(history, terms, limits).judge());
   }
 
-  /** One check. */
   private static final class Walk {
     private final List<Entry> history;
     private final Meter meter;
@@ -104,7 +103,7 @@ public final class EphemeralChecker implements Checker {
             watchExpiries(operations);
             lookThroughLists();
           });
-      if (decided && !tally.violated()) {
+      if (decided && !tally.violated() && !lists.isEmpty()) {
         gone = nodes.values().stream().filter(this::lookedForAfterItsEnd).count();
       }
       tally.doubtIf(held == 0 || gone == 0, vacuous());
@@ -301,9 +300,6 @@ public final class EphemeralChecker implements Checker {
     }
 
     private boolean lookedForAfterItsEnd(Node node) {
-      if (lists.isEmpty()) {
-        return false;
-      }
       OperationRecord last = lists.getLast();
       return node.acknowledged() && (leftBefore(node, last) != null || end.reached(node, last));
     }

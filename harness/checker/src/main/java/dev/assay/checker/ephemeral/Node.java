@@ -1,8 +1,8 @@
 package dev.assay.checker.ephemeral;
 
-import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Judging;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,17 +34,8 @@ record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
     return own.outcome() == EntryType.OK;
   }
 
-  /**
-   * The session that it lives with; null when that is not certain: a client may have begun a new
-   * session while the request was lost.
-   */
+  /** The session that it lives with; null when that is not certain. */
   @Nullable String session() {
-    if (acknowledged()) {
-      return own.session();
-    }
-    Entry completion = own.completion();
-    String before = own.invoke().session();
-    String after = completion == null ? null : completion.session();
-    return before != null && before.equals(after) ? before : null;
+    return Judging.certainSession(own);
   }
 }

@@ -112,14 +112,12 @@ record AnsweredOperations(
 
     static AskedNode of(List<Entry> history) {
       AskedNode whereabouts = new AskedNode();
-      history.stream()
-          .filter(entry -> entry.actor() instanceof Actor.Client)
-          .forEach(entry -> {
-            String node = whereabouts.next(entry);
-            if (node != null) {
-              whereabouts.byInvocation.put(entry.index(), node);
-            }
-          });
+      for (Entry entry : history) {
+        String node = entry.actor() instanceof Actor.Client ? whereabouts.next(entry) : null;
+        if (node != null) {
+          whereabouts.byInvocation.put(entry.index(), node);
+        }
+      }
       return whereabouts;
     }
 

@@ -80,7 +80,6 @@ public final class FailoverCoverage {
     }
   }
 
-  /** Takes the next line. */
   public void accept(Entry entry) {
     if (entry.actor() instanceof Actor.Client) {
       client(entry);

@@ -174,8 +174,7 @@ public record FaultStrike(
 
   /** One sentence without its full stop, for people. */
   public String told() {
-    StringBuilder text = new StringBuilder();
-    text.append(leader.isEmpty() ? "nobody led" : leader + " led");
+    StringBuilder text = new StringBuilder(leader.isEmpty() ? "nobody led" : leader + " led");
     text.append(", and ").append(open).append(open == 1 ? " operation was" : " operations were");
     text.append(" open at ").append(String.join(", ", nodes));
     if (last != null) {

@@ -6,6 +6,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -114,13 +115,7 @@ final class MajorityWindows {
     List<List<String>> majorities = new ArrayList<>();
     for (int set = 0; set < 1 << nodes.size(); set++) {
       if (Integer.bitCount(set) == nodes.size() / 2 + 1) {
-        List<String> majority = new ArrayList<>();
-        for (int node = 0; node < nodes.size(); node++) {
-          if ((set & 1 << node) != 0) {
-            majority.add(nodes.get(node));
-          }
-        }
-        majorities.add(majority);
+        majorities.add(BitSet.valueOf(new long[] {set}).stream().mapToObj(nodes::get).toList());
       }
     }
     return majorities;
@@ -183,11 +178,9 @@ final class MajorityWindows {
       close(majority, change.nanos());
     } else if (majority.aloneNanos < 0) {
       majority.aloneNanos = change.nanos();
+      List<RecordedFault> faults = active.stream().map(FaultMoment::fault).toList();
       well(majority, change.entry())
-          .ifPresent(from ->
-              majority.open =
-                  new Window(
-                      majority.nodes, from, -1, active.stream().map(FaultMoment::fault).toList()));
+          .ifPresent(from -> majority.open = new Window(majority.nodes, from, -1, faults));
     }
   }
 

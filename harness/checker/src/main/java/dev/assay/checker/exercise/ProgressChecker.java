@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgressChecker implements Checker {
   static final String NAME = "progress";
+  private static final long NANOS_PER_MILLI = 1_000_000;
   static final String NOTHING_TO_LOOK_AT =
       "Not tested: no fault removed a minority while the majority was healthy.";
 
@@ -114,12 +115,9 @@ public final class ProgressChecker implements Checker {
    * faults are like that, the result is unknown.
    */
   static final class CoreProgress {
-    private static final String NAME = ProgressChecker.NAME;
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private CoreProgress() {}
 
-    /** What one fault says. */
     private sealed interface Said {
       record Served(long millis) implements Said {}
 
@@ -260,8 +258,6 @@ public final class ProgressChecker implements Checker {
    * second half nothing was asked or open.
    */
   static final class MajorityProgress {
-    private static final String NAME = ProgressChecker.NAME;
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final long failoverNanos;
     private final AnsweredOperations answers;
@@ -316,21 +312,14 @@ public final class ProgressChecker implements Checker {
         }
       }
       if (lengths.isEmpty()) {
-        return Guarantee.valid(NAME, ProgressChecker.NOTHING_TO_LOOK_AT, Map.of());
+        return Guarantee.valid(NAME, NOTHING_TO_LOOK_AT, Map.of());
       }
       long declared = failoverNanos / NANOS_PER_MILLI;
-      Map<String, Object> details =
-          Map.of(
-              "millis",
-              slowest / NANOS_PER_MILLI,
-              "judged",
-              (long) served.size(),
-              "faults",
-              (long) lengths.size(),
-              "longestMillis",
-              Collections.max(lengths.values()) / NANOS_PER_MILLI,
-              "failoverMillis",
-              declared);
+      Map<String, Object> details = new TreeMap<>(Map.of("failoverMillis", declared));
+      details.put("millis", slowest / NANOS_PER_MILLI);
+      details.put("judged", (long) served.size());
+      details.put("faults", (long) lengths.size());
+      details.put("longestMillis", Collections.max(lengths.values()) / NANOS_PER_MILLI);
       return Guarantee.valid(NAME, reason(declared), details);
     }
 

@@ -118,12 +118,8 @@ final class RecordedFault {
   Map<String, Object> damage() {
     Map<String, Object> damage = new TreeMap<>();
     if (begun != null) {
-      Events.fields(begun)
-          .forEach((name, value) -> {
-            if (String.valueOf(name).startsWith("damaged")) {
-              damage.put(String.valueOf(name), value);
-            }
-          });
+      Events.fields(begun).forEach((name, value) -> damage.put(String.valueOf(name), value));
+      damage.keySet().removeIf(name -> !name.startsWith("damaged"));
     }
     return damage;
   }

@@ -118,7 +118,6 @@ public enum FaultKind {
     CLOCK,
     RING;
 
-    /** The name of the group of its kinds. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -138,7 +137,6 @@ public enum FaultKind {
 
   /** What a fault hits. The chosen nodes are the first {@code size} of its drawn order. */
   public enum Target {
-    /** The chosen nodes. */
     NODES,
     LEADER,
     ALL,
@@ -159,7 +157,6 @@ public enum FaultKind {
     LINKS
   }
 
-  /** What only some kinds do. */
   public enum Trait {
     /** It ends a process, and is over when the node answers again. */
     RESTARTS,

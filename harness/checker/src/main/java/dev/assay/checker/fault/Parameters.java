@@ -19,49 +19,14 @@ public final class Parameters {
   /** For a one-way partition: whether the node hears nothing (true) or is not heard. */
   public static final String INBOUND = "inbound";
 
-  private static final String DELAY_MILLIS = "delayMillis";
-  private static final String JITTER_MILLIS = "jitterMillis";
-
   /** For a cut: it opens and closes again and again, each time after so long. */
   public static final String FLAP_MILLIS = "flapMillis";
-
-  /** For a lossy link: how many datagrams are lost, and how long a connection lives on average. */
-  private static final String LOSS_PERCENT = "lossPercent";
-
-  private static final String LIFE_MILLIS = "lifeMillis";
-
-  /** For a narrow link: what gets over it. */
-  private static final String BYTES_PER_SECOND = "bytesPerSecond";
-
-  /** For a starved node: so much of one core is left to it. */
-  private static final String CPU_PERCENT = "cpuPercent";
-
-  /** For a node that is short of memory: its limit, as a part of what it uses. */
-  private static final String MEMORY_PERCENT = "memoryPercent";
 
   /** For a loss of power: so many of the nodes, the last ones, get it back at once. */
   public static final String EARLY = "early";
 
   /** For the core: within this it must make progress. */
   public static final String DEADLINE_MILLIS = "deadlineMillis";
-
-  /** For a slow disk: so much longer takes a sync. */
-  private static final String SYNC_MILLIS = "syncMillis";
-
-  /** For a disk's error: whether the next {@code write} or the next {@code sync} fails. */
-  private static final String FAILING = "failing";
-
-  /** For damage: which of the files that there are, where in it, and which bit. */
-  private static final String FILE = "file";
-
-  private static final String MILLIONTHS = "millionths";
-  private static final String BIT = "bit";
-
-  /** For wall clocks: forward when positive. */
-  private static final String OFFSET_MILLIS = "offsetMillis";
-
-  /** For monotonic clocks: 1000 is no drift. */
-  private static final String RATE_PERMILLE = "ratePermille";
 
   /** Whether the leader is the first that is hit, if there is one. */
   public static final String LEADER = "leader";
@@ -138,30 +103,33 @@ public final class Parameters {
   void delay() {
     any();
     long delay = 50L + random.nextInt(250);
-    put(DELAY_MILLIS, delay);
+    put("delayMillis", delay);
     // Well below the delay, so that a probe can distinguish it from no delay.
-    put(JITTER_MILLIS, 5 + random.nextLong(delay / 3));
+    put("jitterMillis", 5 + random.nextLong(delay / 3));
   }
 
+  /** How many datagrams are lost, and how long a connection lives on average. */
   void loss() {
     any();
-    put(LOSS_PERCENT, 5L + random.nextInt(46));
-    put(LIFE_MILLIS, 200L + random.nextInt(1_800));
+    put("lossPercent", 5L + random.nextInt(46));
+    put("lifeMillis", 200L + random.nextInt(1_800));
   }
 
   void bandwidth() {
     any();
-    put(BYTES_PER_SECOND, 4_000L + random.nextInt(28_000));
+    put("bytesPerSecond", 4_000L + random.nextInt(28_000));
   }
 
+  /** The share of one core that is left to a node. */
   void cpu() {
     any();
-    put(CPU_PERCENT, 2L + random.nextInt(14));
+    put("cpuPercent", 2L + random.nextInt(14));
   }
 
+  /** A node's limit, as a share of the memory that it uses. */
   void memory() {
     minority();
-    put(MEMORY_PERCENT, 50L + random.nextInt(50));
+    put("memoryPercent", 50L + random.nextInt(50));
   }
 
   /** One node, a majority, or all; some of them may come back at once, and the rest at the end. */
@@ -179,23 +147,26 @@ public final class Parameters {
     put(DEADLINE_MILLIS, CORE_DEADLINE_MILLIS);
   }
 
+  /** How much longer a sync takes. */
   void slowDisk() {
     put(SIZE, random.nextBoolean() ? 1 : nodes);
-    put(SYNC_MILLIS, 100L + random.nextInt(400));
+    put("syncMillis", 100L + random.nextInt(400));
   }
 
+  /** Whether the next write or the next sync fails. */
   void diskError() {
-    drawn.put(FAILING, random.nextBoolean() ? "write" : "sync");
+    drawn.put("failing", random.nextBoolean() ? "write" : "sync");
   }
 
+  /** Which of the existing files is damaged, and where. */
   void position() {
-    put(FILE, random.nextInt(1_000));
-    put(MILLIONTHS, random.nextInt(1_000_000));
+    put("file", random.nextInt(1_000));
+    put("millionths", random.nextInt(1_000_000));
   }
 
   void bitFlip() {
     position();
-    put(BIT, random.nextInt(8));
+    put("bit", random.nextInt(8));
   }
 
   void clockJump() {
@@ -206,17 +177,18 @@ public final class Parameters {
     offset(SKEW_MILLIS);
   }
 
+  /** The rate of the monotonic clock; 1000 is no drift. */
   void drift() {
     any();
     long drift = 20L + random.nextInt(81);
-    put(RATE_PERMILLE, random.nextBoolean() ? 1_000 + drift : 1_000 - drift);
+    put("ratePermille", random.nextBoolean() ? 1_000 + drift : 1_000 - drift);
   }
 
-  /** Small and large offsets are equally frequent. */
+  /** Of the wall clock, forward if positive. Small and large offsets are equally frequent. */
   private void offset(long most) {
     any();
     long millis = (long) (50 * Math.pow(most / 50.0, random.nextDouble()));
-    put(OFFSET_MILLIS, random.nextBoolean() ? millis : -millis);
+    put("offsetMillis", random.nextBoolean() ? millis : -millis);
   }
 
   private void put(String name, long value) {

@@ -66,7 +66,6 @@ public record Judgement(
         .reduce(OperationTally.Outcomes.NONE, OperationTally.Outcomes::plus);
   }
 
-  /** How many faults were begun, of all kinds. */
   public int faultsBegun() {
     return faults.stream().mapToInt(FaultTally::asked).sum();
   }
@@ -76,7 +75,6 @@ public record Judgement(
     return faults.stream().mapToInt(FaultTally::proven).sum();
   }
 
-  /** The kinds of faults that were proven at least once. */
   public List<String> kindsProven() {
     return faults.stream().filter(fault -> fault.proven() > 0).map(FaultTally::kind).toList();
   }

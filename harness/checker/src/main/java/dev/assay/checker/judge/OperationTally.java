@@ -36,7 +36,6 @@ public record OperationTally(
       };
     }
 
-    /** Both together. */
     public Outcomes plus(Outcomes other) {
       return new Outcomes(ok + other.ok, fail + other.fail, info + other.info);
     }
@@ -57,7 +56,6 @@ public record OperationTally(
     return duringAskedFaults.plus(duringProvenFaults);
   }
 
-  /** All together. */
   public Outcomes total() {
     return outsideFaults.plus(duringFaults());
   }

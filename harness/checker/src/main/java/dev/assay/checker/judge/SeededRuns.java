@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs on real nodes, each with a seeded bug, of which it is known whether they found it. They were
@@ -44,17 +45,6 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
    */
   public record Run(
       String bug, int level, long seed, String began, long operations, long faults, boolean found) {
-    private Map<String, Object> json() {
-      Map<String, Object> json = new LinkedHashMap<>();
-      json.put("bug", bug);
-      json.put("level", (long) level);
-      json.put("seed", seed);
-      json.put("began", began);
-      json.put("operations", operations);
-      json.put("faults", faults);
-      json.put("found", found);
-      return json;
-    }
 
     private static Run of(Object json) {
       if (json instanceof Map<?, ?> run
@@ -118,7 +108,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
             Comparator.comparing(Run::bug)
                 .thenComparingInt(Run::level)
                 .thenComparingLong(Run::seed))
-        .map(run -> EntryJson.valueText(run.json()))
+        .map(JsonMapper.shared()::writeValueAsString)
         .collect(
             Collectors.joining(
                 ",\n",
@@ -134,7 +124,6 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     return new SeededRuns(now, all);
   }
 
-  /** The bugs, by name. */
   public List<String> bugs() {
     return List.copyOf(runs.stream().map(Run::bug).collect(Collectors.toCollection(TreeSet::new)));
   }

@@ -130,7 +130,6 @@ public enum WorkloadKind {
   SET_FULL(Data.SUBTREE, "add read", List.of(new SetFullChecker(true, false))),
   TOTAL_QUEUE(Data.SUBTREE, "enqueue dequeue", List.of(new TotalQueueChecker(true)));
 
-  /** What a workload operates on. */
   public enum Data {
     /** Independent znodes, which different ensembles of a ring may own. */
     KEYS,

@@ -41,7 +41,6 @@ import java.util.List;
 public final class ElectionCheckers {
   private ElectionCheckers() {}
 
-  /** All of them. */
   public static List<Checker> all() {
     return List.of(new MutualExclusionChecker(Terms.ELECTION), new FencingChecker(Terms.ELECTION));
   }

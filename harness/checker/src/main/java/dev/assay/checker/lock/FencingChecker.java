@@ -68,13 +68,7 @@ public final class FencingChecker implements Checker {
     for (Map.Entry<String, List<OperationRecord>> key :
         Operations.byKey(terms.operations(history)).entrySet()) {
       List<Numbered> work = acceptedWork(key.getValue());
-      Numbered.inRealTime(
-          work,
-          (before, later) -> {
-            if (later.number() < before.number()) {
-              tally.violation(terms.staleHolder(), () -> staleHolder(key.getKey(), before, later));
-            }
-          });
+      tally.requireOrder(work, terms.staleHolder(), (one, next) -> stale(key.getKey(), one, next));
       done += work.size();
       compared |= work.stream().mapToLong(Numbered::number).distinct().count() > 1;
     }
@@ -101,7 +95,7 @@ public final class FencingChecker implements Checker {
     return work;
   }
 
-  private Story staleHolder(String key, Numbered before, Numbered later) {
+  private Story stale(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String first = "under %s %d".formatted(terms.number(), before.number());

@@ -130,20 +130,8 @@ public final class MutualExclusionChecker implements Checker {
     List<Numbered> tokens = new ArrayList<>();
     holds.forEach(
         hold -> hold.token().ifPresent(token -> tokens.add(new Numbered(hold.acquire(), token))));
-    Map<Long, Numbered> first = new HashMap<>();
-    for (Numbered token : tokens) {
-      Numbered before = first.putIfAbsent(token.number(), token);
-      if (before != null) {
-        tally.violation(terms.numberOrder(), () -> numberOrder(key, before, token));
-      }
-    }
-    Numbered.inRealTime(
-        tokens,
-        (before, later) -> {
-          if (later.number() < before.number()) {
-            tally.violation(terms.numberOrder(), () -> numberOrder(key, before, later));
-          }
-        });
+    tally.requireUnique(tokens, terms.numberOrder(), (one, next) -> numberOrder(key, one, next));
+    tally.requireOrder(tokens, terms.numberOrder(), (one, next) -> numberOrder(key, one, next));
   }
 
   private Story twoHolders(String key, Hold first, Hold second) {

@@ -19,14 +19,8 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
   /** It may stand anywhere. */
   private static final long ANYWHERE = Long.MIN_VALUE;
 
-  /** A counter that is 0 at first, or may stand anywhere. */
-  public CounterModel(boolean midway) {
-    this(midway, 0);
-  }
-
-  /** A counter that is 0 at first. */
   public CounterModel() {
-    this(false);
+    this(false, 0);
   }
 
   /**

@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  * One key of a store of strings with {@code get}, {@code put} and {@code append}. A key that was
  * never put reads as the empty string.
  */
-public record KeyValueModel() implements Model<String, KeyValueCall> {
+public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
+  /** An operation by its name: the string that a get returned, or the argument of another one. */
+  public record Call(String f, String value) {}
+
   @Override
   public String initial() {
     return "";
   }
 
   @Override
-  public @Nullable KeyValueCall interpret(OperationRecord operation) {
+  public @Nullable Call interpret(OperationRecord operation) {
     Entry invoke = operation.invoke();
     boolean failed = operation.outcome() == EntryType.FAIL;
     return switch (invoke.f()) {
@@ -30,10 +33,9 @@ public record KeyValueModel() implements Model<String, KeyValueCall> {
         Entry completion = operation.completion();
         yield completion == null || completion.type() != EntryType.OK
             ? null
-            : new KeyValueCall.Get(text(completion));
+            : new Call("get", text(completion));
       }
-      case "put" -> failed ? null : new KeyValueCall.Put(text(invoke));
-      case "append" -> failed ? null : new KeyValueCall.Append(text(invoke));
+      case "put", "append" -> failed ? null : new Call(invoke.f(), text(invoke));
       default ->
           throw HistoryException.unknown(invoke, "a key-value store knows get, put and append");
     };
@@ -48,31 +50,24 @@ public record KeyValueModel() implements Model<String, KeyValueCall> {
   }
 
   @Override
-  public @Nullable String step(String state, KeyValueCall call) {
-    return switch (call) {
-      case KeyValueCall.Get(String value) -> state.equals(value) ? state : null;
-      case KeyValueCall.Put(String value) -> value;
-      case KeyValueCall.Append(String value) -> state + value;
+  public @Nullable String step(String state, Call call) {
+    return switch (call.f()) {
+      case "get" -> state.equals(call.value()) ? state : null;
+      case "put" -> call.value();
+      default -> state + call.value();
     };
   }
 
   @Override
-  public boolean readOnly(KeyValueCall call) {
-    return switch (call) {
-      case KeyValueCall.Get _ -> true;
-      case KeyValueCall.Put _, KeyValueCall.Append _ -> false;
-    };
+  public boolean readOnly(Call call) {
+    return call.f().equals("get");
   }
 
   /** Until the next put, no get can follow a string that begins none of the values read. */
   @Override
-  public UnaryOperator<String> representative(List<KeyValueCall> calls) {
+  public UnaryOperator<String> representative(List<Call> calls) {
     NavigableSet<String> read = new TreeSet<>();
-    for (KeyValueCall call : calls) {
-      if (call instanceof KeyValueCall.Get get) {
-        read.add(get.value());
-      }
-    }
+    calls.stream().filter(this::readOnly).forEach(get -> read.add(get.value()));
     String unreadable = (read.isEmpty() ? "" : read.last()) + " ";
     return state -> {
       String next = read.ceiling(state);
@@ -86,12 +81,8 @@ public record KeyValueModel() implements Model<String, KeyValueCall> {
   }
 
   @Override
-  public String describe(KeyValueCall call) {
-    return switch (call) {
-      case KeyValueCall.Get(String value) -> "get of \"" + value + "\"";
-      case KeyValueCall.Put(String value) -> "put of \"" + value + "\"";
-      case KeyValueCall.Append(String value) -> "append of \"" + value + "\"";
-    };
+  public String describe(Call call) {
+    return "%s of \"%s\"".formatted(call.f(), call.value());
   }
 
   @Override

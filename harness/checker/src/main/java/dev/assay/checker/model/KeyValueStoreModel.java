@@ -17,7 +17,7 @@ public record KeyValueStoreModel()
   private static final KeyValueModel ONE = new KeyValueModel();
 
   /** What an operation means: a call on one key. */
-  public record Call(String key, KeyValueCall call) {}
+  public record Call(String key, KeyValueModel.Call call) {}
 
   /** The same lines without keys, so that they are not taken apart: the key is in the value. */
   public static Entry whole(Entry entry) {
@@ -44,7 +44,7 @@ public record KeyValueStoreModel()
   public @Nullable Call interpret(OperationRecord operation) {
     Entry completion = operation.completion();
     Entry invoke = part(operation.invoke());
-    KeyValueCall call =
+    KeyValueModel.Call call =
         ONE.interpret(new OperationRecord(invoke, completion == null ? null : part(completion)));
     return call == null ? null : new Call(String.valueOf(invoke.key()), call);
   }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +28,15 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
    * @param read whether it reads; writes if not
    * @param value what it found or wrote
    */
-  public record Part(boolean read, Object key, Object value) {}
+  public record Part(boolean read, Object key, Object value) {
+    private String describe() {
+      String what = EntryJson.valueText(key) + " as " + EntryJson.valueText(value);
+      return (read ? "read of " : "write of ") + what;
+    }
+  }
 
   public MultiRegisterModel {
     initial = Map.copyOf(initial);
-  }
-
-  /** All are absent at first. */
-  public MultiRegisterModel(NilReads nilReads) {
-    this(nilReads, Map.of());
   }
 
   @Override
@@ -100,16 +101,7 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
 
   @Override
   public String describe(List<Part> call) {
-    return String.join(
-        ", ",
-        call.stream()
-            .map(part ->
-                "%s of %s as %s"
-                    .formatted(
-                        part.read() ? "read" : "write",
-                        EntryJson.valueText(part.key()),
-                        EntryJson.valueText(part.value())))
-            .toList());
+    return call.stream().map(Part::describe).collect(Collectors.joining(", "));
   }
 
   @Override

@@ -19,7 +19,6 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
   private static final String ANYBODY = "";
   private static final List<String> TOKEN_FIELDS = List.of("fence", "token", "fencing-token");
 
-  /** Who may acquire and release. */
   public enum Kind {
     /** Anybody may release what anybody holds. */
     PLAIN,

@@ -36,7 +36,6 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     }
   }
 
-  /** What an operation means. */
   public sealed interface Call {
     /** The element is in the queue. */
     record Enqueue(Object element) implements Call {}
@@ -149,22 +148,15 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     @Override
     public boolean step(Call call) {
       Object first = queue.peek();
-      switch (call) {
+      return switch (call) {
         case Call.Enqueue(Object element) -> {
-          queue.add(element);
           backlog.push(queue::removeLast);
-          return true;
+          yield queue.add(element);
         }
-        case Call.Dequeue(Object element) -> {
-          return element.equals(first) && remove(element);
-        }
-        case Call.DequeueAny() -> {
-          return first == null ? stay() : remove(first);
-        }
-        case Call.Empty() -> {
-          return first == null && stay();
-        }
-      }
+        case Call.Dequeue(Object element) -> element.equals(first) && remove(element);
+        case Call.DequeueAny() -> first == null ? stay() : remove(first);
+        case Call.Empty() -> first == null && stay();
+      };
     }
 
     private boolean remove(Object first) {

@@ -97,10 +97,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
 
   @Override
   public boolean readOnly(RegisterCall call) {
-    return switch (call) {
-      case RegisterCall.Read _, RegisterCall.Differs _ -> true;
-      case RegisterCall.Write _, RegisterCall.CompareAndSet _ -> false;
-    };
+    return call instanceof RegisterCall.Read || call instanceof RegisterCall.Differs;
   }
 
   @Override

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * read of nil found the empty set. A read that shows an element twice is impossible.
  */
 public record SetModel() implements Model<Set<Object>, SetModel.Call> {
-  /** What an operation means. */
   public sealed interface Call {
     /** The element is in the set. */
     record Add(Object element) implements Call {}
@@ -44,7 +43,6 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     };
   }
 
-  /** The element of an add. */
   public static Object element(Entry add) {
     Object element = add.value();
     if (element == null) {

@@ -13,6 +13,7 @@ import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
+import dev.assay.checker.verdict.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -167,11 +168,7 @@ public final class Remarks {
   private static boolean allPairs(List<OperationRecord> operations) {
     boolean any = false;
     for (OperationRecord operation : operations) {
-      Entry completion = operation.completion();
-      for (Entry entry :
-          completion == null
-              ? List.of(operation.invoke())
-              : List.of(operation.invoke(), completion)) {
+      for (Entry entry : Finding.lines(operation)) {
         Object value = entry.value();
         if (value == null || value == Nil.NIL || entry.f().equals("cas")) {
           continue;

@@ -26,11 +26,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Guarantee {@code replicas-agree}, of one tree of nodes with {@code change} (value: a map with
@@ -287,8 +287,7 @@ public final class ReplicaChecker implements Checker {
     }
 
     private static Object value(ShownNode shown, String field) {
-      @Nullable Object value = shown.fields().get(field);
-      return value == null ? Nil.NIL : value;
+      return Objects.requireNonNullElse(shown.fields().get(field), Nil.NIL);
     }
 
     /** An inspection is never older than one that was over before it began. */
@@ -298,13 +297,7 @@ public final class ReplicaChecker implements Checker {
           List<Numbered> positions =
               life.stream().map(shown -> new Numbered(shown.by(), shown.number(position))).toList();
           String path = life.getFirst().path();
-          Numbered.inRealTime(
-              positions,
-              (before, later) -> {
-                if (later.number() < before.number()) {
-                  tally.violation(DIVERGED, () -> older(path, position, before, later));
-                }
-              });
+          tally.requireOrder(positions, DIVERGED, (one, next) -> older(path, position, one, next));
         }
       }
     }
@@ -348,14 +341,12 @@ public final class ReplicaChecker implements Checker {
     /** One life of a node: it may be deleted, and created again under the same path. */
     record Life(String path, long czxid) {}
 
-    /** What a look shows; empty if there was no such node. */
     static Optional<ShownNode> ofLook(OperationRecord look) {
       Entry completion = Values.completion(look);
       ShownNode shown = of(completion, Values.map(completion), look);
       return shown.fields.containsKey("czxid") ? Optional.of(shown) : Optional.empty();
     }
 
-    /** What an inspection shows. */
     static List<ShownNode> ofInspection(OperationRecord inspection) {
       Entry completion = Values.completion(inspection);
       List<ShownNode> nodes = new ArrayList<>();

@@ -61,7 +61,8 @@ public final class SequenceChecker implements Checker {
     for (Map.Entry<String, List<OperationRecord>> key :
         Operations.byKey(Operations.ofClients(history)).entrySet()) {
       Sequence sequence = Sequence.of(key.getKey(), key.getValue());
-      sequence.audit(tally);
+      tally.requireUnique(sequence.given, DUPLICATED, sequence::duplicated);
+      tally.requireOrder(sequence.given, OUT_OF_ORDER, sequence::outOfOrder);
       names += sequence.given.size();
     }
     tally.doubtIf(names == 0, "No next was acknowledged, so there is nothing to compare.");
@@ -99,23 +100,6 @@ public final class SequenceChecker implements Checker {
         }
       }
       return new Sequence(key, given, drops);
-    }
-
-    void audit(Tally tally) {
-      Map<Long, Numbered> first = new HashMap<>();
-      for (Numbered next : given) {
-        Numbered before = first.putIfAbsent(next.number(), next);
-        if (before != null) {
-          tally.violation(DUPLICATED, () -> duplicated(before, next));
-        }
-      }
-      Numbered.inRealTime(
-          given,
-          (before, next) -> {
-            if (next.number() < before.number()) {
-              tally.violation(OUT_OF_ORDER, () -> outOfOrder(before, next));
-            }
-          });
     }
 
     private Story duplicated(Numbered before, Numbered again) {

@@ -38,7 +38,6 @@ public final class SessionOrderChecker implements Checker {
     return Judging.of(NAME, () -> new Walk(Operations.ofClients(history), limits).judge());
   }
 
-  /** One check. */
   private static final class Walk {
     private final List<OperationRecord> operations;
     private final Meter meter;
@@ -111,7 +110,7 @@ public final class SessionOrderChecker implements Checker {
       if (!step.write() && step.sighting()) {
         key.looksForPhantom(step, tally);
       }
-      String session = Bursts.session(step.operation());
+      String session = Judging.certainSession(step.operation());
       if (session == null) {
         return;
       }
@@ -253,8 +252,8 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private static boolean sameSession(Step read, Step write) {
-      String session = Bursts.session(read.operation());
-      return session != null && session.equals(Bursts.session(write.operation()));
+      String session = Judging.certainSession(read.operation());
+      return session != null && session.equals(Judging.certainSession(write.operation()));
     }
 
     /** The next write, whatever became of it; true if there was something to compare it with. */
@@ -282,7 +281,6 @@ public final class SessionOrderChecker implements Checker {
     }
   }
 
-  /** Reads bursts off operations. */
   static final class Bursts {
     private Bursts() {}
 
@@ -322,21 +320,6 @@ public final class SessionOrderChecker implements Checker {
               .count();
     }
 
-    /**
-     * The session that the burst was part of; null when that is not certain.
-     *
-     * @see dev.assay.checker.session
-     */
-    static @Nullable String session(OperationRecord operation) {
-      String before = operation.invoke().session();
-      Entry completion = operation.completion();
-      String after = completion == null ? null : completion.session();
-      if (operation.outcome() == EntryType.OK) {
-        return after == null ? before : after;
-      }
-      return before != null && before.equals(after) ? before : null;
-    }
-
     /** The line that says the most. */
     private static Entry line(OperationRecord operation) {
       Entry completion = operation.completion();
@@ -358,14 +341,8 @@ public final class SessionOrderChecker implements Checker {
         return new Step(operation, position, true, key, value, outcome, Step.UNKNOWN);
       }
       long version = number(line, request, 4);
-      return new Step(
-          operation,
-          position,
-          true,
-          key,
-          value,
-          outcome(line, request, 3),
-          version < 0 ? Step.UNKNOWN : version);
+      long known = version < 0 ? Step.UNKNOWN : version;
+      return new Step(operation, position, true, key, value, outcome(line, request, 3), known);
     }
 
     private static @Nullable Step read(
@@ -376,14 +353,8 @@ public final class SessionOrderChecker implements Checker {
       Object value = at(line, request, 2);
       long version = number(line, request, 4);
       long seen = version >= 0 ? version : value == Nil.NIL ? Step.ABSENT : Step.UNKNOWN;
-      return new Step(
-          operation,
-          position,
-          false,
-          word(line, request, 1),
-          value,
-          outcome(line, request, 3),
-          seen);
+      String key = word(line, request, 1);
+      return new Step(operation, position, false, key, value, outcome(line, request, 3), seen);
     }
 
     private static EntryType outcome(Entry line, List<?> request, int place) {

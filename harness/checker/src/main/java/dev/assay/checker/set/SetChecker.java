@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +51,15 @@ public final class SetChecker implements Checker {
     long finalPhase = Events.finalPhase(history);
     Set<String> nodes = NodesAsked.required(history, operations);
     for (OperationRecord operation : operations) {
-      String key = operation.invoke().key();
-      ElementLedger ledger =
-          ledgers.computeIfAbsent(key == null ? "" : key, _ -> new ElementLedger(finalPhase));
+      String key = Objects.requireNonNullElse(operation.invoke().key(), "");
+      ElementLedger ledger = ledgers.computeIfAbsent(key, _ -> new ElementLedger(finalPhase));
       switch (operation.invoke().f()) {
         case "add" -> ledger.add(operation);
         case "read" -> ledger.read(operation);
         default -> throw HistoryException.unknown(operation.invoke(), "a set knows add and read");
       }
     }
-    long reads = ledgers.values().stream().mapToLong(ElementLedger::reads).sum();
+    long reads = ledgers.values().stream().mapToLong(ledger -> ledger.reads.size()).sum();
     Meter meter = Meter.start(limits, reads, "reads");
     Tally tally =
         new Tally(
@@ -108,11 +108,6 @@ public final class SetChecker implements Checker {
       if (operation.outcome() == EntryType.OK) {
         reads.add(operation);
       }
-    }
-
-    /** How many reads there are to compare. */
-    long reads() {
-      return reads.size();
     }
 
     /**
@@ -218,7 +213,7 @@ public final class SetChecker implements Checker {
   /** What the history says of one element. */
   static final class Element {
     private final Object value;
-    private @Nullable OperationRecord add;
+    @Nullable OperationRecord add;
     private @Nullable OperationRecord failed;
     private long firstInvoked = Long.MAX_VALUE;
     private long knownIndex = Long.MAX_VALUE;
@@ -256,10 +251,6 @@ public final class SetChecker implements Checker {
         case INFO -> 1;
         case FAIL, INVOKE, EVENT -> 0;
       };
-    }
-
-    @Nullable OperationRecord add() {
-      return add;
     }
 
     boolean acknowledged() {

@@ -63,7 +63,7 @@ final class SetFindings {
 
   /** Begins with the add, and what follows from it: that it took effect, or may have. */
   private static Story added(String key, Element element, String sentence, Object... parts) {
-    OperationRecord add = element.add();
+    OperationRecord add = element.add;
     boolean sure = element.acknowledged();
     List<Object> all = new ArrayList<>(List.of(name(key, element.value())));
     all.addAll(List.of(parts));

@@ -39,7 +39,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   private long possible;
 
   RegisterStream(String key) {
-    this.story = new RegisterStory(key);
+    this.story = new RegisterStory(Words.of(key));
     Block beginning = new Block(-1, null, -1);
     Stage absent = new Stage(Nil.NIL, -1, beginning);
     absent.firstEnd = -1;
@@ -302,13 +302,8 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     }
   }
 
-  /** Tells how a register contradicted itself. */
-  static final class RegisterStory {
-    private final String of;
-
-    RegisterStory(String key) {
-      this.of = Words.of(key);
-    }
+  /** Explains the violations of a register; {@code of} names it, as {@link Words#of} does. */
+  record RegisterStory(String of) {
 
     /** A value was seen that is not there, or not any more. */
     Violation unknown(OperationRecord operation, Object value) {

@@ -73,7 +73,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   /** Which nodes were read in the final phase. */
   final Set<String> finalNodes = new TreeSet<>();
 
-  private long acknowledged;
+  long acknowledged;
   private @Nullable Violation violation;
 
   /** Unless it is {@code linearizable}, a read may show a later element without an earlier one. */
@@ -85,10 +85,6 @@ final class SetStream implements StreamingObjects.ObjectStream {
   @Override
   public @Nullable Violation violation() {
     return violation;
-  }
-
-  long acknowledged() {
-    return acknowledged;
   }
 
   @Override

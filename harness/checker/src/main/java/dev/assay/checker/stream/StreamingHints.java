@@ -6,9 +6,7 @@ import dev.assay.checker.linear.HintedItem;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.verdict.Guarantee;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -30,11 +28,7 @@ public final class StreamingHints<S, C>
     extends StreamingObjects<StreamingHints.HintedStream<S, C>> {
   private final Model<S, C> model;
 
-  /**
-   * Begins.
-   *
-   * @param mostBytes about how much may be remembered; beyond that it says "unknown"
-   */
+  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingHints(Model<S, C> model, long mostBytes) {
     super("linearizable", List.of("non-linearizable"), mostBytes);
     this.model = model;
@@ -280,12 +274,10 @@ public final class StreamingHints<S, C>
 
     /** Changes that may come before it: of unknown outcome, with wrong hints, or near by. */
     private List<HintedItem<C>> helpers(HintedItem<C> next, int most) {
-      List<HintedItem<C>> helpers = new ArrayList<>();
-      Stream.of(adrift.descendingSet(), loose, hinted)
+      return Stream.of(adrift.descendingSet(), loose, hinted)
           .flatMap(each -> each.stream().filter(one -> !one.readOnly()).limit(most))
           .filter(one -> !one.equals(next) && begunInTime(one))
-          .forEach(helpers::add);
-      return helpers;
+          .toList();
     }
 
     /** Takes all of them in this order, or none. */
@@ -308,13 +300,12 @@ public final class StreamingHints<S, C>
 
     /** Whether real time allows one of them when those before it are taken. */
     private boolean inTime(List<HintedItem<C>> several, int place) {
-      Iterator<HintedItem<C>> left = ended.iterator();
-      @Nullable HintedItem<C> first = null;
-      while (left.hasNext() && first == null) {
-        HintedItem<C> candidate = left.next();
-        first = several.subList(0, place).contains(candidate) ? null : candidate;
+      for (HintedItem<C> first : ended) {
+        if (!several.subList(0, place).contains(first)) {
+          return several.get(place).start() < first.end();
+        }
       }
-      return first == null || several.get(place).start() < first.end();
+      return true;
     }
   }
 }

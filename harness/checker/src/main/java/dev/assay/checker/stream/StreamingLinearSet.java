@@ -58,11 +58,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   private final UnreadSets unread = new UnreadSets();
 
-  /**
-   * Begins.
-   *
-   * @param mostBytes about how much may be remembered; beyond that the answer is "unknown"
-   */
+  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingLinearSet(long mostBytes) {
     super("linearizable", List.of("non-linearizable"), mostBytes);
   }

@@ -35,11 +35,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   /** Whether some operation took effect for certain, or saw something. */
   private boolean said;
 
-  /**
-   * Begins.
-   *
-   * @param mostBytes about how much may be remembered; beyond that the answer is "unknown"
-   */
+  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingRegister(FailedOps failedOps, NilReads nilReads, long mostBytes) {
     super("linearizable", ANOMALIES, mostBytes);
     this.model = new RegisterModel(failedOps, nilReads);

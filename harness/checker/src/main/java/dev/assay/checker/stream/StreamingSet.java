@@ -22,11 +22,7 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
   private long finalPhaseIndex = Long.MAX_VALUE;
   private long reads;
 
-  /**
-   * Begins.
-   *
-   * @param mostBytes about how much may be remembered; beyond that the answer is "unknown"
-   */
+  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingSet(long mostBytes) {
     super("durable", List.of("missing", "resurrected", "phantom", "duplicated"), mostBytes);
   }
@@ -77,7 +73,7 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
   }
 
   private long acknowledged() {
-    return objects().stream().mapToLong(SetStream::acknowledged).sum();
+    return objects().stream().mapToLong(set -> set.acknowledged).sum();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.assay.checker.txn;
 
+import java.util.List;
+
 /**
  * What can be wrong with transactions: the phenomena of Adya ("Weak consistency", 1999) as Elle
  * (Kingsbury and Alvaro, VLDB 2020) tells them from histories. {@code -process} and {@code
@@ -43,9 +45,9 @@ enum AnomalyKind {
   G_NONADJACENT_REALTIME("G-nonadjacent-realtime"),
   G2_ITEM_REALTIME("G2-item-realtime");
 
-  private static final AnomalyKind[] CYCLES = {
-    G0, G1C, FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM
-  };
+  /** The classes of cycles, the gravest first. */
+  static final List<AnomalyKind> CYCLES =
+      List.of(G0, G1C, FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM);
 
   private final String word;
 
@@ -87,10 +89,5 @@ enum AnomalyKind {
       case PROCESS -> valueOf(name() + "_PROCESS");
       case REALTIME -> valueOf(name() + "_REALTIME");
     };
-  }
-
-  /** The classes of cycles, the gravest first. */
-  static AnomalyKind[] cycles() {
-    return CYCLES.clone();
   }
 }

@@ -22,6 +22,7 @@ final class Components {
   private final int[] stack;
   private int stacked;
   private int count;
+  private int clock;
 
   /** Whether some component has more than one node. */
   boolean cyclic;
@@ -64,10 +65,9 @@ final class Components {
     Arrays.fill(of, UNSEEN);
     Arrays.fill(low, UNSEEN);
     IntStack path = new IntStack();
-    int[] clock = {0};
     for (int root = 0; root < of.length; root++) {
       if (low[root] == UNSEEN) {
-        visit(root, path, clock);
+        visit(root, path);
       }
     }
   }
@@ -77,8 +77,8 @@ final class Components {
    * given in the order of the first visit. The number of a node itself is not kept: it roots a
    * component if its {@code low} was never lowered, which the sign bit of {@code nextEdge} tells.
    */
-  private void visit(int root, IntStack path, int[] clock) {
-    open(root, path, clock);
+  private void visit(int root, IntStack path) {
+    open(root, path);
     while (path.size() > 0) {
       int node = path.at(path.size() - 1);
       int edge = nextEdge[node] & Integer.MAX_VALUE;
@@ -92,7 +92,7 @@ final class Components {
       }
       nextEdge[node] = edge | (nextEdge[node] & Integer.MIN_VALUE);
       if (into != UNSEEN) {
-        open(into, path, clock);
+        open(into, path);
       } else {
         close(node, path);
       }
@@ -117,8 +117,8 @@ final class Components {
     }
   }
 
-  private void open(int node, IntStack path, int[] clock) {
-    low[node] = clock[0]++;
+  private void open(int node, IntStack path) {
+    low[node] = clock++;
     nextEdge[node] = graph.first[node];
     stack[stacked++] = node;
     path.push(node);

@@ -53,7 +53,8 @@ record CycleStory(TxnHistory history, boolean lists) {
                   next + 1,
                   reason.words(),
                   last ? ": a contradiction." : "."));
-      edges.add(edge(at, next, word(cycle.types()[at]), reason));
+      String on = reason.key().isEmpty() ? "" : " on " + reason.key();
+      edges.add(new FailureGraph.Edge(at, next, word(cycle.types()[at]) + on));
     }
     String sentence = "%d transactions form a cycle (%s)".formatted(nodes.length, arrows(cycle));
     return new Anomaly(
@@ -62,11 +63,6 @@ record CycleStory(TxnHistory history, boolean lists) {
         story,
         transactions,
         new FailureGraph(cycle.kind().word() + ": " + sentence, drawn(nodes), edges));
-  }
-
-  private static FailureGraph.Edge edge(int from, int to, String type, CycleReasons.Reason reason) {
-    String label = reason.key().isEmpty() ? type : type + " on " + reason.key();
-    return new FailureGraph.Edge(from, to, label);
   }
 
   private List<FailureGraph.Node> drawn(int[] transactions) {

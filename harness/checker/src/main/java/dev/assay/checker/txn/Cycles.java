@@ -75,7 +75,7 @@ final class Cycles {
     DependencyGraph.Part part = whole.cyclicPart(Components.of(whole, DependencyGraph.ALL));
     Cycles cycles = new Cycles(part.graph(), consistency, meter);
     try {
-      for (AnomalyKind kind : AnomalyKind.cycles()) {
+      for (AnomalyKind kind : AnomalyKind.CYCLES) {
         cycles.find(kind);
       }
     } catch (LimitReached limit) {

@@ -57,19 +57,14 @@ final class ListVersions {
 
   private void findLongest() {
     Arrays.fill(reader, TxnHistory.NONE);
-    for (int txn = 0; txn < history.size(); txn++) {
-      if (history.outcome[txn] != TxnHistory.OK) {
-        continue;
+    history.forEachCommittedRead((txn, op) -> {
+      int key = history.opKey[op];
+      if (history.opLength[op] > length[key]) {
+        start[key] = history.opElement[op];
+        length[key] = history.opLength[op];
+        reader[key] = txn;
       }
-      for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
-        int key = history.opKey[op];
-        if (history.opKind[op] == TxnHistory.READ && history.opLength[op] > length[key]) {
-          start[key] = history.opElement[op];
-          length[key] = history.opLength[op];
-          reader[key] = txn;
-        }
-      }
-    }
+    });
   }
 
   private void number() {

@@ -4,16 +4,7 @@ package dev.assay.checker.txn;
 record RegisterReads(TxnHistory history, Anomalies anomalies) {
 
   static void check(TxnHistory history, Anomalies anomalies) {
-    RegisterReads reads = new RegisterReads(history, anomalies);
-    for (int txn = 0; txn < history.size(); txn++) {
-      for (int op = history.opStart[txn];
-          history.outcome[txn] == TxnHistory.OK && op < history.opStart[txn + 1];
-          op++) {
-        if (history.opKind[op] == TxnHistory.READ) {
-          reads.check(txn, op);
-        }
-      }
-    }
+    history.forEachCommittedRead(new RegisterReads(history, anomalies)::check);
   }
 
   /** What a read shows; {@link TxnHistory#NONE} for nil. */

@@ -98,10 +98,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
             .filter(each -> !anomalies.kinds().contains(each.kind()))
             .forEach(each -> anomalies.add(each.kind(), () -> story.tell(each)));
       }
-      if (anomalies.kinds().stream().anyMatch(consistency::forbids)) {
-        return new TxnAnalysis(anomalies, NO_ORDER, "");
-      }
-      if (!consistency.ordered() && graph.complete && lists && !components.cyclic) {
+      boolean clean = !consistency.ordered() && graph.complete && lists && !components.cyclic;
+      if (clean || anomalies.kinds().stream().anyMatch(consistency::forbids)) {
         return new TxnAnalysis(anomalies, NO_ORDER, "");
       }
       if (!consistency.ordered()) {
@@ -133,14 +131,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       for (int txn = 0; txn < part.length; txn++) {
         part[txn] = history.outcome[txn] == TxnHistory.OK;
       }
-      for (int txn = 0; txn < part.length; txn++) {
-        for (int op = history.opStart[txn];
-            history.outcome[txn] == TxnHistory.OK && op < history.opStart[txn + 1];
-            op++) {
-          if (history.opKind[op] == TxnHistory.READ && consistency.forbids(AnomalyKind.G1A)) {
-            markWriters(part, op);
-          }
-        }
+      if (consistency.forbids(AnomalyKind.G1A)) {
+        history.forEachCommittedRead((_, op) -> markWriters(part, op));
       }
       return part;
     }
@@ -271,21 +263,12 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     private int[] topological(Components components, boolean[] part) {
       int[] byComponent = new int[components.count()];
       Arrays.fill(byComponent, TxnHistory.NONE);
-      int count = 0;
       for (int txn = 0; txn < history.size(); txn++) {
         if (part[txn]) {
-          byComponent[components.of[txn]] = txn;
-          count++;
+          byComponent[components.count() - 1 - components.of[txn]] = txn;
         }
       }
-      int[] order = new int[count];
-      int at = 0;
-      for (int component = byComponent.length - 1; component >= 0; component--) {
-        if (byComponent[component] != TxnHistory.NONE) {
-          order[at++] = byComponent[component];
-        }
-      }
-      return order;
+      return Arrays.stream(byComponent).filter(txn -> txn != TxnHistory.NONE).toArray();
     }
   }
 
@@ -293,18 +276,11 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   private record LostUpdates(TxnHistory history, Anomalies anomalies) {
     void find() {
       Map<Long, Integer> replaced = new HashMap<>();
-      for (int txn = 0; txn < history.size(); txn++) {
-        for (int op = history.opStart[txn];
-            history.outcome[txn] == TxnHistory.OK && op < history.opStart[txn + 1];
-            op++) {
-          if (history.opKind[op] == TxnHistory.READ
-              && !history.touchedBefore(txn, op)
-              && !history.lastWriteOfKey(txn, op)
-              && !own(txn, op)) {
-            look(replaced, txn, op);
-          }
+      history.forEachCommittedRead((txn, op) -> {
+        if (!history.touchedBefore(txn, op) && !history.lastWriteOfKey(txn, op) && !own(txn, op)) {
+          look(replaced, txn, op);
         }
-      }
+      });
     }
 
     private boolean own(int txn, int op) {
@@ -389,15 +365,9 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     }
 
     private void add(int writer, int reader) {
-      anomalies.add(
-          AnomalyKind.FRACTURED_READ,
-          () ->
-              new CycleStory(history, lists)
-                  .tell(
-                      new Cycles.Cycle(
-                          AnomalyKind.FRACTURED_READ,
-                          new int[] {writer, reader},
-                          new int[] {DependencyGraph.WR, DependencyGraph.RW})));
+      int[] types = {DependencyGraph.WR, DependencyGraph.RW};
+      var cycle = new Cycles.Cycle(AnomalyKind.FRACTURED_READ, new int[] {writer, reader}, types);
+      anomalies.add(cycle.kind(), () -> new CycleStory(history, lists).tell(cycle));
     }
   }
 

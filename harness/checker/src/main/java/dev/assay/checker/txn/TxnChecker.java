@@ -328,10 +328,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     }
 
     private static String keyText(@Nullable Object key) {
-      if (key instanceof Long) {
-        return key.toString();
-      }
-      return key instanceof String text ? text : key == null ? "nil" : EntryJson.valueText(key);
+      return key instanceof Long || key instanceof String
+          ? key.toString()
+          : key == null ? "nil" : EntryJson.valueText(key);
     }
   }
 }

@@ -123,6 +123,22 @@ public final class TxnHistory {
     return element == NONE ? "nil" : EntryJson.valueText(elementValue[element]);
   }
 
+  /** Takes an operation and its transaction. */
+  interface OperationVisitor {
+    void visit(int txn, int op);
+  }
+
+  /** Visits the reads of committed transactions, in order. */
+  void forEachCommittedRead(OperationVisitor visitor) {
+    for (int txn = 0; txn < size(); txn++) {
+      for (int op = opStart[txn]; outcome[txn] == OK && op < opStart[txn + 1]; op++) {
+        if (opKind[op] == READ) {
+          visitor.visit(txn, op);
+        }
+      }
+    }
+  }
+
   /** Whether the operation is the last write to its key in its transaction. */
   boolean lastWriteOfKey(int txn, int op) {
     for (int later = op + 1; later < opStart[txn + 1]; later++) {

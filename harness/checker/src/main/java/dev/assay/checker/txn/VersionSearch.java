@@ -35,10 +35,8 @@ final class VersionSearch {
     this.looksLeft = looks;
   }
 
-  /** What came of a search. */
   enum Answer {
     FOUND,
-    /** There is none. */
     NONE,
     /** Not all were tried. */
     GAVE_UP
@@ -160,11 +158,7 @@ final class VersionSearch {
       DependencyGraph of(Chosen chosen, @Nullable Components cyclic);
     }
 
-    /**
-     * A trial.
-     *
-     * @param known what is wrong whatever the order
-     */
+    /** {@code known} are the anomalies that every order has. */
     VersionTrial(
         Consistency consistency,
         Set<AnomalyKind> known,

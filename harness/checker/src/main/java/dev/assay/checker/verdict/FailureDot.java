@@ -27,7 +27,6 @@ public final class FailureDot {
 
   private FailureDot() {}
 
-  /** The graph as the text of a file. */
   public static String of(FailureGraph graph) {
     Graph<Integer, Integer> numbered = new DirectedPseudograph<>(Integer.class);
     for (int at = 0; at < graph.nodes().size(); at++) {

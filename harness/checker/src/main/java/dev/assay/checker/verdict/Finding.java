@@ -3,8 +3,10 @@ package dev.assay.checker.verdict;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +34,7 @@ public record Finding(
 
   /** The same with what is known at each step; null stands for nothing. */
   public Finding knowing(@Nullable KnownThen... steps) {
-    List<KnownThen> all = new ArrayList<>();
-    for (KnownThen step : steps) {
-      if (step != null) {
-        all.add(step);
-      }
-    }
+    List<KnownThen> all = Arrays.stream(steps).filter(Objects::nonNull).toList();
     return new Finding(sentence, story, evidence, all);
   }
 
@@ -46,17 +43,10 @@ public record Finding(
     List<Entry> lines = new ArrayList<>();
     for (OperationRecord operation : operations) {
       if (operation != null) {
-        addTo(lines, operation);
+        lines.add(operation.invoke());
+        Optional.ofNullable(operation.completion()).ifPresent(lines::add);
       }
     }
     return lines;
-  }
-
-  private static void addTo(Collection<Entry> lines, OperationRecord operation) {
-    lines.add(operation.invoke());
-    Entry completion = operation.completion();
-    if (completion != null) {
-      lines.add(completion);
-    }
   }
 }

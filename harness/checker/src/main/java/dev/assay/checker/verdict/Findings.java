@@ -58,16 +58,10 @@ public final class Findings {
     for (String anomaly : anomalies) {
       Finding worst = first.get(anomaly);
       if (worst != null) {
-        return new Guarantee(
-            guarantee,
-            Verdict.INVALID,
-            anomaly,
-            reason(worst.sentence(), counts.getOrDefault(anomaly, 1L) - 1),
-            worst.story(),
-            worst.evidence(),
-            all,
-            FailureGraph.NONE,
-            worst.known());
+        String reason = reason(worst.sentence(), counts.getOrDefault(anomaly, 1L) - 1);
+        return Guarantee.invalid(guarantee, anomaly, reason, worst.story(), worst.evidence())
+            .withDetails(all)
+            .knowing(worst.known());
       }
     }
     throw new IllegalStateException("nothing was found");

@@ -1,10 +1,15 @@
 package dev.assay.checker.verdict;
 
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.OperationRecord;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What the checks of one promise have in common. */
 public final class Judging {
@@ -22,6 +27,17 @@ public final class Judging {
     } catch (HistoryException e) {
       return List.of(Guarantee.unknown(name, "The history cannot be judged: " + e.getMessage()));
     }
+  }
+
+  /**
+   * The session that an operation was part of; null when that is not certain: a client may have
+   * begun a new session while the request was lost.
+   */
+  public static @Nullable String certainSession(OperationRecord operation) {
+    Entry completion = operation.completion();
+    boolean same =
+        completion != null && Objects.equals(operation.invoke().session(), completion.session());
+    return same || operation.outcome() == EntryType.OK ? operation.session() : null;
   }
 
   /** What is missing where not all nodes were read at the end. */

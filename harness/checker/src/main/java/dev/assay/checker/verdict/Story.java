@@ -5,6 +5,7 @@ import dev.assay.checker.history.OperationRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,8 @@ public final class Story {
 
   /** What is known after an operation. */
   public Story known(@Nullable OperationRecord operation, String what, @Nullable Object... parts) {
-    return at(operation, operation == null ? null : KnownThen.after(operation, text(what, parts)));
+    Optional.ofNullable(KnownThen.after(operation, text(what, parts))).ifPresent(known::add);
+    return showing(operation);
   }
 
   /** What is known after a line. */
@@ -58,7 +60,8 @@ public final class Story {
 
   /** Why what an operation did or showed cannot be. */
   public Story broken(@Nullable OperationRecord operation, String why, @Nullable Object... parts) {
-    return at(operation, operation == null ? null : KnownThen.breaks(operation, text(why, parts)));
+    Optional.ofNullable(KnownThen.breaks(operation, text(why, parts))).ifPresent(known::add);
+    return showing(operation);
   }
 
   /** Why what a line says cannot be. */
@@ -67,20 +70,12 @@ public final class Story {
     return showing(line);
   }
 
-  private Story at(@Nullable OperationRecord operation, @Nullable KnownThen then) {
-    if (then != null) {
-      known.add(then);
-    }
-    return showing(operation);
-  }
-
   /** More evidence, of which nothing else is known. */
   public Story showing(@Nullable OperationRecord... operations) {
     evidence.addAll(Finding.lines(operations));
     return this;
   }
 
-  /** As before. */
   public Story showing(Entry line) {
     evidence.add(line);
     return this;
@@ -90,7 +85,6 @@ public final class Story {
     return new Finding(sentence, story, evidence, known);
   }
 
-  /** What was found, and its class. */
   public record Violation(String anomaly, Finding finding) {}
 
   public Violation violation(String anomaly) {

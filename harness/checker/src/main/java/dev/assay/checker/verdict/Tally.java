@@ -2,8 +2,10 @@ package dev.assay.checker.verdict;
 
 import dev.assay.checker.LimitReached;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** What one check has found over all keys: violations, counts, and the first reason for doubt. */
@@ -31,7 +34,6 @@ public final class Tally {
     List.of(counters.split(" ")).forEach(counter -> counts.put(counter, 0L));
   }
 
-  /** An empty tally without counters. */
   public Tally(String guarantee, String... anomalies) {
     this.guarantee = guarantee;
     this.findings = new Findings(guarantee, List.of(anomalies));
@@ -81,6 +83,30 @@ public final class Tally {
 
   public void violation(String anomaly, Supplier<Story> story) {
     findings.note(anomaly, () -> story.get().finding());
+  }
+
+  /** Reports each number that was given before. The explanation gets the earlier one first. */
+  public void requireUnique(
+      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
+    Map<Long, Numbered> first = new HashMap<>();
+    for (Numbered later : numbers) {
+      Numbered before = first.putIfAbsent(later.number(), later);
+      if (before != null) {
+        violation(anomaly, () -> explain.apply(before, later));
+      }
+    }
+  }
+
+  /** Likewise each number below one that was acknowledged before its invocation. */
+  public void requireOrder(
+      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
+    Numbered.inRealTime(
+        numbers,
+        (before, later) -> {
+          if (later.number() < before.number()) {
+            violation(anomaly, () -> explain.apply(before, later));
+          }
+        });
   }
 
   public boolean violated() {

@@ -80,18 +80,12 @@ record Registration(
 
   /** What a watch is about. */
   enum Kind {
-    DATA("observe"),
-    CHILDREN("list");
+    DATA,
+    CHILDREN;
 
-    private final String registration;
-
-    Kind(String registration) {
-      this.registration = registration;
-    }
-
-    /** The operation that sets such a watch. */
-    String registration() {
-      return registration;
+    /** The kind that an operation sets; null if it sets no watch. */
+    static @Nullable Kind setBy(String f) {
+      return f.equals("observe") ? DATA : f.equals("list") ? CHILDREN : null;
     }
 
     /** The kinds of watches that a change uses up; empty for an unknown change. */

@@ -45,7 +45,6 @@ public final class WatchChecker implements Checker {
     return Judging.of(NAME, () -> new Walk(history, limits).judge());
   }
 
-  /** One check. */
   private static final class Walk {
     private final List<Entry> history;
     private final Meter meter;
@@ -116,15 +115,6 @@ public final class WatchChecker implements Checker {
       }
     }
 
-    private static @Nullable Kind kind(Entry entry) {
-      for (Kind kind : Kind.values()) {
-        if (kind.registration().equals(entry.f())) {
-          return kind;
-        }
-      }
-      return null;
-    }
-
     private static boolean isWatch(Entry entry) {
       return entry.type() == EntryType.EVENT
           && entry.f().equals("watch")
@@ -142,12 +132,10 @@ public final class WatchChecker implements Checker {
       if (operation == null) {
         return;
       }
-      Kind kind = kind(entry);
+      Kind kind = Kind.setBy(entry.f());
+      String session = Registration.session(operation);
       Place place =
-          kind == null
-              ? null
-              : new Place(
-                  Registration.session(operation), kind, Registration.key(operation.invoke()));
+          kind == null ? null : new Place(session, kind, Registration.key(operation.invoke()));
       switch (entry.type()) {
         case INVOKE -> begun(operation, place);
         case OK -> answered(operation, entry, place);
@@ -265,6 +253,7 @@ public final class WatchChecker implements Checker {
 
   /** What one session waits for on one object: the state of its one watch. */
   static final class Watcher {
+    /** Whether the object was ever deleted. */
     private final boolean mortal;
 
     /** What waits for an event. */
@@ -279,11 +268,6 @@ public final class WatchChecker implements Checker {
     /** An event, and the registration that it used up. */
     record Told(Entry event, Registration registration) {}
 
-    /**
-     * Nothing yet.
-     *
-     * @param mortal whether the object was ever deleted
-     */
     Watcher(boolean mortal) {
       this.mortal = mortal;
     }

@@ -141,7 +141,7 @@ final class WatchFindings {
     return "session %s %s %s and set a watch (%s, %s), which shows %s"
         .formatted(
             session(registration),
-            registration.kind().registration(),
+            operation.invoke().f(),
             registration.key(),
             Words.who(operation),
             Words.when(operation),

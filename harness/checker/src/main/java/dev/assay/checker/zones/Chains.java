@@ -24,7 +24,7 @@ final class Chains {
   /** By value: whether it was there for certain. */
   private final boolean[] live;
 
-  private IntStack conflict = new IntStack();
+  private int[] conflict = {};
   private String why = "";
 
   /** Whether every value was written once, and the initial one never. */
@@ -63,7 +63,7 @@ final class Chains {
 
   /** The operations that show it. */
   int[] conflict() {
-    return conflict.toArray();
+    return conflict;
   }
 
   boolean live(int value) {
@@ -146,22 +146,13 @@ final class Chains {
     } else if (next[required] == NONE) {
       next[required] = produced;
     } else {
-      fail("two operations replaced the same value", writer[next[required]], operation);
-      if (by != NONE) {
-        conflict.push(by);
-      }
+      int[] shown = {writer[next[required]], operation, by};
+      fail("two operations replaced the same value", Arrays.copyOf(shown, by == NONE ? 2 : 3));
     }
   }
 
   void fail(String reason, int... operations) {
     why = reason;
-    conflict = new IntStack();
-    for (int operation : operations) {
-      conflict.push(operation);
-    }
-  }
-
-  void fail(String reason, IntStack operations) {
-    fail(reason, operations.toArray());
+    conflict = operations;
   }
 }

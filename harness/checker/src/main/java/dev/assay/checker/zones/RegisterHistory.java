@@ -24,7 +24,6 @@ public record RegisterHistory(
   public static final int NEVER = Integer.MAX_VALUE;
   public static final int NONE = -1;
 
-  /** How many operations there are. */
   public int size() {
     return start.length;
   }

@@ -22,7 +22,6 @@ public final class Zones {
     this.zoneStart = chains.lastStart.clone();
   }
 
-  /** What can be said. */
   public sealed interface Answer {
     /** There is an order, which {@link ZoneOrder} builds from the zones. */
     record Possible(Zones zones) implements Answer {}
@@ -39,7 +38,6 @@ public final class Zones {
     record NotUnique() implements Answer {}
   }
 
-  /** Decides. */
   public static Answer decide(RegisterHistory history) {
     Chains chains = Chains.of(history);
     if (!chains.unique) {
@@ -131,7 +129,7 @@ public final class Zones {
         break;
       }
     }
-    chains.fail("a value was there before one that it replaced was last found", shown);
+    chains.fail("a value was there before one that it replaced was last found", shown.toArray());
   }
 
   private void circle() {
@@ -150,7 +148,7 @@ public final class Zones {
           reached[at] = true;
           bounds(at, shown);
         }
-        chains.fail("values replaced each other in a circle", shown);
+        chains.fail("values replaced each other in a circle", shown.toArray());
         return;
       }
     }
@@ -216,6 +214,6 @@ public final class Zones {
     for (int value = other; value != NONE; value = chains.next[value]) {
       bounds(value, shown);
     }
-    chains.fail(reason, shown);
+    chains.fail(reason, shown.toArray());
   }
 }

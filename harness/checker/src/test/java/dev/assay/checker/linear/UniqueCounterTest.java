@@ -142,7 +142,7 @@ class UniqueCounterTest {
     add(1).add(-1).isForTheSearch();
     add(1L << 62).add(1L << 62).isForTheSearch();
     add(Long.MIN_VALUE).isForTheSearch();
-    assertThat(UniqueCounter.decide(HistoryBuilder.object(new CounterModel(true), List.of())))
+    assertThat(UniqueCounter.decide(HistoryBuilder.object(new CounterModel(true, 0), List.of())))
         .isNull();
   }
 

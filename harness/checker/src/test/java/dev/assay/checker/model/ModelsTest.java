@@ -183,7 +183,7 @@ class ModelsTest {
 
   @Test
   void severalRegistersAtOnce() {
-    MultiRegisterModel model = new MultiRegisterModel(NilReads.ABSENT);
+    MultiRegisterModel model = new MultiRegisterModel(NilReads.ABSENT, Map.of());
     List<Object> both = List.of(List.of("w", "x", 1L), List.of("w", "y", 1L));
     then(0, "txn", both, both)
         .then(1, "txn", List.of(), List.of(List.of("r", "x", 1L), List.of("r", "y", 1L)))

@@ -170,7 +170,7 @@ class SeveralKeysDifferentialTest {
   @EnumSource(NilReads.class)
   void agreesOnSeveralRegisters(NilReads nilReads) {
     int[] counts = new int[2];
-    MultiRegisterModel model = new MultiRegisterModel(nilReads);
+    MultiRegisterModel model = new MultiRegisterModel(nilReads, Map.of());
     for (long seed = SEED; seed < SEED + Histories.count(4_000); seed++) {
       List<Entry> history = play(seed, new Registers(new Random(seed)));
       Map<Object, Object> nothing = Map.of();

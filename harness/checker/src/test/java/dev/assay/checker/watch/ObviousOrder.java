@@ -67,7 +67,7 @@ record ObviousOrder(
     LongStream perhapsReplaced =
         operations.stream()
             .filter(each -> registration.late() && each.outcome() != EntryType.OK)
-            .filter(each -> each.invoke().f().equals(registration.kind().registration()))
+            .filter(each -> Kind.setBy(each.invoke().f()) == registration.kind())
             .filter(each -> registration.key().equals(each.invoke().key()))
             .filter(each ->
                 Registration.session(each).equals(Registration.session(registration.operation())))

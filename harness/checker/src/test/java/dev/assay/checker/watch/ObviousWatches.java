@@ -182,8 +182,7 @@ final class ObviousWatches {
       if (operation.invoke().index() < event.index()
           && actor.equals(event.actor())
           && Registration.key(operation.invoke()).equals(Registration.key(event))
-          && kinds(event).stream()
-              .anyMatch(kind -> kind.registration().equals(operation.invoke().f()))) {
+          && kinds(event).stream().anyMatch(kind -> Kind.setBy(operation.invoke().f()) == kind)) {
         excuses.add(operation);
       }
     }

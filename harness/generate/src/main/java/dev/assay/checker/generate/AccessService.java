@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
@@ -17,14 +16,12 @@ final class AccessService extends Store.Randomized implements Service {
   private static final Map<String, String> TOLD =
       Map.of("enter", "created", "write", "data-changed", "leave", "deleted");
 
-  private final Sessions sessions;
   private final TreeMap<Integer, String> inside = new TreeMap<>();
   private final Set<Integer> listening = new HashSet<>();
   private long boxes;
 
-  AccessService(How how, SplittableRandom random) {
-    super(random);
-    this.sessions = how.sessions();
+  AccessService(How how) {
+    super(how);
   }
 
   private static Map<String, Object> user(int process) {

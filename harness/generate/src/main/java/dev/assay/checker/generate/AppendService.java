@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /**
@@ -15,7 +14,6 @@ final class AppendService extends Store.Randomized implements Service {
   private static final double READS = 0.3;
   private static final int LONG = 100;
 
-  private final int active;
   private final Map<String, List<Long>> lists = new HashMap<>();
 
   /** The numbers of those that are worked on, and the next element of each. */
@@ -24,12 +22,11 @@ final class AppendService extends Store.Randomized implements Service {
   private final long[] elements;
   private long nextKey;
 
-  AppendService(How how, SplittableRandom random) {
-    super(random);
-    this.active = how.keys();
-    this.numbers = LongStream.range(0, active).toArray();
-    this.elements = new long[active];
-    this.nextKey = active;
+  AppendService(How how) {
+    super(how);
+    this.numbers = LongStream.range(0, keys).toArray();
+    this.elements = new long[keys];
+    this.nextKey = keys;
   }
 
   private static Request append(String key, long element) {
@@ -54,7 +51,7 @@ final class AppendService extends Store.Randomized implements Service {
 
   @Override
   public Request draw(int process) {
-    int place = random.nextInt(active);
+    int place = random.nextInt(keys);
     String key = "a" + numbers[place];
     if (random.nextDouble() < READS) {
       return read(key);

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /**
@@ -22,8 +21,8 @@ final class BankService extends Service.OfSeveral {
   private final Map<String, Map<String, Long>> balances = new HashMap<>();
   private long nextId;
 
-  BankService(How how, SplittableRandom random) {
-    super("bank", how, random);
+  BankService(How how) {
+    super("bank", how);
   }
 
   @Override

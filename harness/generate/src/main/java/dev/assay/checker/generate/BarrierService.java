@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +22,9 @@ final class BarrierService extends Store.Randomized implements Service {
   private @Nullable Round forming;
   private long rounds;
 
-  BarrierService(How how, SplittableRandom random) {
-    super(random);
-    this.parties = Math.min(MOST_PARTIES, how.clients());
+  BarrierService(How how) {
+    super(how);
+    this.parties = Math.min(MOST_PARTIES, how.settings().clients());
   }
 
   private static final class Round {

@@ -2,7 +2,6 @@ package dev.assay.checker.generate;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class ConfigService extends Watched {
   private static final double WRITES = 0.4;
 
-  ConfigService(How how, SplittableRandom random) {
-    super(how, random);
+  ConfigService(How how) {
+    super(how);
   }
 
   @Override

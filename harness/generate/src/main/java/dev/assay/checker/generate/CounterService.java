@@ -4,7 +4,6 @@ import dev.assay.checker.history.EntryType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 
 /**
  * Counters from 0 with {@code increase}, by one, and {@code read}, which every node answers at the
@@ -17,8 +16,8 @@ final class CounterService extends Service.OfSeveral {
   private final Map<String, Long> counts = new HashMap<>();
   private long nextKey;
 
-  CounterService(How how, SplittableRandom random) {
-    super("c", how, random);
+  CounterService(How how) {
+    super("c", how);
     this.nextKey = keys;
   }
 

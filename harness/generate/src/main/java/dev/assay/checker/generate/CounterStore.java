@@ -1,7 +1,6 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** A counter with {@code add}, always of 1, and {@code read}. Half of the operations read. */
 final class CounterStore extends Store.Randomized {
@@ -10,9 +9,9 @@ final class CounterStore extends Store.Randomized {
   private final int indeterminate;
   private long count;
 
-  CounterStore(GeneratedModel.How how, SplittableRandom random) {
-    super(random);
-    this.indeterminate = how.indeterminate();
+  CounterStore(How how) {
+    super(how);
+    this.indeterminate = how.settings().indeterminate();
   }
 
   @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
@@ -23,8 +22,8 @@ final class ElectionService extends Service.OfSeveral {
   private final Map<Integer, Candidate> byProcess = new HashMap<>();
   private long nextItem;
 
-  ElectionService(How how, SplittableRandom random) {
-    super("e", how, random);
+  ElectionService(How how) {
+    super("e", how);
   }
 
   private record Candidate(int process, String election, long number, long epoch, boolean leads) {

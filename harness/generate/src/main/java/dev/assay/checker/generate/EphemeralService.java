@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,33 +22,20 @@ final class EphemeralService extends Store.Randomized implements Service {
   /** More than twice a session's timeout, and three seconds. */
   private static final long END_MILLIS = 2 * Sessions.TIMEOUT_MILLIS + 4_000;
 
-  private final Sessions sessions;
-  private final int groups;
-  private final Kind kind;
+  private final String ownName;
+  private final String listName;
+  private final boolean members;
   private final Map<String, NavigableSet<Long>> there = new HashMap<>();
   private final Map<Integer, List<Owned>> byProcess = new HashMap<>();
   private final ArrayDeque<List<Owned>> silent = new ArrayDeque<>();
   private long next;
 
-  EphemeralService(How how, SplittableRandom random, Kind kind) {
-    super(random);
-    this.groups = how.keys();
-    this.sessions = how.sessions();
-    this.kind = kind;
-  }
-
-  /** What the operations are called. */
-  enum Kind {
-    NODES("own", "list"),
-    MEMBERS("join", "members");
-
-    private final String own;
-    private final String list;
-
-    Kind(String own, String list) {
-      this.own = own;
-      this.list = list;
-    }
+  /** Takes the operations' names: {@code own} and {@code list}, or those of groups. */
+  EphemeralService(How how, String ownName, String listName) {
+    super(how);
+    this.ownName = ownName;
+    this.listName = listName;
+    this.members = listName.equals("members");
   }
 
   private record Owned(@Nullable String group, long number) {
@@ -59,19 +45,19 @@ final class EphemeralService extends Store.Randomized implements Service {
   }
 
   private @Nullable String group(int number) {
-    return kind == Kind.NODES ? null : "g" + number;
+    return members ? "g" + number : null;
   }
 
   private @Nullable String any() {
-    return kind == Kind.NODES ? null : group(random.nextInt(groups));
+    return members ? group(random.nextInt(keys)) : null;
   }
 
   private Request own(@Nullable String group) {
-    return Request.change(kind.own, group, next++);
+    return Request.change(ownName, group, next++);
   }
 
   private Request list(@Nullable String group) {
-    return Request.read(kind.list, group, null);
+    return Request.read(listName, group, null);
   }
 
   private static Request leave() {
@@ -90,7 +76,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     Owned first = owns(script, owner, group(0));
     script.did(other, list(group(0)));
     owns(script, owner, group(0));
-    if (kind == Kind.MEMBERS) {
+    if (members) {
       script.did(owner, first.quit());
     } else {
       script.did(owner, Request.read("move", null, sessions.nodes.getFirst()));
@@ -110,7 +96,7 @@ final class EphemeralService extends Store.Randomized implements Service {
   @Override
   public void finish(Script script) {
     List<Integer> observers = script.observers();
-    int lists = Math.max(1, groups);
+    int lists = Math.max(1, keys);
     script.ask(observers, lists, number -> list(group(number)));
     script.pass(END_MILLIS);
     there.clear();
@@ -129,7 +115,7 @@ final class EphemeralService extends Store.Randomized implements Service {
       return point < 38 ? leave() : die();
     }
     boolean full = own.size() >= MOST_OWNED;
-    if (kind == Kind.MEMBERS) {
+    if (members) {
       return full || (!own.isEmpty() && point < 60)
           ? own.get(random.nextInt(own.size())).quit()
           : own(any());
@@ -205,7 +191,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     plants.add(Plant.of("vanished", "it is missing while its session lives", this::vanished));
     plants.add(survives("survives", "was left", (script, owner) -> script.did(owner, leave())));
     plants.add(survives("survives-expiry", "has expired", Script::expires));
-    if (kind == Kind.MEMBERS) {
+    if (members) {
       plants.add(
           new Plant("survives-quitting", "survives", "it is there when it quit", this::quits));
     }

@@ -18,7 +18,6 @@ final class Fields {
     return Collections.unmodifiableMap(more);
   }
 
-  /** Those of a request's value. */
   static Map<String, Object> all(Request request) {
     Map<String, Object> all = new LinkedHashMap<>();
     if (request.value() instanceof Map<?, ?> fields) {
@@ -32,11 +31,8 @@ final class Fields {
     return request.value() instanceof Map<?, ?> fields ? String.valueOf(fields.get(name)) : "";
   }
 
-  /** A number of a request's value. */
+  /** A numeric field of a request's value. */
   static long number(Request request, String name) {
-    if (request.value() instanceof Map<?, ?> fields && fields.get(name) instanceof Long number) {
-      return number;
-    }
-    throw new IllegalArgumentException("no number %s: %s".formatted(name, request));
+    return Long.parseLong(text(request, name));
   }
 }

@@ -6,62 +6,47 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** The models of which histories can be made, those that {@code assay check --model} knows. */
 @SuppressWarnings("ImmutableEnumChecker") // The factories have no state.
 public enum GeneratedModel implements Subject {
-  REGISTER((how, random) -> new RegisterStore(how, random, false)),
-  CAS_REGISTER((how, random) -> new RegisterStore(how, random, true)),
-  MULTI_REGISTER(3, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.MULTI_REGISTER)),
-  MUTEX((_, random) -> new MutexStore(MutexStore.Kind.PLAIN, random)),
-  OWNED_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.OWNED, random)),
-  REENTRANT_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.REENTRANT, random)),
-  FENCED_MUTEX((_, random) -> new MutexStore(MutexStore.Kind.FENCED, random)),
-  SET((_, random) -> new SetStore(random)),
-  QUEUE((how, random) -> new QueueStore(how, random, true)),
-  UNORDERED_QUEUE((how, random) -> new QueueStore(how, random, false)),
+  REGISTER(how -> new RegisterStore(how, false)),
+  CAS_REGISTER(how -> new RegisterStore(how, true)),
+  MULTI_REGISTER(3, true, how -> new TxnStore(how, TxnStore.Kind.MULTI_REGISTER)),
+  MUTEX(how -> new MutexStore(MutexStore.Kind.PLAIN, how)),
+  OWNED_MUTEX(how -> new MutexStore(MutexStore.Kind.OWNED, how)),
+  REENTRANT_MUTEX(how -> new MutexStore(MutexStore.Kind.REENTRANT, how)),
+  FENCED_MUTEX(how -> new MutexStore(MutexStore.Kind.FENCED, how)),
+  SET(SetStore::new),
+  QUEUE(how -> new QueueStore(how, true)),
+  UNORDERED_QUEUE(how -> new QueueStore(how, false)),
   COUNTER(CounterStore::new),
-  SET_FULL((_, random) -> new SetFullService(random, false)),
-  TOTAL_QUEUE((_, random) -> new TotalQueueService(random)),
-  PN_COUNTER((_, random) -> new PnCounterService(random)),
-  UNIQUE_IDS((_, random) -> new UniqueIdsService(random)),
-  KV(10, false, (_, random) -> new KeyValueStore(random)),
+  SET_FULL(how -> new SetFullService(how, false)),
+  TOTAL_QUEUE(TotalQueueService::new),
+  PN_COUNTER(PnCounterService::new),
+  UNIQUE_IDS(UniqueIdsService::new),
+  KV(10, false, KeyValueStore::new),
   KAFKA(5, true, KafkaService::new),
   ZNODES(10, true, ZnodeStore::new),
-  LIST_APPEND(10, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.LISTS)),
-  RW_REGISTER(10, true, (how, random) -> new TxnStore(how, random, TxnStore.Kind.REGISTERS));
+  LIST_APPEND(10, true, how -> new TxnStore(how, TxnStore.Kind.LISTS)),
+  RW_REGISTER(10, true, how -> new TxnStore(how, TxnStore.Kind.REGISTERS));
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final int keys;
   private final boolean inside;
-  private final BiFunction<How, SplittableRandom, Store> store;
+  private final Function<Store.How, Store> store;
 
-  GeneratedModel(BiFunction<How, SplittableRandom, Store> store) {
+  GeneratedModel(Function<Store.How, Store> store) {
     this(1, false, store);
   }
 
-  /**
-   * A model.
-   *
-   * @param keys how many there are by default
-   * @param inside whether they are in one object; each is an object of its own if not
-   */
-  GeneratedModel(int keys, boolean inside, BiFunction<How, SplittableRandom, Store> store) {
+  /** With a default number of keys, which are {@code inside} one object or objects of their own. */
+  GeneratedModel(int keys, boolean inside, Function<Store.How, Store> store) {
     this.store = store;
     this.keys = keys;
     this.inside = inside;
   }
-
-  /**
-   * What a store is made for.
-   *
-   * @param keys on how many keys, if one object has several
-   * @param values see {@link HistorySettings}
-   * @param indeterminate see {@link HistorySettings}
-   * @param planted whether violations will be planted
-   */
-  record How(int keys, int values, int indeterminate, boolean planted) {}
 
   @Override
   public String word() {
@@ -73,7 +58,6 @@ public enum GeneratedModel implements Subject {
     return Arrays.stream(values()).filter(model -> model.word.equals(word)).findFirst();
   }
 
-  /** The names of all. */
   public static List<String> names() {
     return Arrays.stream(values()).map(GeneratedModel::word).toList();
   }
@@ -90,18 +74,19 @@ public enum GeneratedModel implements Subject {
 
   @Override
   public List<Plant> all() {
-    return store.apply(new How(1, 0, 0, true), new SplittableRandom(0)).plants();
+    return store.apply(Store.How.unused()).plants();
   }
 
   List<Schedule.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
-    How how = new How(inside ? count : 1, settings.values(), settings.indeterminate(), planted);
+    Sessions none = new Sessions(List.of());
     // A server says the zxid of every answer.
     boolean hints = settings.hints() || this == ZNODES;
     List<Schedule.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {
       String name = inside || count == 1 ? null : "k" + key;
-      places.add(new Schedule.Place(name, store.apply(how, random.split()), hints));
+      Store.How how = new Store.How(settings, inside ? count : 1, planted, none, random.split());
+      places.add(new Schedule.Place(name, store.apply(how), hints));
     }
     return places;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The workloads of which histories can be made, those that {@code assay check --workload} knows:
@@ -14,22 +14,16 @@ import java.util.function.BiFunction;
 @SuppressWarnings(
     "ImmutableEnumChecker") // The lists are never changed, and the factories have no state.
 public enum GeneratedWorkload implements Subject {
-  SET(0, "add read", (_, random) -> new SetService(random)),
+  SET(0, "add read", SetService::new),
   SESSION(4, "init burst", SessionService::new),
   WATCH(3, "write observe add list", WatchService::new),
   BARRIER(0, "enter pass leave exit", BarrierService::new),
   CONFIG(3, "write observe", ConfigService::new),
   ELECTION(2, "campaign lead publish resign", ElectionService::new),
-  MEMBERSHIP(
-      3,
-      "join quit leave die members",
-      (how, random) -> new EphemeralService(how, random, EphemeralService.Kind.MEMBERS)),
-  EPHEMERAL(
-      0,
-      "own touch leave die move list",
-      (how, random) -> new EphemeralService(how, random, EphemeralService.Kind.NODES)),
-  LOCK(2, "acquire work release", (how, random) -> new LockService(how, random, false)),
-  LOCK_FENCED(2, "acquire work release", (how, random) -> new LockService(how, random, true)),
+  MEMBERSHIP(3, "join quit leave die members", how -> new EphemeralService(how, "join", "members")),
+  EPHEMERAL(0, "own touch leave die move list", how -> new EphemeralService(how, "own", "list")),
+  LOCK(2, "acquire work release", how -> new LockService(how, false)),
+  LOCK_FENCED(2, "acquire work release", how -> new LockService(how, true)),
   SEQUENCE(3, "next drop", SequenceService::new),
   BANK(2, "open transfer read", BankService::new),
   COUNTER(2, "increase read", CounterService::new),
@@ -37,11 +31,11 @@ public enum GeneratedWorkload implements Subject {
   APPEND(2, "append read", AppendService::new),
   ACCESS(0, "enter write leave pry listen", AccessService::new),
   REPLICAS(0, "change look", ReplicaService::new),
-  SET_FULL(0, "add read", (_, random) -> new SetFullService(random, true)),
-  TOTAL_QUEUE(0, "enqueue dequeue", (_, random) -> new TotalQueueService(random));
+  SET_FULL(0, "add read", how -> new SetFullService(how, true)),
+  TOTAL_QUEUE(0, "enqueue dequeue", TotalQueueService::new);
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final BiFunction<Service.How, SplittableRandom, Service> service;
+  private final Function<Store.How, Service> service;
   private final int keys;
   final List<String> kinds;
 
@@ -51,8 +45,7 @@ public enum GeneratedWorkload implements Subject {
    * @param keys how many objects are worked on at a time, by default; 0 if that is not to be chosen
    * @param kinds the operations, as the first line of a run names them
    */
-  GeneratedWorkload(
-      int keys, String kinds, BiFunction<Service.How, SplittableRandom, Service> service) {
+  GeneratedWorkload(int keys, String kinds, Function<Store.How, Service> service) {
     this.keys = keys;
     this.kinds = List.of(kinds.split(" "));
     this.service = service;
@@ -60,13 +53,12 @@ public enum GeneratedWorkload implements Subject {
 
   Service service(HistorySettings settings, Sessions sessions, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
-    return service.apply(new Service.How(count, settings.clients(), sessions), random);
+    return service.apply(new Store.How(settings, count, false, sessions, random));
   }
 
   @Override
   public List<Plant> all() {
-    Service.How how = new Service.How(Math.max(1, keys), 1, new Sessions(List.of()));
-    return service.apply(how, new SplittableRandom(0)).plants();
+    return service.apply(Store.How.unused()).plants();
   }
 
   @Override
@@ -79,7 +71,6 @@ public enum GeneratedWorkload implements Subject {
     return Arrays.stream(values()).filter(workload -> workload.word.equals(word)).findFirst();
   }
 
-  /** The names of all. */
   public static List<String> names() {
     return Arrays.stream(values()).map(GeneratedWorkload::word).toList();
   }

@@ -78,7 +78,7 @@ public final class HistoryGenerator {
     SplittableRandom random = new SplittableRandom(settings.seed());
     List<Place> places = model.places(settings, !plants.isEmpty(), random);
     Supplier<Place> any = () -> places.get(random.nextInt(places.size()));
-    Lines lines = new Lines(sink);
+    Lines lines = new Lines(sink, new Sessions(List.of()));
     Schedule schedule = new Schedule(settings, random, places, lines);
     schedule.onServices(Service::begin);
     Generated made = schedule.run(plantings(model, settings, plants, random, any));

@@ -55,7 +55,6 @@ public record HistorySettings(
     return new HistorySettings(seed, operations, clients, indeterminate, other, values, hints);
   }
 
-  /** The same with hints. */
   public HistorySettings withHints() {
     return new HistorySettings(seed, operations, clients, indeterminate, keys, values, true);
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
@@ -21,12 +20,10 @@ final class KafkaService extends Store.Randomized implements Service {
   /** How many messages of each key a plain poll, which always ends ok, has passed. */
   private final Map<String, Integer> committed = new HashMap<>();
 
-  private final int keys;
   private long fresh;
 
-  KafkaService(GeneratedModel.How how, SplittableRandom random) {
-    super(random);
-    this.keys = how.keys();
+  KafkaService(How how) {
+    super(how);
   }
 
   @Override

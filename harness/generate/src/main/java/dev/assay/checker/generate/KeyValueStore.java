@@ -1,7 +1,6 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * One key of a store of strings with {@code get}, {@code put} and {@code append}, empty at first.
@@ -14,8 +13,8 @@ final class KeyValueStore extends Store.Randomized {
   private String text = "";
   private long last;
 
-  KeyValueStore(SplittableRandom random) {
-    super(random);
+  KeyValueStore(How how) {
+    super(how);
   }
 
   @Override

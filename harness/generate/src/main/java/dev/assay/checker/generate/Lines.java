@@ -5,7 +5,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Hint;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,40 +14,27 @@ final class Lines {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Consumer<Entry> sink;
-  private final Sessions sessions;
+  final Sessions sessions;
   private final long nanosPerLine;
   private long count;
   private long operations;
   private long passedNanos;
 
-  /** Lines of clients without sessions. */
-  Lines(Consumer<Entry> sink) {
-    this(sink, new Sessions(List.of()), 1_000);
-  }
-
-  /** Lines of a run, in which sessions take their time. */
+  /** A line takes a millisecond in a run, whose sessions time out, and a microsecond otherwise. */
   Lines(Consumer<Entry> sink, Sessions sessions) {
-    this(sink, sessions, NANOS_PER_MILLI);
-  }
-
-  private Lines(Consumer<Entry> sink, Sessions sessions, long nanosPerLine) {
     this.sink = sink;
     this.sessions = sessions;
-    this.nanosPerLine = nanosPerLine;
+    this.nanosPerLine = sessions.nodes.isEmpty() ? 1_000 : NANOS_PER_MILLI;
   }
 
   /** An operation that has been invoked. */
   record Begun(long op, int process, @Nullable String key, Request request) {}
 
-  Sessions sessions() {
-    return sessions;
-  }
-
   /** Begins an operation, with which its process connects if it has no session. */
   Begun begin(int process, @Nullable String key, Request request) {
     String own = request.key() == null ? key : request.key();
     Begun begun = new Begun(operations++, process, own, request);
-    write(begun, EntryType.INVOKE, request.value(), null, null);
+    write(begun, new Answer(EntryType.INVOKE, request.value(), null), null);
     if (sessions.connect(process)) {
       session(process, "connected");
     }
@@ -56,13 +42,13 @@ final class Lines {
   }
 
   void end(Begun begun, Answer answer, @Nullable Hint hint) {
-    write(begun, answer.type(), answer.value(), answer.error(), hint);
+    write(begun, answer, hint);
     sessions.completed(begun.process());
   }
 
   /** Its outcome stays unknown. */
   void lose(Begun begun, @Nullable Object value) {
-    write(begun, EntryType.INFO, value, "timeout", null);
+    write(begun, new Answer(EntryType.INFO, value, "timeout"), null);
   }
 
   /** A process is told something; its line's index. */
@@ -94,7 +80,6 @@ final class Lines {
     event(new Actor.Nemesis(), f, null, value);
   }
 
-  /** So much time goes by. */
   void pass(long millis) {
     passedNanos += millis * NANOS_PER_MILLI;
   }
@@ -104,30 +89,30 @@ final class Lines {
     return count;
   }
 
-  private void write(
-      Begun begun,
-      EntryType type,
-      @Nullable Object value,
-      @Nullable String error,
-      @Nullable Hint hint) {
-    Actor process = new Actor.Client(begun.process());
-    String f = begun.request().f();
-    String node = sessions.node(begun.process());
-    String session = sessions.of(begun.process());
-    long time = count * nanosPerLine + passedNanos;
-    long op = begun.op();
-    String key = begun.key();
-    sink.accept(
-        new Entry(count++, time, type, process, f, op, key, value, error, node, session, hint));
+  private void write(Begun begun, Answer answer, @Nullable Hint hint) {
+    write(
+        new Actor.Client(begun.process()),
+        begun.request().f(),
+        begun.op(),
+        begun.key(),
+        answer,
+        hint);
   }
 
   private long event(Actor actor, String f, @Nullable String key, Object value) {
+    write(actor, f, -1, key, new Answer(EntryType.EVENT, value, null), null);
+    return count - 1;
+  }
+
+  private void write(
+      Actor actor, String f, long op, @Nullable String key, Answer answer, @Nullable Hint hint) {
     String node = actor instanceof Actor.Client(int process) ? sessions.node(process) : null;
     String session = actor instanceof Actor.Client(int process) ? sessions.of(process) : null;
     long time = count * nanosPerLine + passedNanos;
-    EntryType type = EntryType.EVENT;
+    EntryType type = answer.type();
+    Object value = answer.value();
+    String error = answer.error();
     sink.accept(
-        new Entry(count++, time, type, actor, f, -1, key, value, null, node, session, null));
-    return count - 1;
+        new Entry(count++, time, type, actor, f, op, key, value, error, node, session, hint));
   }
 }

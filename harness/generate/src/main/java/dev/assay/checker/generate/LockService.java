@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +22,8 @@ final class LockService extends Service.OfSeveral {
   private long zxid;
   private long nextItem;
 
-  LockService(How how, SplittableRandom random, boolean fenced) {
-    super("l", how, random);
+  LockService(How how, boolean fenced) {
+    super("l", how);
     this.fenced = fenced;
   }
 

@@ -2,8 +2,6 @@ package dev.assay.checker.generate;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A lock with {@code acquire} and {@code release}; an acquire fails while another one holds it. No
@@ -27,8 +25,8 @@ final class MutexStore extends Store.Randomized {
   private int times;
   private long token;
 
-  MutexStore(Kind kind, SplittableRandom random) {
-    super(random);
+  MutexStore(Kind kind, How how) {
+    super(how);
     this.kind = kind;
   }
 
@@ -65,7 +63,7 @@ final class MutexStore extends Store.Randomized {
     }
     owner = process;
     times++;
-    return Answer.ok(kind == Kind.FENCED ? next() : null);
+    return Answer.ok(kind == Kind.FENCED ? Long.valueOf(++token) : null);
   }
 
   @Override
@@ -119,13 +117,10 @@ final class MutexStore extends Store.Randomized {
     int first = script.process();
     int second = script.process();
     script.did(first, "acquire", null);
-    script.says(second, "acquire", null, Answer.ok(kind == Kind.FENCED ? next() : null));
+    script.says(
+        second, "acquire", null, Answer.ok(kind == Kind.FENCED ? Long.valueOf(++token) : null));
     script.did(first, "release", null);
     script.says(second, "release", null, Answer.ok(null));
-  }
-
-  private @Nullable Long next() {
-    return ++token;
   }
 
   private void foreign(Script script) {

@@ -1,8 +1,6 @@
 package dev.assay.checker.generate;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -20,27 +18,15 @@ record Plant(String name, String anomaly, String says, Consumer<Script> script) 
     return new Plant(anomaly, anomaly, says, script);
   }
 
-  /** What these show, by their names. */
-  static Map<String, String> described(List<Plant> plants) {
-    Map<String, String> described = new LinkedHashMap<>();
-    plants.forEach(plant -> described.put(plant.name(), plant.says()));
-    return described;
-  }
-
-  /**
-   * One of these.
-   *
-   * @param subject whose they are
-   * @throws IllegalArgumentException if there is none of this name
-   */
+  /** The plant of this name. Throws {@link IllegalArgumentException} if the subject has none. */
   static Plant named(String name, List<Plant> plants, Subject subject) {
-    return plants.stream()
-        .filter(plant -> plant.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "%s has no violation %s; known are %s"
-                    .formatted(
-                        subject.word(), name, String.join(", ", described(plants).keySet()))));
+    for (Plant plant : plants) {
+      if (plant.name().equals(name)) {
+        return plant;
+      }
+    }
+    String known = String.join(", ", subject.plants().keySet());
+    throw new IllegalArgumentException(
+        "%s has no violation %s; known are %s".formatted(subject.word(), name, known));
   }
 }

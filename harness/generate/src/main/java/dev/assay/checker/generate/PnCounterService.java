@@ -1,7 +1,6 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** A counter with deltas of either sign, whose reads lag until the end. */
 final class PnCounterService extends Store.Randomized implements Service {
@@ -11,8 +10,8 @@ final class PnCounterService extends Store.Randomized implements Service {
   private long sum;
   private long visible;
 
-  PnCounterService(SplittableRandom random) {
-    super(random);
+  PnCounterService(How how) {
+    super(how);
   }
 
   @Override

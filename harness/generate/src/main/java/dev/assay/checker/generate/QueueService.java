@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,8 @@ final class QueueService extends Service.OfSeveral {
   private final Map<String, ArrayDeque<Long>> byKey = new HashMap<>();
   private long next;
 
-  QueueService(How how, SplittableRandom random) {
-    super("q", how, random);
+  QueueService(How how) {
+    super("q", how);
   }
 
   @Override

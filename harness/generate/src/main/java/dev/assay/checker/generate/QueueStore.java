@@ -3,7 +3,6 @@ package dev.assay.checker.generate;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * A queue with {@code enqueue} of new elements and {@code dequeue}, which stays short. With plants
@@ -17,8 +16,8 @@ final class QueueStore extends Store.Randomized {
   private final List<Long> queue = new ArrayList<>();
   private long last;
 
-  QueueStore(GeneratedModel.How how, SplittableRandom random, boolean ordered) {
-    super(random);
+  QueueStore(How how, boolean ordered) {
+    super(how);
     this.planted = how.planted();
     this.ordered = ordered;
   }

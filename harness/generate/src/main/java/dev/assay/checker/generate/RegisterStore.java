@@ -3,7 +3,6 @@ package dev.assay.checker.generate;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * A register with {@code read}, {@code write} and maybe {@code cas}, nil at first. Half of the
@@ -18,9 +17,9 @@ final class RegisterStore extends Store.Randomized {
   /** Values of plants are above all that repeat. */
   private long last;
 
-  RegisterStore(GeneratedModel.How how, SplittableRandom random, boolean compareAndSets) {
-    super(random);
-    this.values = how.values();
+  RegisterStore(How how, boolean compareAndSets) {
+    super(how);
+    this.values = how.settings().values();
     this.compareAndSets = compareAndSets;
     this.last = values;
   }

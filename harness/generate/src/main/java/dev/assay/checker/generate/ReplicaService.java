@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,50 +21,32 @@ final class ReplicaService extends Store.Randomized implements Service {
   /** When the server's clock began, in milliseconds since 1970; it goes on by one for a change. */
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
-  private final Sessions sessions;
   private final TreeMap<String, Node> nodes = new TreeMap<>();
   private long zxid;
   private long nextMark;
 
-  ReplicaService(How how, SplittableRandom random) {
-    super(random);
-    this.sessions = how.sessions();
+  ReplicaService(How how) {
+    super(how);
   }
 
-  private static final class Node {
-    private final long created;
-    private final String owner;
-    private final int process;
-    private long modified;
-    private long childrenChanged;
-    private long version;
-    private long childVersion;
-    private long children;
-    private String data;
-
-    private Node(long created, String data, String owner, int process) {
-      this.created = created;
-      this.modified = created;
-      this.childrenChanged = created;
-      this.data = data;
-      this.owner = owner;
-      this.process = process;
+  /** A node: its stat as answers show it, and the process whose session owns it, or -1. */
+  private record Node(Map<String, Object> stat, String data, int process) {
+    Node with(String field, Object value) {
+      return new Node(Fields.with(stat, field, value), data, process);
     }
 
-    private Map<String, Object> shown(String path) {
-      Map<String, Object> shown = new LinkedHashMap<>();
-      shown.put("path", path);
-      shown.put("czxid", created);
-      shown.put("mzxid", modified);
-      shown.put("pzxid", childrenChanged);
-      shown.put("ctime", EPOCH_MILLIS + created);
-      shown.put("mtime", EPOCH_MILLIS + modified);
-      shown.put("version", version);
-      shown.put("childVersion", childVersion);
-      shown.put("owner", owner);
-      shown.put("children", children);
-      return shown;
+    Node plus(String field, long more) {
+      return with(field, (Long) stat.getOrDefault(field, 0L) + more);
     }
+  }
+
+  private Map<String, Object> stat(String path, String owner) {
+    Map<String, Object> stat = new LinkedHashMap<>(Map.of("path", path));
+    List.of("czxid", "mzxid", "pzxid").forEach(field -> stat.put(field, zxid));
+    List.of("ctime", "mtime").forEach(field -> stat.put(field, EPOCH_MILLIS + zxid));
+    stat.putAll(Fields.of("version", 0L, "childVersion", 0L));
+    stat.putAll(Fields.of("owner", owner, "children", 0L));
+    return stat;
   }
 
   @Override
@@ -126,7 +107,7 @@ final class ReplicaService extends Store.Randomized implements Service {
     String path = Fields.text(request, "path");
     @Nullable Node node = nodes.get(path);
     return switch (request.f()) {
-      case "look" -> Answer.ok(node == null ? request.value() : node.shown(path));
+      case "look" -> Answer.ok(node == null ? request.value() : node.stat);
       case "inspect" -> Answer.ok(all());
       default -> change(process, path, node, request);
     };
@@ -134,7 +115,7 @@ final class ReplicaService extends Store.Randomized implements Service {
 
   private List<Map<String, Object>> all() {
     List<Map<String, Object>> all = new ArrayList<>();
-    nodes.forEach((path, node) -> all.add(Fields.with(node.shown(path), "data", node.data)));
+    nodes.values().forEach(node -> all.add(Fields.with(node.stat, "data", node.data)));
     return all;
   }
 
@@ -148,14 +129,13 @@ final class ReplicaService extends Store.Randomized implements Service {
     if (node == null) {
       boolean ephemeral = Fields.text(request, "mode").equals("ephemeral");
       String owner = ephemeral ? String.valueOf(sessions.of(process)) : "";
-      nodes.put(path, new Node(zxid, data, owner, ephemeral ? process : -1));
+      nodes.put(path, new Node(stat(path, owner), data, ephemeral ? process : -1));
       children(path, 1);
       return Answer.ok(Fields.with(Fields.all(request), "created", path));
     }
     if (op.equals("set")) {
-      node.modified = zxid;
-      node.version++;
-      node.data = data;
+      Node set = node.with("mzxid", zxid).with("mtime", EPOCH_MILLIS + zxid).plus("version", 1);
+      nodes.put(path, new Node(set.stat, data, node.process));
     } else {
       remove(path);
     }
@@ -169,23 +149,19 @@ final class ReplicaService extends Store.Randomized implements Service {
 
   /** The folder of a node got or lost a child. */
   private void children(String path, int more) {
-    @Nullable Node folder = nodes.get(path.substring(0, path.lastIndexOf('/')));
-    if (folder != null) {
-      folder.childrenChanged = zxid;
-      folder.childVersion++;
-      folder.children += more;
-    }
+    nodes.computeIfPresent(
+        path.substring(0, path.lastIndexOf('/')),
+        (_, folder) -> folder.with("pzxid", zxid).plus("childVersion", 1).plus("children", more));
   }
 
   @Override
   public void ended(int process) {
-    List<String> gone =
-        nodes.entrySet().stream()
-            .filter(each -> each.getValue().process == process)
-            .map(Map.Entry::getKey)
-            .toList();
     zxid++;
-    gone.forEach(this::remove);
+    nodes.entrySet().stream()
+        .filter(each -> each.getValue().process == process)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::remove);
   }
 
   @Override
@@ -198,7 +174,7 @@ final class ReplicaService extends Store.Randomized implements Service {
               String path = created(script);
               script.did(script.process(), look(path));
               Node node = Objects.requireNonNull(nodes.get(path));
-              Map<String, Object> shown = Fields.with(node.shown(path), "mtime", EPOCH_MILLIS - 3);
+              Map<String, Object> shown = Fields.with(node.stat, "mtime", EPOCH_MILLIS - 3);
               script.says(script.process(), look(path), Answer.ok(shown));
             }),
         new Plant(

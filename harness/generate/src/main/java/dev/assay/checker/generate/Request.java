@@ -11,10 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param changes whether it may change something, and so may be of unknown outcome
  */
 record Request(String f, @Nullable String key, @Nullable Object value, boolean changes) {
-  /** Of a store that is one object. */
-  Request(String f, @Nullable Object value, boolean changes) {
-    this(f, null, value, changes);
-  }
 
   static Request read(String f) {
     return new Request(f, null, null, false);
@@ -45,7 +41,6 @@ record Request(String f, @Nullable String key, @Nullable Object value, boolean c
     return Answer.ok(value);
   }
 
-  /** Refused. */
   Answer fail(String error) {
     return Answer.fail(value, error);
   }

@@ -39,7 +39,7 @@ final class Schedule {
     Stream<Store> stores = places.stream().map(place -> place.store);
     this.services = stores.filter(Service.class::isInstance).map(Service.class::cast).toList();
     this.lines = lines;
-    this.sessions = lines.sessions();
+    this.sessions = lines.sessions;
     this.open = new @Nullable Pending[settings.clients()];
     this.process = IntStream.range(0, settings.clients()).toArray();
     this.nextProcess = process.length;
@@ -97,7 +97,8 @@ final class Schedule {
     while (ended < settings.operations() || next < plantings.size()) {
       boolean due = next < plantings.size() && plantings.get(next).before() <= begun;
       if (due && begun == ended) {
-        show(plantings.get(next++));
+        Planting planting = plantings.get(next++);
+        planted.add(script(planting.place()).show(planting.plant()));
         continue;
       }
       int client = random.nextInt(open.length);
@@ -164,17 +165,16 @@ final class Schedule {
         request.changes()
             && random.nextDouble() * left < (settings.indeterminate() - lost) / store.losableShare()
             && losable(pending);
-    if (!lose) {
+    if (lose) {
+      lost++;
+      Answer done =
+          store.lands(request) ? pending.place.perform(pending.begun.process(), request) : null;
+      pending.unknown =
+          store instanceof Service service ? service.unknown(request, done) : request.value();
+    } else {
       pending.answer = pending.place.perform(pending.begun.process(), request);
       pending.hint = pending.place.hint();
-      deliver(pending);
-      return;
     }
-    lost++;
-    Answer done =
-        store.lands(request) ? pending.place.perform(pending.begun.process(), request) : null;
-    pending.unknown =
-        store instanceof Service service ? service.unknown(request, done) : request.value();
     deliver(pending);
   }
 
@@ -211,18 +211,5 @@ final class Schedule {
   /** A script on an object, by processes that no other process uses. */
   private Script script(Place place) {
     return new Script(place, lines, () -> nextProcess++);
-  }
-
-  private void show(Planting planting) {
-    Script script = script(planting.place());
-    long first = lines.count();
-    planting.plant().script().accept(script);
-    planted.add(
-        new HistoryGenerator.Planted(
-            planting.plant().name(),
-            first,
-            lines.count() - 1,
-            script.untrue(),
-            script.untrueEvents()));
   }
 }

@@ -30,22 +30,17 @@ final class Script {
     return processes.getAsInt();
   }
 
-  /** A process on this node that has done nothing yet. */
-  int process(String node) {
-    int process = process();
-    lines.sessions().place(process, node);
-    return process;
-  }
-
   /** A process on each node. */
   List<Integer> observers() {
-    return lines.sessions().nodes.stream().map(this::process).toList();
+    List<Integer> observers = lines.sessions.nodes.stream().map(_ -> process()).toList();
+    lines.sessions.placeOnEachNode(observers);
+    return observers;
   }
 
   /** Waits for the time to converge; then a process on each node, or one if there are no nodes. */
   List<Integer> observersAfterConvergence() {
     pass(HistoryGenerator.DEADLINE_MILLIS);
-    return lines.sessions().nodes.isEmpty() ? List.of(process()) : observers();
+    return lines.sessions.nodes.isEmpty() ? List.of(process()) : observers();
   }
 
   /** Lets each of these processes ask for as many things, truly. */
@@ -71,7 +66,7 @@ final class Script {
   Answer did(int process, Request request) {
     Lines.Begun begun = lines.begin(process, place.key, request);
     Answer answer = place.perform(process, request);
-    lines.sessions().told().forEach(lines::tell);
+    lines.sessions.told().forEach(lines::tell);
     lines.end(begun, answer, place.hint());
     return answer;
   }
@@ -131,7 +126,7 @@ final class Script {
     }
     lines.pass(Sessions.TIMEOUT_MILLIS + 1_000);
     lines.expire(process);
-    lines.sessions().told().forEach(lines::tell);
+    lines.sessions.told().forEach(lines::tell);
   }
 
   /** A process hears that its session has ended, which is untrue: there was no time for that. */
@@ -139,18 +134,15 @@ final class Script {
     untrueEvents.add(lines.expire(process));
   }
 
-  /** So much time goes by. */
   void pass(long millis) {
     lines.pass(millis);
   }
 
-  /** The untrue operations, by their ids. */
-  List<Long> untrue() {
-    return List.copyOf(untrue);
-  }
-
-  /** The untrue events, by their indexes. */
-  List<Long> untrueEvents() {
-    return List.copyOf(untrueEvents);
+  /** Shows a plant, and returns where it stands. */
+  HistoryGenerator.Planted show(Plant plant) {
+    long first = lines.count();
+    plant.script().accept(this);
+    return new HistoryGenerator.Planted(
+        plant.name(), first, lines.count() - 1, untrue, untrueEvents);
   }
 }

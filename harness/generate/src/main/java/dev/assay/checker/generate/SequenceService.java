@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,8 @@ final class SequenceService extends Service.OfSeveral {
   private final Map<Integer, List<Given>> given = new HashMap<>();
   private long nextId;
 
-  SequenceService(How how, SplittableRandom random) {
-    super("q", how, random);
+  SequenceService(How how) {
+    super("q", how);
   }
 
   private record Given(@Nullable String key, long number) {

@@ -1,7 +1,6 @@
 package dev.assay.checker.generate;
 
 import dev.assay.checker.history.Hint;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +9,6 @@ import org.jspecify.annotations.Nullable;
  * process, end it with {@link Sessions#leave}, and tell others of what happened.
  */
 interface Service extends Store {
-  /**
-   * What a service is made for.
-   *
-   * @param keys how many objects are worked on at a time
-   * @param clients how many there are at a time
-   */
-  record How(int keys, int clients, Sessions sessions) {}
 
   /** As a server counts what it does. */
   @Override
@@ -49,13 +41,11 @@ interface Service extends Store {
 
   /** One whose clients work on several objects, which are numbered. */
   abstract class OfSeveral extends Store.Randomized implements Service {
-    final int keys;
     private final String prefix;
 
-    OfSeveral(String prefix, How how, SplittableRandom random) {
-      super(random);
+    OfSeveral(String prefix, How how) {
+      super(how);
       this.prefix = prefix;
-      this.keys = how.keys();
     }
 
     String key(int number) {

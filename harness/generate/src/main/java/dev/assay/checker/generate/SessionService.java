@@ -1,15 +1,13 @@
 package dev.assay.checker.generate;
 
 import dev.assay.checker.history.Nil;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SplittableRandom;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keys that sessions write and read by bursts of requests, on nodes that lag behind each other, and
@@ -23,20 +21,24 @@ final class SessionService extends Store.Randomized implements Service {
   private static final double MOVES = 0.3;
   private static final int MOST_BEHIND = 30;
 
-  private final Sessions sessions;
-  private final int keys;
   private final Map<Integer, Client> clients = new HashMap<>();
-  private final Replicas replicas;
+
+  /** The versions of each key that a node may still show, by their position among all writes. */
+  private final Map<String, NavigableMap<Long, Shown>> versions = new HashMap<>();
+
+  /** The position up to which each node has applied the writes. */
+  private final Map<String, Long> applied = new HashMap<>();
+
+  private long writes;
   private long nextValue;
   private long nextKey;
 
-  SessionService(How how, SplittableRandom random) {
-    super(random);
-    this.keys = how.keys();
+  SessionService(How how) {
+    super(how);
     this.nextKey = keys;
-    this.sessions = how.sessions();
-    this.replicas = new Replicas(sessions.nodes);
   }
+
+  private record Shown(long value, long version) {}
 
   /** Where a session is, and how much it has seen. */
   private static final class Client {
@@ -63,7 +65,7 @@ final class SessionService extends Store.Randomized implements Service {
   public void finish(Script script) {
     List<Object> reads = new ArrayList<>(List.of(List.of("sync")));
     IntStream.range(0, keys).forEach(number -> reads.add(read("k" + number)));
-    script.ask(script.observers(), 1, _ -> new Request("burst", reads, false));
+    script.ask(script.observers(), 1, _ -> new Request("burst", null, reads, false));
   }
 
   private static Request burst(List<?>... requests) {
@@ -87,19 +89,19 @@ final class SessionService extends Store.Randomized implements Service {
     int size = 1 + random.nextInt(MOST_REQUESTS);
     int move = random.nextDouble() < MOVES ? random.nextInt(size) : -1;
     List<Object> burst = new ArrayList<>();
-    boolean writes = false;
+    boolean changes = false;
     for (int at = 0; at < size; at++) {
       double kind = random.nextDouble();
       if (at == move) {
         burst.add(List.of("move", sessions.nodes.get(random.nextInt(sessions.nodes.size()))));
       } else if (kind < WRITES) {
         burst.add(write(any()));
-        writes = true;
+        changes = true;
       } else {
         burst.add(kind < WRITES + READS ? read(any()) : List.of("sync"));
       }
     }
-    return new Request("burst", burst, writes);
+    return new Request("burst", null, burst, changes);
   }
 
   @Override
@@ -117,14 +119,15 @@ final class SessionService extends Store.Randomized implements Service {
     List<Object> answer = new ArrayList<>(asked);
     switch (String.valueOf(asked.getFirst())) {
       case "w" -> {
-        long version = replicas.write(String.valueOf(asked.get(1)), (Long) asked.get(2));
-        client.seen = replicas.last();
+        long version = commit(String.valueOf(asked.get(1)), (Long) asked.get(2));
+        client.seen = writes;
         answer.addAll(List.of("ok", version));
       }
       case "r" -> {
-        long progress = random.nextLong(MOST_BEHIND / 2);
-        client.seen = replicas.catchUp(client.node, client.seen, progress, MOST_BEHIND);
-        Replicas.Shown shown = replicas.read(client.node, String.valueOf(asked.get(1)));
+        client.seen = catchUp(client.node, client.seen);
+        Map.Entry<Long, Shown> there =
+            versions(String.valueOf(asked.get(1))).floorEntry(client.seen);
+        Shown shown = there == null ? null : there.getValue();
         answer.add(shown == null ? Nil.NIL : (Object) shown.value());
         answer.addAll(List.of("ok", shown == null ? -1L : shown.version()));
       }
@@ -133,11 +136,33 @@ final class SessionService extends Store.Randomized implements Service {
         answer.add("ok");
       }
       default -> {
-        client.seen = replicas.last();
+        client.seen = writes;
         answer.add("ok");
       }
     }
     return answer;
+  }
+
+  private NavigableMap<Long, Shown> versions(String key) {
+    return versions.computeIfAbsent(key, _ -> new TreeMap<>());
+  }
+
+  /** Writes a key and returns its version, from 0. */
+  private long commit(String key, long value) {
+    NavigableMap<Long, Shown> own = versions(key);
+    long version = own.isEmpty() ? 0 : own.lastEntry().getValue().version() + 1;
+    own.put(++writes, new Shown(value, version));
+    Long oldest = own.floorKey(writes - MOST_BEHIND);
+    own.headMap(oldest == null ? 0 : oldest).clear();
+    return version;
+  }
+
+  /** Advances a node by a random amount, and at least to this position; returns its position. */
+  private long catchUp(String node, long atLeast) {
+    long from = Math.max(applied.getOrDefault(node, 0L), writes - MOST_BEHIND);
+    long to = Math.min(writes, Math.max(from + random.nextLong(MOST_BEHIND / 2), atLeast));
+    applied.put(node, to);
+    return to;
   }
 
   @Override
@@ -168,10 +193,6 @@ final class SessionService extends Store.Randomized implements Service {
     List<Object> shows(long shown, long version) {
       return List.of("r", key, shown, "ok", version);
     }
-
-    List<Object> reads() {
-      return read(key);
-    }
   }
 
   private Fresh fresh(Script script) {
@@ -194,11 +215,11 @@ final class SessionService extends Store.Randomized implements Service {
   }
 
   private static void saw(Script script, int process, Fresh key, long value, long version) {
-    script.was(process, burst(key.reads()), Answer.ok(List.of(key.shows(value, version))));
+    script.was(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
   }
 
   private static void shows(Script script, int process, Fresh key, long value, long version) {
-    script.says(process, burst(key.reads()), Answer.ok(List.of(key.shows(value, version))));
+    script.says(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
   }
 
   private void diverged(Script script) {
@@ -232,7 +253,7 @@ final class SessionService extends Store.Randomized implements Service {
     List<Object> write = write(key.key());
     script.says(
         key.process(),
-        burst(key.reads(), write),
+        burst(read(key.key()), write),
         Answer.ok(List.of(key.shows((Long) write.get(2), 1), written(write, 1))));
   }
 
@@ -265,82 +286,5 @@ final class SessionService extends Store.Randomized implements Service {
     Fresh key = fresh(script);
     List<Object> never = write(key.key());
     shows(script, script.process(), key, (Long) never.get(2), 1);
-  }
-
-  /** Keys whose writes have one order, and nodes that have seen the beginning of it. */
-  static final class Replicas {
-    /** What a key holds. */
-    record Shown(long value, long version) {}
-
-    private record Write(String key, Shown shown) {}
-
-    private static final class Node {
-      private final Map<String, Shown> keys = new HashMap<>();
-      private long seen;
-    }
-
-    private final Map<String, Node> nodes = new HashMap<>();
-    private final Map<String, Long> versions = new HashMap<>();
-
-    /** The writes that not all nodes have seen. */
-    private final ArrayDeque<Write> log = new ArrayDeque<>();
-
-    private long last;
-
-    Replicas(List<String> names) {
-      names.forEach(name -> nodes.put(name, new Node()));
-    }
-
-    /** How many writes there were. */
-    long last() {
-      return last;
-    }
-
-    /** Writes a key; its version, from 0 on. */
-    long write(String key, long value) {
-      long version = versions.merge(key, 1L, Long::sum) - 1;
-      log.add(new Write(key, new Shown(value, version)));
-      last++;
-      return version;
-    }
-
-    /**
-     * Lets a node go on, so that it has seen so many writes, and more if it may; and all others, if
-     * they are too far behind.
-     *
-     * @return how many the node has seen
-     */
-    long catchUp(String name, long atLeast, long more, long mostBehind) {
-      nodes.values().forEach(node -> advance(node, last - mostBehind));
-      Node node = node(name);
-      advance(node, Math.min(last, Math.max(node.seen + more, atLeast)));
-      trim();
-      return node.seen;
-    }
-
-    @Nullable Shown read(String name, String key) {
-      return node(name).keys.get(key);
-    }
-
-    private Node node(String name) {
-      return Objects.requireNonNull(nodes.get(name), name);
-    }
-
-    private void advance(Node node, long to) {
-      if (node.seen < to) {
-        log.stream()
-            .skip(node.seen - (last - log.size()))
-            .limit(to - node.seen)
-            .forEach(write -> node.keys.put(write.key(), write.shown()));
-        node.seen = to;
-      }
-    }
-
-    private void trim() {
-      long all = nodes.values().stream().mapToLong(node -> node.seen).min().orElse(last);
-      while (last - log.size() < all) {
-        log.remove();
-      }
-    }
   }
 }

@@ -31,9 +31,11 @@ final class Sessions {
   /** An event of a process. */
   record Notice(int process, String f, @Nullable String key, Map<String, Object> value) {}
 
-  /** Puts a process that has done nothing yet on a node of its own choice. */
-  void place(int process, String node) {
-    placed.put(process, node);
+  /** Puts processes that have done nothing yet on the nodes, one on each. */
+  void placeOnEachNode(List<Integer> processes) {
+    for (int at = 0; at < nodes.size(); at++) {
+      placed.put(processes.get(at), nodes.get(at));
+    }
   }
 
   /** The node that a process was opened for; null without nodes. */
@@ -62,7 +64,7 @@ final class Sessions {
 
   /** What the process had open is over. */
   void completed(int process) {
-    if (!leaving.isEmpty() && leaving.remove(process)) {
+    if (leaving.remove(process)) {
       open.remove(process);
     }
   }
@@ -85,9 +87,6 @@ final class Sessions {
 
   /** What processes are to be told since this was asked last. */
   List<Notice> told() {
-    if (notices.isEmpty()) {
-      return List.of();
-    }
     List<Notice> told = List.copyOf(notices);
     notices.clear();
     return told;

@@ -1,14 +1,13 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** A set that is read on every node once it had time to converge. */
 final class SetFullService extends SetStore implements Service {
   private final boolean ofRun;
 
-  SetFullService(SplittableRandom random, boolean ofRun) {
-    super(random);
+  SetFullService(How how, boolean ofRun) {
+    super(how);
     this.ofRun = ofRun;
   }
 

@@ -1,13 +1,12 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /** A set of the numbers from 0, which every node shows at the end, in their order. */
 final class SetService extends SetStore implements Service {
-  SetService(SplittableRandom random) {
-    super(random, new TreeSet<>(), 0, 8, 0.3);
+  SetService(How how) {
+    super(how, new TreeSet<>(), 0, 8, 0.3);
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.assay.checker.generate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * A set with {@code add} of new elements and {@code read}. The larger it is, the fewer are the
@@ -15,8 +14,8 @@ class SetStore extends Store.Randomized {
   private final double reads;
   private long next;
 
-  SetStore(SplittableRandom random) {
-    this(random, new ArrayList<>(), 1, 32, 0.5);
+  SetStore(How how) {
+    this(how, new ArrayList<>(), 1, 32, 0.5);
   }
 
   /**
@@ -26,12 +25,8 @@ class SetStore extends Store.Randomized {
    * @param reads how many of the operations are reads at first
    */
   SetStore(
-      SplittableRandom random,
-      Collection<Long> elements,
-      long first,
-      double elementsAnOperation,
-      double reads) {
-    super(random);
+      How how, Collection<Long> elements, long first, double elementsAnOperation, double reads) {
+    super(how);
     this.elements = elements;
     this.next = first;
     this.elementsAnOperation = elementsAnOperation;

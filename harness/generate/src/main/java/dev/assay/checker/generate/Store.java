@@ -11,6 +11,30 @@ import java.util.function.Consumer;
  * asks for an operation, and later, while it is open, has it performed once, or never.
  */
 interface Store {
+  /**
+   * The arguments of a store.
+   *
+   * @param keys the number of keys that are in use at a time
+   * @param planted whether violations will be planted
+   * @param sessions the clients' sessions; a model's clients have none
+   */
+  record How(
+      HistorySettings settings,
+      int keys,
+      boolean planted,
+      Sessions sessions,
+      SplittableRandom random) {
+    /** For a store that is only asked for its plants. */
+    static How unused() {
+      return new How(
+          HistorySettings.of(0, 1, 1, 0),
+          1,
+          true,
+          new Sessions(List.of()),
+          new SplittableRandom(0));
+    }
+  }
+
   /** What a process that has nothing open asks for next. Changes nothing that others see. */
   Request draw(int process);
 
@@ -46,9 +70,13 @@ interface Store {
   /** One of whose operations of unknown outcome half take effect, at random. */
   abstract class Randomized implements Store {
     final SplittableRandom random;
+    final int keys;
+    final Sessions sessions;
 
-    Randomized(SplittableRandom random) {
-      this.random = random;
+    Randomized(How how) {
+      this.random = how.random();
+      this.keys = how.keys();
+      this.sessions = how.sessions();
     }
 
     /** What a checker knows no better name for. */

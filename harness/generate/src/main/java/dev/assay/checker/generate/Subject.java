@@ -1,5 +1,6 @@
 package dev.assay.checker.generate;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +14,9 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
 
   /** The same by name, and what each shows in a few words. */
   default Map<String, String> plants() {
-    return Plant.described(all());
+    Map<String, String> described = new LinkedHashMap<>();
+    all().forEach(plant -> described.put(plant.name(), plant.says()));
+    return described;
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.assay.checker.generate;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * A queue that delivers in any order, sometimes twice, and is drained at the end. Dequeues are
@@ -15,8 +14,8 @@ final class TotalQueueService extends Store.Randomized implements Service {
   private final List<Long> queue = new ArrayList<>();
   private long last;
 
-  TotalQueueService(SplittableRandom random) {
-    super(random);
+  TotalQueueService(How how) {
+    super(how);
   }
 
   @Override

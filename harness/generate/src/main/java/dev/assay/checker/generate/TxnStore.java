@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
@@ -27,10 +26,9 @@ final class TxnStore extends Store.Randomized {
 
   private final List<Long> active = new ArrayList<>();
   private final int[] writes;
-  private long keys;
+  private long nextKey;
   private long last;
 
-  /** What the keys hold. */
   enum Kind {
     LISTS("append"),
     REGISTERS("w"),
@@ -49,17 +47,17 @@ final class TxnStore extends Store.Randomized {
     }
   }
 
-  TxnStore(GeneratedModel.How how, SplittableRandom random, Kind kind) {
-    super(random);
+  TxnStore(How how, Kind kind) {
+    super(how);
     this.kind = kind;
-    this.writes = new int[how.keys()];
+    this.writes = new int[keys];
     for (int slot = 0; slot < writes.length; slot++) {
       active.add(newKey());
     }
   }
 
   private Long newKey() {
-    return keys++;
+    return nextKey++;
   }
 
   @Override
@@ -83,7 +81,7 @@ final class TxnStore extends Store.Randomized {
         active.set(slot, newKey());
       }
     }
-    return new Request("txn", parts, changes);
+    return new Request("txn", null, parts, changes);
   }
 
   /** Whether a write would be one of a register that the transaction has not looked at. */
@@ -126,7 +124,8 @@ final class TxnStore extends Store.Randomized {
    * that a letter names; what stands behind a semicolon begins when all before it is over. A
    * transaction with an exclamation mark fails.
    */
-  static final class TxnPlants {
+  record TxnPlants(
+      Kind kind, Script script, Map<String, Long> keys, Map<String, Integer> processes) {
     /** The name, which objects can show it, and what it is. */
     private static final String ALL =
         """
@@ -172,16 +171,8 @@ final class TxnStore extends Store.Randomized {
           x:7
         """;
 
-    private final Kind kind;
-    private final Script script;
-    private final Map<String, Long> keys = new HashMap<>();
-    private final Map<String, Integer> processes = new HashMap<>();
-
     private TxnPlants(Kind kind, Supplier<Long> newKey, Script script) {
-      this.kind = kind;
-      this.script = script;
-      keys.put("x", newKey.get());
-      keys.put("y", newKey.get());
+      this(kind, script, Map.of("x", newKey.get(), "y", newKey.get()), new HashMap<>());
     }
 
     static List<Plant> of(Kind kind, Supplier<Long> newKey) {
@@ -237,7 +228,7 @@ final class TxnStore extends Store.Randomized {
       }
       return new Script.Told(
           process == null ? script.process() : process,
-          new Request("txn", asked, true),
+          new Request("txn", null, asked, true),
           fails ? Answer.fail(asked, "aborted") : Answer.ok(done));
     }
   }

@@ -1,14 +1,13 @@
 package dev.assay.checker.generate;
 
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** Generates the ids 1, 2, 3, and so on. */
 final class UniqueIdsService extends Store.Randomized implements Service {
   private long last;
 
-  UniqueIdsService(SplittableRandom random) {
-    super(random);
+  UniqueIdsService(How how) {
+    super(how);
   }
 
   @Override

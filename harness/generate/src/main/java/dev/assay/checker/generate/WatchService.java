@@ -1,6 +1,5 @@
 package dev.assay.checker.generate;
 
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,8 @@ final class WatchService extends Watched {
   private static final double CHANGES = 0.4;
   private static final double FOLDERS = 0.3;
 
-  WatchService(How how, SplittableRandom random) {
-    super(how, random);
+  WatchService(How how) {
+    super(how);
   }
 
   @Override

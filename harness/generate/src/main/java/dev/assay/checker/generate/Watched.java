@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -18,21 +17,16 @@ import org.jspecify.annotations.Nullable;
 abstract class Watched extends Store.Randomized implements Service {
   private static final Map<String, Object> CHANGED = Map.of("change", "data-changed");
 
-  final int keys;
-
   /** The next fresh value. */
   long changes;
 
-  private final Sessions sessions;
   private final Map<String, Shown> values = new HashMap<>();
   private final Map<String, Folder> folders = new HashMap<>();
   private final Map<Watch, Set<Integer>> waiting = new HashMap<>();
   private final Map<Integer, ArrayDeque<Request>> due = new HashMap<>();
 
-  Watched(How how, SplittableRandom random) {
-    super(random);
-    this.keys = how.keys();
-    this.sessions = how.sessions();
+  Watched(How how) {
+    super(how);
   }
 
   private record Shown(long value, long version) {}
@@ -169,10 +163,6 @@ abstract class Watched extends Store.Randomized implements Service {
     Answer first() {
       return shown(value, 0);
     }
-
-    Request observe() {
-      return Watched.observe(name);
-    }
   }
 
   private Key key(Script script) {
@@ -192,7 +182,7 @@ abstract class Watched extends Store.Randomized implements Service {
 
   private static int observer(Script script, Key key) {
     int observer = script.process();
-    script.was(observer, key.observe(), key.first());
+    script.was(observer, observe(key.name()), key.first());
     return observer;
   }
 
@@ -201,13 +191,13 @@ abstract class Watched extends Store.Randomized implements Service {
     int observer = observer(script, key);
     changed(script, key);
     script.tells(observer, "watch", key.name(), CHANGED);
-    script.says(observer, key.observe(), key.first());
+    script.says(observer, observe(key.name()), key.first());
   }
 
   private void missed(Script script) {
     Key key = key(script);
     int observer = observer(script, key);
-    script.says(observer, key.observe(), changed(script, key));
+    script.says(observer, observe(key.name()), changed(script, key));
   }
 
   private void missedBeforeAnother(Script script) {
@@ -215,14 +205,14 @@ abstract class Watched extends Store.Randomized implements Service {
     int observer = observer(script, key);
     changed(script, key);
     Key other = key(script);
-    script.says(observer, other.observe(), other.first());
+    script.says(observer, observe(other.name()), other.first());
   }
 
   private void ordered(Script script) {
     Key first = key(script);
     Key second = key(script);
     int observer = observer(script, first);
-    script.was(observer, second.observe(), second.first());
+    script.was(observer, observe(second.name()), second.first());
     changed(script, first);
     changed(script, second);
     script.claims(observer, "watch", second.name(), CHANGED);

@@ -4,7 +4,6 @@ import dev.assay.checker.history.Hint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -21,26 +20,24 @@ final class ZnodeStore extends Store.Randomized {
   /** A node: what it holds, and how often it was set. */
   private record Znode(String data, long version) {}
 
-  private final int directories;
   private final Map<String, Znode> nodes = new HashMap<>();
   private final Map<String, TreeSet<String>> children = new HashMap<>();
   private long drawn;
   private long zxid;
 
-  ZnodeStore(GeneratedModel.How how, SplittableRandom random) {
-    super(random);
-    this.directories = how.keys();
+  ZnodeStore(How how) {
+    super(how);
   }
 
   @Override
   public Request draw(int process) {
     long number = drawn++;
-    if (number < directories) {
+    if (number < keys) {
       return Request.change("create", Fields.of("path", "/d" + number, "data", ""));
     }
-    String directory = "/d" + random.nextInt(directories);
+    String directory = "/d" + random.nextInt(keys);
     if (random.nextInt(20) == 0) {
-      return new Request("children", Map.of("path", directory), false);
+      return new Request("children", null, Map.of("path", directory), false);
     }
     String f = KINDS[random.nextInt(KINDS.length)];
     String path = directory + "/n" + random.nextInt(CHILDREN);
@@ -48,7 +45,7 @@ final class ZnodeStore extends Store.Randomized {
       case "create", "set" ->
           Request.change(f, Fields.of("path", path, "data", Long.toString(number)));
       case "delete" -> Request.change(f, Map.of("path", path));
-      default -> new Request(f, Map.of("path", path), false);
+      default -> new Request(f, null, Map.of("path", path), false);
     };
   }
 
@@ -75,7 +72,9 @@ final class ZnodeStore extends Store.Randomized {
     Map<String, Object> result = new HashMap<>(Fields.all(request));
     if (f.equals("exists")) {
       result.put("version", node == null ? -1L : node.version());
-    } else if (create ? !isThere(parent(path)) : node == null) {
+    } else if (create
+        ? !parent(path).isEmpty() && !nodes.containsKey(parent(path))
+        : node == null) {
       return Answer.fail(result, "no-node");
     } else if (create && node != null) {
       return Answer.fail(result, "node-exists");
@@ -85,29 +84,23 @@ final class ZnodeStore extends Store.Randomized {
     return Answer.ok(result);
   }
 
-  private boolean isThere(String path) {
-    return path.isEmpty() || nodes.containsKey(path);
-  }
-
   private void change(String f, String path, @Nullable Znode node, Map<String, Object> result) {
     String name = path.substring(path.lastIndexOf('/') + 1);
     TreeSet<String> siblings = children.computeIfAbsent(parent(path), _ -> new TreeSet<>());
     long version = node == null ? 0 : node.version();
+    zxid += List.of("create", "delete", "set").contains(f) ? 1 : 0;
     switch (f) {
       case "create" -> {
         nodes.put(path, new Znode(String.valueOf(result.get("data")), 0));
         siblings.add(name);
-        zxid++;
       }
       case "delete" -> {
         nodes.remove(path);
         siblings.remove(name);
-        zxid++;
       }
       case "set" -> {
         nodes.put(path, new Znode(String.valueOf(result.get("data")), version + 1));
         result.put("version", version + 1);
-        zxid++;
       }
       case "children" ->
           result.put("children", List.copyOf(children.getOrDefault(path, new TreeSet<>())));
@@ -135,9 +128,9 @@ final class ZnodeStore extends Store.Randomized {
                 "stale-read",
                 "a get shows data that were replaced",
                 (script, path) -> {
-                  script.did("set", Fields.of("path", path, "data", NEW));
+                  script.did("set", holding(path, NEW));
                   script.did("get", Map.of("path", path));
-                  got(script, path, OLD, 0);
+                  got(script, path, OLD);
                 }),
             plant(
                 "lost-write",
@@ -151,7 +144,7 @@ final class ZnodeStore extends Store.Randomized {
                 "phantom-read",
                 "phantom-read",
                 "a get shows data that nobody wrote",
-                (script, path) -> got(script, path, "nobody wrote this", 0)),
+                (script, path) -> got(script, path, "nobody wrote this")),
             plant(
                 "wrong-version",
                 "phantom-value",
@@ -161,7 +154,7 @@ final class ZnodeStore extends Store.Randomized {
                 "created-twice",
                 "double-cas",
                 "a node is created that is there",
-                (script, path) -> created(script, path)),
+                ZnodePlants::created),
             missing(
                 "orphan",
                 "non-linearizable",
@@ -171,32 +164,26 @@ final class ZnodeStore extends Store.Randomized {
                 "wrong-refusal",
                 "non-linearizable",
                 "a create is refused by a node that is not there",
-                (script, path) -> {
-                  Map<String, Object> asked = Fields.of("path", path, "data", OLD);
-                  script.says("create", asked, Answer.fail(asked, "node-exists"));
-                }),
+                (script, path) -> refused(script, "create", holding(path, OLD), "node-exists")),
             plant(
                 "vanished",
                 "lost-write",
                 "a node that was created is not there",
-                (script, path) -> {
-                  Map<String, Object> asked = Map.of("path", path);
-                  script.says("get", asked, Answer.fail(asked, "no-node"));
-                }),
+                (script, path) -> refused(script, "get", Map.of("path", path), "no-node")),
             plant(
                 "resurrected",
                 "lost-write",
                 "a node that was deleted is there",
                 (script, path) -> {
                   script.did("delete", Map.of("path", path));
-                  got(script, path, OLD, 0);
+                  got(script, path, OLD);
                 }),
             plant(
                 "missing-child",
                 "lost-write",
                 "a child that was created is not listed",
                 (script, path) -> {
-                  script.did("create", Fields.of("path", path + "/child", "data", OLD));
+                  script.did("create", holding(path + "/child", OLD));
                   listed(script, path, List.of());
                 }),
             plant(
@@ -221,35 +208,40 @@ final class ZnodeStore extends Store.Randomized {
           anomaly,
           says,
           (each, path) -> {
-            each.did("create", Fields.of("path", path, "data", OLD));
+            each.did("create", holding(path, OLD));
             script.accept(each, path);
           });
     }
 
-    private static Answer ok(Map<String, Object> asked, Map<String, Object> seen) {
-      Map<String, Object> all = new TreeMap<>(asked);
-      all.putAll(seen);
-      return Answer.ok(all);
+    private static Map<String, Object> holding(String path, String data) {
+      return Fields.of("path", path, "data", data);
     }
 
-    private static void got(Script script, String path, String data, long version) {
-      Map<String, Object> asked = Map.of("path", path);
-      script.says("get", asked, ok(asked, Map.of("data", data, "version", version)));
+    /** An untrue operation whose answer adds {@code seen} to the request. */
+    private static void shows(Script script, String f, Map<String, ?> asked, Map<String, ?> seen) {
+      Map<String, Object> all = new TreeMap<>(asked);
+      all.putAll(seen);
+      script.says(f, asked, Answer.ok(all));
+    }
+
+    private static void refused(Script script, String f, Object asked, String error) {
+      script.says(f, asked, Answer.fail(asked, error));
+    }
+
+    private static void got(Script script, String path, String data) {
+      shows(script, "get", Map.of("path", path), Map.of("data", data, "version", 0L));
     }
 
     private static void set(Script script, String path, long version) {
-      Map<String, Object> asked = Fields.of("path", path, "data", NEW);
-      script.says("set", asked, ok(asked, Map.of("version", version)));
+      shows(script, "set", holding(path, NEW), Map.of("version", version));
     }
 
     private static void created(Script script, String path) {
-      Map<String, Object> asked = Fields.of("path", path, "data", NEW);
-      script.says("create", asked, Answer.ok(asked));
+      script.says("create", holding(path, NEW), Answer.ok(holding(path, NEW)));
     }
 
     private static void listed(Script script, String path, List<String> names) {
-      Map<String, Object> asked = Map.of("path", path);
-      script.says("children", asked, ok(asked, Map.of("children", names)));
+      shows(script, "children", Map.of("path", path), Map.of("children", names));
     }
   }
 }
