@@ -2,6 +2,8 @@ package dev.assay.cluster.packet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +13,13 @@ final class PacketRulesTest {
   private final LinkRules cuts =
       new LinkRules(Map.of("n1", "10.0.0.1", "n2", "10.0.0.2", "n3", "10.0.0.3"));
 
+  private void cut(int fault, Link... links) {
+    cuts.begin(new FaultAction(fault, ActionKind.CUT, List.of(), List.of(links), Map.of()));
+  }
+
   @Test
   void whereBothDirectionsAreCutNothingPasses() {
-    cuts.begin(0, new LinkRules.Effect.Cut(List.of(new Link("n1", "n2"), new Link("n2", "n1"))));
+    cut(0, new Link("n1", "n2"), new Link("n2", "n1"));
     assertThat(cuts.of("n1"))
         .containsExactly("-s 10.0.0.2 -p tcp --dport 61000:61199 -j DROP", "-s 10.0.0.2 -j DROP");
     assertThat(cuts.of("n2"))
@@ -23,7 +29,7 @@ final class PacketRulesTest {
 
   @Test
   void aOneWayCutLetsAcknowledgementsPass() {
-    cuts.begin(0, new LinkRules.Effect.Cut(List.of(new Link("n1", "n2"))));
+    cut(0, new Link("n1", "n2"));
     assertThat(cuts.of("n1")).isEmpty();
     assertThat(cuts.of("n2"))
         .hasSize(4)
@@ -34,8 +40,8 @@ final class PacketRulesTest {
 
   @Test
   void twoOneWayCutsOfDifferentFaultsMakeUpAWholeOneUntilOneIsHealed() {
-    cuts.begin(0, new LinkRules.Effect.Cut(List.of(new Link("n1", "n2"))));
-    cuts.begin(1, new LinkRules.Effect.Cut(List.of(new Link("n2", "n1"))));
+    cut(0, new Link("n1", "n2"));
+    cut(1, new Link("n2", "n1"));
     assertThat(cuts.of("n2"))
         .containsExactly("-s 10.0.0.1 -p tcp --dport 61000:61199 -j DROP", "-s 10.0.0.1 -j DROP");
     cuts.heal(1);
@@ -45,7 +51,7 @@ final class PacketRulesTest {
 
   @Test
   void linksBesideThoseThatAreCutAreToCompareWith() {
-    cuts.begin(0, new LinkRules.Effect.Cut(List.of(new Link("n1", "n2"), new Link("n2", "n1"))));
+    cut(0, new Link("n1", "n2"), new Link("n2", "n1"));
     assertThat(cuts.soundBeside(List.of(new Link("n1", "n3"))))
         .containsExactly(new Link("n2", "n3"), new Link("n3", "n1"), new Link("n3", "n2"));
   }
