@@ -7,6 +7,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -89,7 +90,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
         return new Call.Twice(element, List.copyOf(elements));
       }
     }
-    return new Call.Read(Set.copyOf(set));
+    return new Call.Read(Collections.unmodifiableSet(set));
   }
 
   @Override
