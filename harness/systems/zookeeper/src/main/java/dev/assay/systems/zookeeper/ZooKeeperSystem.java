@@ -207,7 +207,9 @@ public final class ZooKeeperSystem implements SystemUnderTest {
 
   private static String address(NodePlan plan, String node) {
     Map<String, Integer> ports = plan.peers().get(node);
-    return ports == null ? address(ANYWHERE, plan.listen()) : address(host(plan, node), ports);
+    // Without the proxy it needs no wildcard, with which 3.5.7 elects no leader there.
+    String own = plan.listenHost().equals(LOOPBACK) ? ANYWHERE : plan.listenHost();
+    return ports == null ? address(own, plan.listen()) : address(host(plan, node), ports);
   }
 
   private static String host(NodePlan plan, String node) {
