@@ -177,6 +177,11 @@ public final class RingCluster implements Cluster {
   }
 
   @Override
+  public boolean runs(String node) {
+    return cluster.runs(node);
+  }
+
+  @Override
   public boolean reachesPeers() {
     return cluster.reachesPeers();
   }

@@ -22,16 +22,8 @@ import java.util.stream.Stream;
  * driver.
  */
 public final class StepwiseNemesis implements Nemesis {
-  /** The roles that a fault hits. */
-  private static final String ROLES = "roles";
 
-  /** The roles that shall serve, led by one of them, before a fault's beginning is answered. */
-  private static final String SERVE = "serve";
-
-  /** The roles that shall serve before its end is answered. */
-  private static final String REJOIN = "rejoin";
-
-  private static final long ROUND_NANOS = 100_000_000;
+  private static final long ROUND_NANOS = 50_000_000;
   private static final long SERVES_WITHIN_NANOS = 20_000_000_000L;
 
   private final Cluster cluster;
@@ -41,36 +33,56 @@ public final class StepwiseNemesis implements Nemesis {
   /** Each fault has a nemesis of its own, so that none waits for another one's track. */
   private final Map<Integer, PlannedNemesis> nemeses = new TreeMap<>();
 
-  public StepwiseNemesis(Cluster cluster, Driver driver) {
+  private final boolean usesRoles;
+
+  public StepwiseNemesis(Cluster cluster, Driver driver, List<PlannedFault> plan) {
     this.cluster = cluster;
     this.driver = driver;
+    this.usesRoles =
+        Stream.of(PlanStep.ROLES, PlanStep.SERVE, PlanStep.REJOIN)
+            .flatMap(name -> plan.stream().flatMap(fault -> fault.texts(name).stream()))
+            .anyMatch(role -> !cluster.nodes().contains(role));
   }
 
   @Override
   public void begin(PlannedFault fault, Consumer<Map<String, Object>> done) {
-    PlannedNemesis own = new PlannedNemesis(cluster, driver);
-    nemeses.put(fault.id(), own);
-    Runnable begin =
-        () -> {
-          if (!nemeses.containsKey(fault.id())) {
-            done.accept(PlannedNemesis.notApplied(fault, "begin", "it ended before it began"));
-          } else if (nodesByRole.keySet().containsAll(roles(fault, ROLES))) {
-            own.begin(cast(fault), whenServing(fault, SERVE, done));
-          } else {
-            String why = "no nodes have the roles " + roles(fault, ROLES);
-            done.accept(PlannedNemesis.notApplied(fault, "begin", why));
-          }
-        };
-    if (nodesByRole.isEmpty()) {
+    nemeses.put(fault.id(), new PlannedNemesis(cluster, driver));
+    if (usesRoles && nodesByRole.isEmpty()) {
       LeaderSearch.start(
           cluster,
           driver,
           leader -> {
             giveRoles(leader);
-            begin.run();
+            awaitTrigger(fault, done);
           });
     } else {
-      begin.run();
+      awaitTrigger(fault, done);
+    }
+  }
+
+  private void awaitTrigger(PlannedFault fault, Consumer<Map<String, Object>> done) {
+    List<String> hit = nodes(fault, PlanStep.ROLES);
+    if (hit.size() < fault.texts(PlanStep.ROLES).size()) {
+      inject(fault, "no nodes have the roles " + fault.texts(PlanStep.ROLES), done);
+    } else if (fault.parameters().get(PlanStep.WHEN) instanceof String when && !hit.isEmpty()) {
+      cluster.awaitMoment(
+          hit.getFirst() + " " + when,
+          waitNanos(fault),
+          node ->
+              driver.post(
+                  () -> inject(fault, node.isEmpty() ? when + " did not occur" : "", done)));
+    } else {
+      inject(fault, "", done);
+    }
+  }
+
+  private void inject(PlannedFault fault, String obstacle, Consumer<Map<String, Object>> done) {
+    PlannedNemesis own = nemeses.get(fault.id());
+    if (own == null || !obstacle.isEmpty()) {
+      String why = own == null ? "it ended before it began" : obstacle;
+      done.accept(PlannedNemesis.notApplied(fault, "begin", why));
+    } else {
+      own.begin(cast(fault), whenServing(fault, PlanStep.SERVE, done));
     }
   }
 
@@ -80,7 +92,7 @@ public final class StepwiseNemesis implements Nemesis {
     if (own == null) {
       done.accept(PlannedNemesis.notApplied(fault, "end", "it was not active"));
     } else {
-      own.end(fault, whenServing(fault, REJOIN, done));
+      own.end(fault, whenServing(fault, PlanStep.REJOIN, done));
     }
   }
 
@@ -96,17 +108,17 @@ public final class StepwiseNemesis implements Nemesis {
     }
   }
 
-  private static List<String> roles(PlannedFault fault, String parameter) {
-    Object named = fault.parameters().getOrDefault(parameter, List.of());
-    return named instanceof List<?> several
-        ? several.stream().map(String::valueOf).toList()
-        : List.of(String.valueOf(named));
+  private List<String> nodes(PlannedFault fault, String parameter) {
+    return fault.texts(parameter).stream()
+        .flatMap(role ->
+            Stream.ofNullable(cluster.nodes().contains(role) ? role : nodesByRole.get(role)))
+        .toList();
   }
 
-  private List<String> nodes(PlannedFault fault, String parameter) {
-    return roles(fault, parameter).stream()
-        .flatMap(role -> Stream.ofNullable(nodesByRole.get(role)))
-        .toList();
+  private static long waitNanos(PlannedFault fault) {
+    return fault.parameters().get(PlanStep.WAIT_MILLIS) instanceof Long millis
+        ? millis * 1_000_000
+        : SERVES_WITHIN_NANOS;
   }
 
   /** The fault with nodes in the place of roles. */
@@ -114,8 +126,15 @@ public final class StepwiseNemesis implements Nemesis {
     Map<String, Object> parameters = new TreeMap<>(fault.parameters());
     parameters
         .keySet()
-        .removeAll(List.of(ROLES, SERVE, REJOIN, PlanStep.STEPWISE, PlanStep.WITH_NEXT));
-    List<String> hit = nodes(fault, ROLES);
+        .removeAll(
+            List.of(
+                PlanStep.ROLES,
+                PlanStep.SERVE,
+                PlanStep.REJOIN,
+                PlanStep.STEPWISE,
+                PlanStep.WITH_NEXT,
+                PlanStep.WATCH_DISKS));
+    List<String> hit = nodes(fault, PlanStep.ROLES);
     if (!hit.isEmpty()) {
       List<String> order = new ArrayList<>(hit);
       cluster.nodes().stream().filter(node -> !hit.contains(node)).forEach(order::add);
@@ -128,25 +147,30 @@ public final class StepwiseNemesis implements Nemesis {
   private Consumer<Map<String, Object>> whenServing(
       PlannedFault fault, String parameter, Consumer<Map<String, Object>> done) {
     List<String> nodes = nodes(fault, parameter);
-    return answer -> new Wait(nodes, parameter.equals(SERVE), () -> done.accept(answer)).round();
+    boolean led = parameter.equals(PlanStep.SERVE);
+    return answer -> new Wait(nodes, led, waitNanos(fault), () -> done.accept(answer)).round();
   }
 
-  /** Asks nodes in rounds until they serve, or until it is time. */
+  /** Asks nodes in rounds until they serve, one has no process, or the time is up. */
   private final class Wait {
     private final List<String> nodes;
     private final boolean ledByOne;
     private final Runnable then;
-    private final long deadline = driver.now() + SERVES_WITHIN_NANOS;
+    private final long deadline;
     private final Map<String, NodeStatus> answers = new TreeMap<>();
 
-    private Wait(List<String> nodes, boolean ledByOne, Runnable then) {
+    private Wait(List<String> nodes, boolean ledByOne, long nanos, Runnable then) {
+      this.deadline = driver.now() + nanos;
       this.nodes = nodes;
       this.ledByOne = ledByOne;
       this.then = then;
     }
 
     private void round() {
-      if (nodes.isEmpty() || serving() || driver.now() >= deadline) {
+      if (nodes.isEmpty()
+          || serving()
+          || driver.now() >= deadline
+          || !nodes.stream().allMatch(cluster::runs)) {
         then.run();
         return;
       }
@@ -158,7 +182,8 @@ public final class StepwiseNemesis implements Nemesis {
 
     private boolean serving() {
       return answers.values().stream().filter(NodeStatus::serves).count() == nodes.size()
-          && (!ledByOne || answers.values().stream().anyMatch(NodeStatus::leads));
+          && (!ledByOne
+              || answers.values().stream().anyMatch(each -> each.leads() || each.servesUnled()));
     }
   }
 }

@@ -8,4 +8,9 @@ public final class MonotonicClock {
   public static long nanos() {
     return System.nanoTime();
   }
+
+  /** The wall clock, for logs that are compared with a history. */
+  public static long wallMillis() {
+    return System.currentTimeMillis();
+  }
 }

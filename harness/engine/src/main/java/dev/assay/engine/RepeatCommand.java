@@ -14,15 +14,11 @@ public final class RepeatCommand {
    * @param faultWords the faults as they were named
    */
   public static String of(RunSpec spec, List<String> faultWords) {
-    PastedCommand command = new PastedCommand("run").words(spec.own().options());
+    PastedCommand command = system("run", spec);
     // A description has defaults of its own, so nothing is left out for it.
     boolean described = !spec.own().file().isEmpty();
-    command.option(
-        "--system", spec.own().client().isEmpty() && !described ? spec.system() : "", "reference");
     if (spec.own().endpoints().isEmpty() && spec.own().compose().isEmpty()) {
-      command
-          .option("--cluster", spec.cluster(), "process")
-          .option("--nodes", spec.nodes(), described ? "" : "3");
+      command.option("--nodes", spec.nodes(), described ? "" : "3");
     }
     return command
         .option("--workload", spec.workload())
@@ -36,5 +32,18 @@ public final class RepeatCommand {
         .settings(spec.settings())
         .option("--seed", spec.seed())
         .toString();
+  }
+
+  /** A command with the options that select a run's system and its kind of cluster. */
+  public static PastedCommand system(String name, RunSpec spec) {
+    RunSpec.Own own = spec.own();
+    boolean started = own.endpoints().isEmpty() && own.compose().isEmpty();
+    return new PastedCommand(name)
+        .words(own.options())
+        .option(
+            "--system",
+            own.client().isEmpty() && own.file().isEmpty() ? spec.system() : "",
+            "reference")
+        .option("--cluster", started ? spec.cluster() : "", "process");
   }
 }

@@ -105,7 +105,7 @@ public final class Run {
     boolean stepwise = PlanStep.isStepwise(plan);
     Nemesis nemesis =
         stepwise
-            ? new StepwiseNemesis(cluster, driver)
+            ? new StepwiseNemesis(cluster, driver, plan)
             : new PlannedNemesis(cluster, driver, lines);
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     FailoverFaults failover =

@@ -62,7 +62,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     return new WrittenPlan(number(parts[0]), steps);
   }
 
-  private static Step step(String text) {
+  static Step step(String text) {
     String[] words = text.split("\\s+", -1);
     if (words.length < 3) {
       throw new IllegalArgumentException("a fault is: kind, begin, duration; not " + text);
@@ -90,13 +90,17 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   private static long number(String text) {
     if (!text.matches("\\d{1,9}")) {
-      throw new IllegalArgumentException("a drill's times are whole milliseconds, not " + text);
+      throw new IllegalArgumentException("times are whole milliseconds, not " + text);
     }
     return Long.parseLong(text);
   }
 
   /** One period without any chance, as a {@linkplain PlanStep stepwise} plan for real nodes. */
   public List<PlannedFault> stepwise() {
+    return stepwise(steps);
+  }
+
+  static List<PlannedFault> stepwise(List<Step> steps) {
     List<PlannedFault> faults = new ArrayList<>();
     for (Step step : steps) {
       Map<String, Object> parameters = new TreeMap<>(step.parameters());

@@ -6,6 +6,7 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.EarlyStop;
+import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RingRuns;
 import dev.assay.engine.RunRequest;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,6 +73,11 @@ public final class RunCommand extends Subcommand.WithResults {
   private @Nullable Path from;
 
   @Option(
+      names = "--schedule",
+      description = "Injects the faults of this file, step by step (docs/explore.md).")
+  private @Nullable Path schedule;
+
+  @Option(
       names = "--keep",
       description = "Leaves the cluster up after the run, until Ctrl-C or the process's end.")
   private boolean keep;
@@ -118,6 +125,27 @@ public final class RunCommand extends Subcommand.WithResults {
 
   /** One for each workload. Throws {@link UsageException} for what is not there. */
   public List<ChosenRun> chosen() throws IOException {
+    if (schedule == null) {
+      return requested();
+    }
+    UsageException.refuse(
+        from != null || !faults.isEmpty() || timeLimit != null || target.times().paced(),
+        "--schedule sets the faults and their times: leave out --from, --faults, --time-limit,"
+            + " --fault-duration and --fault-interval");
+    FaultSchedule file = FaultSchedule.read(schedule);
+    faults = file.kinds().isEmpty() ? List.of("none") : file.kinds();
+    workloads = workloads.isEmpty() ? file.get("workload").stream().toList() : workloads;
+    target.nodes = given(target.nodes, file.get("nodes").map(Integer::valueOf));
+    concurrency = given(concurrency, file.get("concurrency").map(Integer::valueOf));
+    rate = given(rate, file.get("rate").map(Double::valueOf));
+    return requested().stream().map(run -> file.on(run.spec())).toList();
+  }
+
+  private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {
+    return option == null ? inFile.orElse(null) : option;
+  }
+
+  private List<ChosenRun> requested() throws IOException {
     return new RunRequest(
             system,
             target.cluster,

@@ -183,13 +183,15 @@ final class DamageFaults implements FaultFamily {
       }
       Place drawn = places.get((int) Math.floorMod(action.figure("file", 0), (long) places.size()));
       @Nullable DamagedPlace then = DamagedPlace.of(action);
+      List<String> named = action.texts("named");
       Place place =
-          then == null
-              ? drawn
-              : places.stream()
-                  .filter(each -> each.name().equals(then.file()))
-                  .findFirst()
-                  .orElse(drawn);
+          places.reversed().stream()
+              .filter(each ->
+                  then == null
+                      ? named.contains(CallLog.pattern(each.name().replaceFirst(".*/", "")))
+                      : each.name().equals(then.file()))
+              .findFirst()
+              .orElse(drawn);
       long millionths = action.figure("millionths", 0);
       if (flip && then != null) {
         return Optional.of(flip(disk, action, place.name(), found(disk, place, then)));

@@ -203,7 +203,7 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int unlink(String path) {
-    return change(path, done(() -> names.remove(name(path))));
+    return change(NamedCalls.DELETE, path, done(() -> names.remove(name(path))));
   }
 
   @Override
@@ -272,7 +272,7 @@ final class FaultyDisk implements FuseOperations {
           }
           return 0;
         };
-    return cuts ? change(path, deed) : attempt(deed);
+    return cuts ? change(NamedCalls.TRUNCATE, path, deed) : attempt(deed);
   }
 
   @Override

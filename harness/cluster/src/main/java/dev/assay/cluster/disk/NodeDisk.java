@@ -60,6 +60,7 @@ public final class NodeDisk implements AutoCloseable {
     Path root = Files.createDirectories(backing.resolve(FILES));
     this.names = new FileNames(root, Files.createDirectories(backing.resolve("removed")));
     Files.createFile(root.resolve(FaultyDisk.PROBE));
+    troubles.named().logTo(new CallLog(folder));
     this.disk = new FaultyDisk(errno, names, troubles, power);
     this.access = opening.open(disk, mount);
   }

@@ -7,6 +7,8 @@ import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
@@ -17,12 +19,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The disks of all nodes of a cluster; none when no fault of disks is planned. */
 public final class NodeDisks implements AutoCloseable {
@@ -58,6 +62,18 @@ public final class NodeDisks implements AutoCloseable {
       }
     }
     return all;
+  }
+
+  /** Runs what writes a node's configuration. No fault that waits for a call meets these writes. */
+  public <T> T configuring(String node, Supplier<T> writes) {
+    Optional<NamedCalls> calls =
+        Optional.ofNullable(disks.get(node)).map(disk -> disk.troubles().named());
+    calls.ifPresent(each -> each.ignore(true));
+    try {
+      return writes.get();
+    } finally {
+      calls.ifPresent(each -> each.ignore(false));
+    }
   }
 
   /** The faults of these disks. */
@@ -98,8 +114,6 @@ public final class NodeDisks implements AutoCloseable {
             ActionKind.DISK_ERROR,
             ActionKind.POWER_LOSS);
 
-    private static final String AT = "at";
-
     /** How long a failure may wait for a call of the node's. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -129,6 +143,7 @@ public final class NodeDisks implements AutoCloseable {
       this.disks = disks;
       this.processes = processes;
       processes.onKill(name -> disk(name).troubles().named().nodeKilled());
+      processes.stalledIf(name -> disk(name).troubles().named().holds());
     }
 
     @Override
@@ -142,7 +157,7 @@ public final class NodeDisks implements AutoCloseable {
 
     @Override
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-      if (action.parameters().get(AT) instanceof String at) {
+      if (action.parameters().get(PlanStep.AT) instanceof String at) {
         return atCall(action, at);
       }
       List<String> down =
@@ -319,15 +334,20 @@ public final class NodeDisks implements AutoCloseable {
       if (!holds) {
         excuse(action);
       }
-      action.nodes().forEach(name -> disk(name).troubles().named().await(action.id(), at, holds));
+      List<String> calls = new ArrayList<>(action.texts(PlanStep.AFTER));
+      calls.add(at);
+      action
+          .nodes()
+          .forEach(name -> disk(name).troubles().named().await(action.id(), calls, holds));
       return met(action, "call " + at, holds ? "is held" : "failed with an I/O error");
     }
 
     /** Waits until the fault has met a call of each of its nodes. */
     private Evidence met(FaultAction action, String call, String fate)
         throws IOException, InterruptedException {
+      long millis = action.figure(PlanStep.WAIT_MILLIS, PATIENCE.toMillis());
       boolean hit =
-          Deadline.in(PATIENCE)
+          Deadline.in(Duration.ofMillis(millis))
               .poll(() ->
                   action.nodes().stream()
                       .noneMatch(name -> disk(name).troubles().pends(action.id())));
@@ -336,7 +356,7 @@ public final class NodeDisks implements AutoCloseable {
           hit && !action.nodes().isEmpty(),
           hit
               ? "a " + call + " of " + where + " " + fate
-              : "no " + call + " of " + where + " came within " + PATIENCE.toSeconds() + " s",
+              : "no " + call + " of " + where + " came within " + TimeRange.text(millis),
           Map.of());
     }
 

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Network;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.docker.ContainerLayout.RunNetwork;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -226,7 +227,11 @@ final class BorrowedContainers implements NodeContainers {
 
   @Override
   public ContainerNode node(
-      NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events) {
+      NodePlan plan,
+      NodePlan first,
+      NodeClocks clocks,
+      NodeDisks disks,
+      Consumer<NodeEvent> events) {
     int port = direct.port(new Link(FaultAction.CLIENTS, plan.name()), RealCluster.CLIENT_PORT);
     return new ContainerNode(
         engine, plan, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);

@@ -13,6 +13,7 @@ import com.github.dockerjava.api.model.Volume;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.node.AddressedPlans;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -88,15 +89,20 @@ record ContainerLayout(
 
   @Override
   public ContainerNode node(
-      NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events) {
+      NodePlan plan,
+      NodePlan first,
+      NodeClocks clocks,
+      NodeDisks disks,
+      Consumer<NodeEvent> events) {
     int port = published.getOrDefault(plan.name(), 0);
     return new ContainerNode(
-        engine, plan, first, port, ports, (made, at) -> make(made, at, clocks), events);
+        engine, plan, first, port, ports, (made, at) -> make(made, at, clocks, disks), events);
   }
 
   /** The server runs as the harness's user, who then owns the files in its folder. */
-  private String make(NodePlan plan, int port, NodeClocks clocks) throws IOException {
-    Command command = system.commandInImage(plan);
+  private String make(NodePlan plan, int port, NodeClocks clocks, NodeDisks disks)
+      throws IOException {
+    Command command = disks.configuring(plan.name(), () -> system.commandInImage(plan));
     String image = system.image(plan.settings()).map(images::get).orElseThrow();
     String folder = plan.folder().toString();
     String user =

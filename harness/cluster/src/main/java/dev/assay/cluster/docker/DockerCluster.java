@@ -82,7 +82,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     this.clocks = clocks;
     for (NodePlan plan : layout.plans()) {
       NodePlan first = plan.withSettings(versions.first(planned));
-      nodes.put(plan.name(), layout.node(plan, first, clocks, this::tell));
+      nodes.put(plan.name(), layout.node(plan, first, clocks, disks, this::tell));
     }
     this.network = new NodeNetworks(nodes);
     LinkFaults clients = new LinkFaults(layout.proxy());

@@ -1,6 +1,7 @@
 package dev.assay.cluster.docker;
 
 import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -22,7 +23,12 @@ interface NodeContainers {
    *
    * @param first its plan until it is upgraded
    */
-  ContainerNode node(NodePlan plan, NodePlan first, NodeClocks clocks, Consumer<NodeEvent> events);
+  ContainerNode node(
+      NodePlan plan,
+      NodePlan first,
+      NodeClocks clocks,
+      NodeDisks disks,
+      Consumer<NodeEvent> events);
 
   void close(Collection<ContainerNode> nodes);
 }

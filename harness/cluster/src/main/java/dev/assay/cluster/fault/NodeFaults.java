@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,7 @@ public final class NodeFaults implements FaultFamily {
   private final HeldNodes forbidden;
   private final HeldNodes paused;
   private final List<Consumer<String>> killListeners = new ArrayList<>();
+  private volatile Predicate<String> stalled = _ -> false;
 
   public NodeFaults(
       Map<String, ? extends FaultyNode> nodes, NodeHealth health, ProcessControl control) {
@@ -168,6 +170,11 @@ public final class NodeFaults implements FaultFamily {
     killListeners.add(listener);
   }
 
+  /** Registers the test whether a fault keeps a running node from answering, by its name. */
+  public void stalledIf(Predicate<String> test) {
+    stalled = test;
+  }
+
   /** Until {@link #allow} a node is not started, but by the healing of this very fault. */
   public synchronized void forbid(String node, int fault) {
     forbidden.of(node).add(fault);
@@ -216,7 +223,8 @@ public final class NodeFaults implements FaultFamily {
       }
       life = begin(node);
     }
-    boolean answers = health.started(node, life, this::majorityRuns) == NodeHealth.Started.ANSWERS;
+    boolean answers =
+        health.started(node, life, this::majorityRuns, stalled) == NodeHealth.Started.ANSWERS;
     return answers ? Tried.ANSWERS : Tried.DOES_NOT_ANSWER;
   }
 
@@ -269,7 +277,7 @@ public final class NodeFaults implements FaultFamily {
     for (Map.Entry<FaultyNode, FaultyNode.Life> start : started.entrySet()) {
       FaultyNode node = start.getKey();
       FaultyNode.Life life = start.getValue();
-      NodeHealth.Started came = health.started(node, life, this::majorityRuns);
+      NodeHealth.Started came = health.started(node, life, this::majorityRuns, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was started again as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);
@@ -278,6 +286,7 @@ public final class NodeFaults implements FaultFamily {
               + switch (came) {
                 case ANSWERS -> " and answered after " + millis + " ms";
                 case ALONE -> " and cannot answer before a majority runs";
+                case STALLED -> " and is held at a disk call";
                 case NOT -> fate(node, life);
               });
       details.put(node.name(), came == NodeHealth.Started.ANSWERS ? millis : -1L);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Asks nodes how they are, on their own ports. Calls block, within a bound. */
 public final class NodeHealth {
@@ -75,7 +76,7 @@ public final class NodeHealth {
 
   private static Optional<String> exited(List<FaultyNode> nodes) {
     return nodes.stream()
-        .filter(node -> node.running().isEmpty())
+        .filter(node -> node.running().isEmpty() && !node.provoked(node.latest().orElseThrow()))
         .findFirst()
         .map(node -> node.name() + " " + ended(node.latest().orElseThrow()) + withLog(node));
   }
@@ -98,6 +99,8 @@ public final class NodeHealth {
     ANSWERS,
     /** It runs, and cannot answer before others do. */
     ALONE,
+    /** It runs, and a fault holds it. */
+    STALLED,
     /** It ended, or does not answer. */
     NOT
   }
@@ -107,12 +110,17 @@ public final class NodeHealth {
    *
    * @param majority whether more than half of the nodes run
    */
-  Started started(FaultyNode node, FaultyNode.Life life, Deadline.Condition majority)
+  Started started(
+      FaultyNode node, FaultyNode.Life life, Deadline.Condition majority, Predicate<String> stalled)
       throws IOException, InterruptedException {
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
         Deadline.in(Duration.ofMillis(system.recoveryMillis()))
             .poll(() -> {
+              if (stalled.test(node.name())) {
+                found.set(Started.STALLED);
+                return true;
+              }
               boolean answers = life.running() && status(node).reachable();
               boolean alone = !answers && !system.answersAlone() && !majority.holds();
               if (!life.running()) {

@@ -70,6 +70,9 @@ public abstract class RealCluster implements Cluster {
     return new NodeStatus(false, "", -1, why);
   }
 
+  /** Lets {@link #close} kill the nodes, instead of asking them to stop. */
+  public void skipShutdown() {}
+
   /** What can be done to it. */
   public final Set<ActionKind> supportedActions() {
     return dispatcher().kinds();

@@ -119,6 +119,23 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   }
 
   @Override
+  public final boolean runs(String node) {
+    return node(node).running().isPresent();
+  }
+
+  /** The moment is a node's name, a blank, and a {@link NodeTrigger}. */
+  @Override
+  public final void awaitMoment(String moment, long nanos, Consumer<String> done) {
+    String[] parts = moment.split(" ", 2);
+    NodeTrigger trigger =
+        parts.length < 2 ? null : new NodeTrigger(node(parts[0]), health, parts[1]);
+    dispatcher()
+        .execute(
+            () -> done.accept(trigger != null && trigger.await(nanos) ? parts[0] : ""),
+            () -> done.accept(""));
+  }
+
+  @Override
   public final String logEnd(String node) {
     return NodeHealth.logEnd(node(node));
   }

@@ -1,6 +1,7 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.Ports;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
@@ -33,11 +34,13 @@ public final class DirectCluster implements AutoCloseable {
     this.ports = Ports.anywhere();
     this.run = RunRecord.open(folder);
     NodeCgroups none = NodeCgroups.open(Set.of(), Set.of(), run.mark());
+    NodeDisks disks = NodeDisks.open(Set.of(), Set.of(), run.mark(), false);
     Placement free = plan -> ProxyWiring.release(ports, plan);
     Path parent = folder.toAbsolutePath().resolve("nodes");
     for (NodePlan plan : ProcessLayout.of(system, count, parent, settings, ports).directPlans()) {
       nodes.put(
-          plan.name(), new NodeProcess(system, plan, plan, Map.of(), none, free, run, _ -> {}));
+          plan.name(),
+          new NodeProcess(system, plan, plan, Map.of(), none, disks, free, run, _ -> {}));
     }
   }
 

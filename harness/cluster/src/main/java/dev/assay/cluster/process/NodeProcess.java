@@ -2,6 +2,7 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
@@ -50,6 +51,7 @@ final class NodeProcess implements FaultyNode {
   private final Map<String, String> environment;
 
   private final NodeCgroups groups;
+  private final NodeDisks disks;
   private final Placement placement;
   private final RunRecord run;
   private final Consumer<NodeEvent> events;
@@ -69,6 +71,7 @@ final class NodeProcess implements FaultyNode {
       NodePlan first,
       Map<String, String> environment,
       NodeCgroups groups,
+      NodeDisks disks,
       Placement placement,
       RunRecord run,
       Consumer<NodeEvent> events) {
@@ -77,6 +80,7 @@ final class NodeProcess implements FaultyNode {
     this.version = first;
     this.environment = environment;
     this.groups = groups;
+    this.disks = disks;
     this.placement = placement;
     this.run = run;
     this.events = events;
@@ -142,7 +146,7 @@ final class NodeProcess implements FaultyNode {
     if (life != null && life.running()) {
       throw new IllegalStateException(name() + " runs already");
     }
-    SystemUnderTest.Command command = system.command(version);
+    SystemUnderTest.Command command = disks.configuring(name(), () -> system.command(version));
     Process process = launch(command);
     ServerLifetime started =
         new ServerLifetime(

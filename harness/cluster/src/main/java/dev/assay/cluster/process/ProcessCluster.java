@@ -68,6 +68,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private final NodeClocks clocks;
   private final NodeCgroups groups;
   private final FaultDispatcher dispatcher;
+  private Signal stopSignal = Signal.TERM;
 
   private ProcessCluster(
       SystemUnderTest system,
@@ -92,6 +93,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
               plan.withSettings(versions.first(planned)),
               clocks.environment(plan.name()),
               groups,
+              disks,
               wiring,
               run,
               this::tell));
@@ -238,6 +240,11 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   @Override
+  public void skipShutdown() {
+    stopSignal = Signal.KILL;
+  }
+
+  @Override
   public void close() {
     dispatcher.close();
     clocks.close();
@@ -265,7 +272,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     nodes.values().stream()
         .flatMap(node -> node.running().stream())
         .forEach(server -> server.provoked().set(true));
-    SignalControl.send(Signal.TERM, this::processes);
+    SignalControl.send(stopSignal, this::processes);
     SignalControl.send(Signal.CONT, this::processes);
     if (!Deadline.in(TERM_LIMIT).poll(() -> processes().isEmpty())) {
       SignalControl.send(Signal.KILL, this::processes);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.Deadline;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +23,7 @@ final class NamedCallsTest {
   void onlyTheFirstSuchCallOnSuchAFileFails(@TempDir Path folder) throws IOException {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     DiskTroubles troubles = disk.disk().troubles();
-    troubles.named().await(1, "sync:log.*", false);
+    troubles.named().await(1, List.of("sync:log.*"), false);
     disk.create("snapshot.1");
     disk.write("snapshot.1", 0, ONE, true);
     disk.create("log.1");
@@ -30,6 +33,32 @@ final class NamedCallsTest {
     disk.sync("log.1");
     assertThat(troubles.refusals()).isOne();
     assertThat(disk.troubled()).isFalse();
+  }
+
+  @Test
+  void aFaultWaitsForTheCallsBeforeItsOwnAndIgnoresThoseOfTheHarness(@TempDir Path folder)
+      throws IOException {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    NamedCalls calls = disk.disk().troubles().named();
+    calls.await(1, List.of("create:b", "sync:a*"), false);
+    disk.create("a17");
+    disk.sync("a17");
+    disk.create("b");
+    calls.ignore(true);
+    disk.create("configuration");
+    disk.sync("a17");
+    calls.ignore(false);
+    assertThatThrownBy(() -> disk.sync("a17")).hasMessage("error 5");
+    assertThat(Files.readAllLines(folder.resolve(CallLog.FILE)))
+        .map(line -> line.replaceFirst("\\d+ ", ""))
+        .containsExactly("create:*", "sync:*", "create:b", "sync:*");
+  }
+
+  @Test
+  void numbersAndUnusualCharactersInNamesBecomeWildcards() {
+    assertThat(
+            Stream.of("log.1a0f", "00-0f3.snap.db", "Log42.tmp", "a b+c#[d]").map(CallLog::pattern))
+        .containsExactly("log.*", "*.snap.db", "Log*.tmp", "a*b*c*d*");
   }
 
   @Test
@@ -53,7 +82,7 @@ final class NamedCallsTest {
 
   private static FutureTask<String> heldRename(UnmountedDisk disk) throws Exception {
     DiskTroubles troubles = disk.disk().troubles();
-    troubles.named().await(1, "rename:epoch.tmp", true);
+    troubles.named().await(1, List.of("rename:epoch.tmp"), true);
     disk.create("epoch.tmp");
     FutureTask<String> renaming =
         new FutureTask<>(() -> {
@@ -68,7 +97,7 @@ final class NamedCallsTest {
 
   @Test
   void whatNamesNoCallIsRefused() {
-    assertThatThrownBy(() -> new NamedCalls().await(1, "read:log.*", false))
+    assertThatThrownBy(() -> new NamedCalls().await(1, List.of("read:log.*"), false))
         .hasMessageStartingWith("read:log.* is not CALL:FILE");
   }
 }

@@ -37,6 +37,11 @@ public record FaultAction(
     return parameters.containsKey(name) ? figure(name) : otherwise;
   }
 
+  /** A parameter that is one text or a list; empty if it is missing. */
+  public List<String> texts(String name) {
+    return PlannedFault.texts(parameters.getOrDefault(name, List.of()));
+  }
+
   /** The name that stands for all clients in a {@link Link}. */
   public static final String CLIENTS = "clients";
 }

@@ -21,9 +21,40 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
    */
   public static final String WITH_NEXT = "withNext";
 
+  /** If true for all faults, their steps are taken while the cluster starts for the first time. */
+  public static final String DURING_START = "duringStart";
+
+  /** If true for all faults, the nodes' data are on the harness's file system where possible. */
+  public static final String WATCH_DISKS = "watchDisks";
+
+  /** The nodes that a fault hits: roles, or names. */
+  public static final String ROLES = "roles";
+
+  /** The nodes that must serve, led by one of them, before a fault's beginning is answered. */
+  public static final String SERVE = "serve";
+
+  /** The nodes that must serve before its end is answered. */
+  public static final String REJOIN = "rejoin";
+
+  /** The disk call that a fault holds or fails, and the calls that must pass before it. */
+  public static final String AT = "at";
+
+  public static final String AFTER = "after";
+
+  /** The log line or the role of its first node that a fault waits for. */
+  public static final String WHEN = "when";
+
+  /** The limit for each of these waits. */
+  public static final String WAIT_MILLIS = "waitMillis";
+
+  /** Whether a plan has faults, and this parameter is true for all of them. */
+  public static boolean all(List<PlannedFault> plan, String parameter) {
+    return !plan.isEmpty() && plan.stream().allMatch(fault -> has(fault, parameter));
+  }
+
   /** Whether a plan is worked off in steps. */
   public static boolean isStepwise(List<PlannedFault> plan) {
-    return !plan.isEmpty() && plan.stream().allMatch(fault -> has(fault, STEPWISE));
+    return all(plan, STEPWISE);
   }
 
   /** The steps of a plan, in their order. */

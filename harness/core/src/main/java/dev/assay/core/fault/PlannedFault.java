@@ -1,5 +1,6 @@
 package dev.assay.core.fault;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,6 +22,17 @@ public record PlannedFault(
   /** The same fault under another number, at another time. */
   public PlannedFault at(int number, long nanos) {
     return new PlannedFault(number, kind, nanos, durationNanos, parameters);
+  }
+
+  /** A parameter that is one text or a list; empty if it is missing. */
+  public List<String> texts(String name) {
+    return texts(parameters.getOrDefault(name, List.of()));
+  }
+
+  static List<String> texts(Object value) {
+    return value instanceof List<?> several
+        ? several.stream().map(String::valueOf).toList()
+        : List.of(String.valueOf(value));
   }
 
   /** The same fault with other parameters. */

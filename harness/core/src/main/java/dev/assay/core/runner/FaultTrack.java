@@ -86,9 +86,12 @@ final class FaultTrack {
     this.gate = gate;
   }
 
-  /** Counts the times of the plan from now. */
-  void start(List<PlannedFault> plan) {
+  /**
+   * Counts the times of the plan from now. A stepwise plan lasts until its clock shows the limit.
+   */
+  void start(List<PlannedFault> plan, long limitNanos) {
     if (PlanStep.isStepwise(plan)) {
+      steps.limitNanos = limitNanos;
       steps.start(PlanStep.of(plan));
       return;
     }
@@ -166,7 +169,9 @@ final class FaultTrack {
 
   /** Whether a stepwise plan has steps left, or a fault has not yet lasted as long as was asked. */
   boolean unfinished() {
-    return !steps.left.isEmpty() || steps.unanswered > 0 || (gate.paced() && !isHealing());
+    boolean stepping =
+        !steps.left.isEmpty() || steps.unanswered > 0 || turns.now() < steps.endNanos;
+    return stepping || (gate.paced() && !isHealing());
   }
 
   /** Begins nothing more, ends all that is active, and then runs the task. */
@@ -279,6 +284,8 @@ final class FaultTrack {
   private final class Steps {
     private final Deque<PlanStep> left = new ArrayDeque<>();
     private long clockNanos;
+    private long limitNanos;
+    private long endNanos;
     private int unanswered;
     private boolean waiting;
 
@@ -291,6 +298,8 @@ final class FaultTrack {
       PlanStep step = left.peek();
       if (step != null) {
         turns.after(step.atNanos() - clockNanos, () -> take(step));
+      } else {
+        endNanos = turns.now() + limitNanos - clockNanos;
       }
     }
 

@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FailoverFaults;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.HistorySink;
@@ -53,7 +54,7 @@ public final class Runner {
   private static final long FIRST_PAUSE_NANOS = 20_000_000;
   private static final long MOST_PAUSE_NANOS = 500_000_000;
 
-  /** The limit for the recovery, and for the final reads, after a failed heal. */
+  /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
   private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
 
   /** So many keys are read on each node in the final phase. */
@@ -71,10 +72,17 @@ public final class Runner {
   private final FaultTrack faults;
   private final @Nullable FailoverSteering failover;
   private final List<PlannedFault> planned;
+
+  /** A scripted run ends as soon as a node is dead for good, instead of waiting for deadlines. */
+  private final boolean scripted;
+
+  private final boolean duringStart;
+  private boolean struck;
   private final KeysSeen keys = new KeysSeen();
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
   private Stage stage = Stage.WAITING;
   private @Nullable ClientStage clients;
+  private int firstProcess;
   private long mostWaitNanos = Long.MAX_VALUE;
 
   private enum Stage {
@@ -117,6 +125,8 @@ public final class Runner {
         parts.plan().stream()
             .filter(fault -> steering == null || !FailoverSteering.isAdded(fault))
             .toList();
+    this.scripted = PlanStep.isStepwise(planned);
+    this.duringStart = PlanStep.all(planned, PlanStep.DURING_START);
     this.journal = new Journal(parts.driver(), this::record);
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
     this.gate = new FaultGate(turns, parts.spec(), watch::lastSeenHealthy);
@@ -137,6 +147,9 @@ public final class Runner {
   private void record(Entry entry) {
     parts.sink().append(entry);
     gate.accept(entry);
+    struck |=
+        entry.actor() instanceof Actor.Nemesis
+            && Boolean.TRUE.equals(Events.fields(entry).get("proven"));
     if (failover != null) {
       failover.accept(entry);
     }
@@ -156,7 +169,8 @@ public final class Runner {
 
   /** The longest that the main phase may last after its time limit. */
   public long mostOvertimeNanos() {
-    return settings.graceNanos() + (failover == null ? 0 : failover.mostNanos());
+    long steps = scripted ? 2L * planned.size() * settings.nemesisNanos() : 0;
+    return settings.graceNanos() + steps + (failover == null ? 0 : failover.mostNanos());
   }
 
   /**
@@ -191,7 +205,14 @@ public final class Runner {
     stage = Stage.STARTING;
     journal.event("run", description());
     parts.cluster().listen(event -> turns.soon(() -> nodeEvent(event)));
-    parts.cluster().start(problem -> turns.soon(() -> started(problem)));
+    Runnable start = () -> parts.cluster().start(problem -> turns.soon(() -> started(problem)));
+    if (duringStart) {
+      // The first fault must be waiting before the nodes make their first calls.
+      faults.start(planned, 0);
+      turns.after(planned.getFirst().atNanos() + LOOK_NANOS, start);
+    } else {
+      start.run();
+    }
     turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "the cluster did not start"));
   }
 
@@ -233,14 +254,24 @@ public final class Runner {
     value.put("provoked", event.provoked());
     value.put("detail", event.detail());
     journal.event(new Actor.Node(event.node()), event.kind(), value);
+    if (scripted && event.kind().equals(Events.DIED)) {
+      if (!event.provoked()) {
+        stopMain();
+      }
+      giveUpIfDead();
+    }
   }
 
   private void started(String problem) {
     if (stage != Stage.STARTING) {
       return;
     }
+    if (duringStart && faults.unfinished()) {
+      turns.after(LOOK_NANOS, () -> started(problem));
+      return;
+    }
     if (!problem.isEmpty()) {
-      end(new RunCompletion.NotStarted(problem));
+      notStarted(problem);
       return;
     }
     stage = Stage.SETTING_UP;
@@ -264,8 +295,19 @@ public final class Runner {
     if (stage == waitingIn) {
       long seconds = settings.startNanos() / 1_000_000_000;
       String nodes = waitingIn == Stage.STARTING ? "" : watch.summary(clients);
-      end(new RunCompletion.NotStarted(what + " within " + seconds + " s" + nodes));
+      notStarted(what + " within " + seconds + " s" + nodes);
     }
+  }
+
+  /** After a fault that struck during the start and was healed, this is a failed recovery. */
+  private void notStarted(String problem) {
+    if (!struck || !faults.isIdle()) {
+      end(new RunCompletion.NotStarted(problem));
+      return;
+    }
+    journal.event("healed", Map.of());
+    journal.event(Events.NOT_SERVING, Map.of("the cluster", problem));
+    end(new RunCompletion.Completed());
   }
 
   private void enterMain() {
@@ -295,7 +337,7 @@ public final class Runner {
       failover.mainBegun();
       faults.holdWhile(failover::holds);
     }
-    faults.start(planned);
+    faults.start(duringStart ? List.of() : planned, settings.timeLimitNanos());
     if (mostOvertimeNanos() > 0) {
       long latest = turns.now() + settings.timeLimitNanos() + settings.graceNanos();
       turns.after(settings.timeLimitNanos(), () -> stopWhenExercised(latest));
@@ -306,7 +348,10 @@ public final class Runner {
     if (stage != Stage.MAIN) {
       return;
     }
-    if ((!exercise.complete() || faults.unfinished()) && turns.now() < latestNanos) {
+    if (scripted && faults.unfinished()) {
+      // Each step has a deadline of its own, and the grace period counts from the last one.
+      turns.after(LOOK_NANOS, () -> stopWhenExercised(turns.now() + settings.graceNanos()));
+    } else if ((!exercise.complete() || faults.unfinished()) && turns.now() < latestNanos) {
       turns.after(LOOK_NANOS, () -> stopWhenExercised(latestNanos));
     } else if (failover == null) {
       stopMain();
@@ -342,7 +387,7 @@ public final class Runner {
     }
     stage = Stage.RECOVERING;
     long healedAt = turns.now();
-    int firstProcess = firstFinalProcess();
+    firstProcess = firstFinalProcess();
     journal.event("healed", Map.of("deadlineMillis", settings.recoveryNanos() / 1_000_000));
     watch.awaitHealth(() -> {
       clients =
@@ -351,20 +396,32 @@ public final class Runner {
               () -> {
                 long millis = (turns.now() - healedAt) / 1_000_000;
                 journal.event("serving", Map.of("millis", millis));
-                enterReading(firstProcess);
+                enterReading();
               });
       clients.start();
     });
-    turns.after(
-        Math.min(settings.recoveryNanos(), mostWaitNanos),
-        () -> {
-          if (stage == Stage.RECOVERING) {
-            journal.event(Events.NOT_SERVING, watch.troubles(clients));
-            watch.giveUpWaiting();
-            closeClients();
-            enterReading(firstProcess);
-          }
-        });
+    turns.after(Math.min(settings.recoveryNanos(), mostWaitNanos), this::giveUpRecovery);
+    giveUpIfDead();
+  }
+
+  /** After healing, nothing starts a node again. */
+  private void giveUpIfDead() {
+    if (scripted
+        && stage == Stage.RECOVERING
+        && !nodes().stream().allMatch(parts.cluster()::runs)) {
+      // Leaves time to record the exit.
+      turns.after(LOOK_NANOS, this::giveUpRecovery);
+    }
+  }
+
+  private void giveUpRecovery() {
+    if (stage == Stage.RECOVERING) {
+      mostWaitNanos = scripted ? UNHEALED_WAIT_NANOS : mostWaitNanos;
+      journal.event(Events.NOT_SERVING, watch.troubles(clients));
+      watch.giveUpWaiting();
+      closeClients();
+      enterReading();
+    }
   }
 
   /** Above all processes of the main phase, and slot 0 again. */
@@ -375,7 +432,7 @@ public final class Runner {
     return Math.ceilDiv(unused, slots) * slots;
   }
 
-  private void enterReading(int firstProcess) {
+  private void enterReading() {
     stage = Stage.READING;
     journal.event("phase", "final");
     List<String> sample = keys.sample(MOST_FINAL_KEYS);

@@ -24,6 +24,11 @@ public interface Cluster extends AutoCloseable {
   /** Asks a node, past every link fault. Answers within a deadline of its own. */
   void status(String node, Consumer<NodeStatus> done);
 
+  /** False if a node is known to have no process. Does not block. */
+  default boolean runs(String node) {
+    return true;
+  }
+
   /** The last lines of a node's log, as one line for a message; empty if it has no log. */
   default String logEnd(String node) {
     return "";

@@ -11,7 +11,6 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
-import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +55,7 @@ final class DockerBackend extends RealBackend {
   RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
-    Set<ActionKind> planned = FaultKinds.actions(spec.faults());
+    Set<ActionKind> planned = planned(chosen);
     return DockerCluster.open(system, spec.nodes(), files.folder(), settings(spec), planned);
   }
 }

@@ -14,7 +14,6 @@ import dev.assay.engine.ChosenRun;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
-import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +80,7 @@ final class NamespaceBackend extends RealBackend {
       throws IOException {
     RunSpec spec = chosen.spec();
     SandboxedRecorder.Order inside = Objects.requireNonNull(order, "not in a sandbox");
-    Set<ActionKind> planned = FaultKinds.actions(spec.faults());
+    Set<ActionKind> planned = planned(chosen);
     return ProcessCluster.bridged(
         system,
         spec.nodes(),

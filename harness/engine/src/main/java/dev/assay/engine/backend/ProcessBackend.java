@@ -10,7 +10,6 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
-import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -43,7 +42,7 @@ final class ProcessBackend extends RealBackend {
       throw new UsageException("--set firstPort must be a port number, not " + port);
     }
     OptionalInt first = port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port));
-    Set<ActionKind> planned = FaultKinds.actions(spec.faults());
+    Set<ActionKind> planned = planned(chosen);
     return ProcessCluster.open(system, spec.nodes(), files.folder(), settings, planned, first);
   }
 }

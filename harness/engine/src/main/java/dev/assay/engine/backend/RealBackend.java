@@ -1,10 +1,12 @@
 package dev.assay.engine.backend;
 
+import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A backend whose nodes run in real time. */
 abstract class RealBackend implements Backend {
@@ -86,6 +89,17 @@ abstract class RealBackend implements Backend {
     String first = version(system, nodes.first(planned));
     String last = version(system, nodes.present());
     return first.equals(last) ? last : first + ", upgraded to " + last;
+  }
+
+  /** The actions for which the cluster must be prepared. */
+  final Set<ActionKind> planned(ChosenRun chosen) {
+    Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(chosen.spec().faults()));
+    if (chosen.plan() != null
+        && PlanStep.all(chosen.plan(), PlanStep.WATCH_DISKS)
+        && NodeDisk.lack(this instanceof DockerBackend).isEmpty()) {
+      planned.add(ActionKind.DISK_SLOW);
+    }
+    return planned;
   }
 
   /** The nodes' settings, with the seeded bug. */

@@ -3,6 +3,7 @@ package dev.assay.engine.backend;
 import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
@@ -82,6 +83,9 @@ final class RealStage implements Stage {
       driver.close();
       interruption.close();
       throw failed;
+    }
+    if (chosen.plan() != null && PlanStep.isStepwise(chosen.plan())) {
+      cluster.skipShutdown();
     }
   }
 

@@ -1,0 +1,73 @@
+package dev.assay.cluster.disk;
+
+import dev.assay.cluster.MonotonicClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Writes a node's disk calls to {@code disk-calls.log}: the wall clock in milliseconds, and the
+ * call as {@code at=} takes it. Repetitions are thinned out, and the file is bounded. Used by one
+ * thread at a time.
+ */
+public final class CallLog {
+  public static final String FILE = "disk-calls.log";
+
+  private static final long MOST_BYTES = 4 << 20;
+  private static final int MOST_PAIRS = 1_000;
+
+  /** A call that follows the same call again within this time is not logged. */
+  private static final long QUIET_MILLIS = 300;
+
+  private static final Pattern NUMBER =
+      Pattern.compile("(?<![\\p{Alnum}])\\p{XDigit}*\\d\\p{XDigit}*(?![\\p{Alnum}])|\\d+");
+
+  private final Path file;
+  private final Map<String, Long> logged = new HashMap<>();
+  private String previous = "";
+  private long bytes;
+
+  CallLog(Path folder) {
+    this.file = folder.resolve(FILE);
+  }
+
+  /** A glob for a file's name in which numbers and unusual characters may vary. */
+  static String pattern(String name) {
+    String glob = NUMBER.matcher(name).replaceAll("*").replaceAll("[^\\w.*-]", "*");
+    return glob.replaceAll("\\*([-_]?\\*)+", "*");
+  }
+
+  void add(String call, String name) {
+    String line = call + ":" + pattern(name);
+    long now = MonotonicClock.wallMillis();
+    String pair = previous + " " + line;
+    boolean repeated = line.equals(previous) || now - logged.getOrDefault(pair, 0L) < QUIET_MILLIS;
+    previous = line;
+    // libfuse gives such a name to a file that is deleted while it is open.
+    if (repeated || bytes > MOST_BYTES || name.startsWith(".fuse_hidden")) {
+      return;
+    }
+    if (logged.size() >= MOST_PAIRS) {
+      logged.clear();
+    }
+    logged.put(pair, now);
+    String text = now + " " + line + "\n";
+    bytes += text.length();
+    try {
+      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException _) {
+      // The node's call must not fail for this. The run reports a folder that cannot be written.
+      bytes = Long.MAX_VALUE;
+    }
+  }
+
+  /** The calls of a new process are logged in full. */
+  void reset() {
+    logged.clear();
+    previous = "";
+  }
+}

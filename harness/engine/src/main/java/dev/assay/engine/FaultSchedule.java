@@ -1,0 +1,239 @@
+package dev.assay.engine;
+
+import dev.assay.checker.KnownNames;
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
+import dev.assay.engine.WrittenPlan.Step;
+import dev.assay.engine.backend.Backends;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * A schedule file: lines {@code key=value} that describe the run, and one line for each fault, as a
+ * {@link WrittenPlan} has them. The format is in {@code docs/explore.md}.
+ */
+public final class FaultSchedule {
+  private static final int MOST_BYTES = 1 << 16;
+  private static final long MOST_WAIT_MILLIS = 20_000;
+  private static final long TAIL_MILLIS = 500;
+  private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
+  private static final String ROLE = "leader|[fn][1-9]";
+
+  /** The form of each key's value. */
+  private static final Map<String, String> KEYS =
+      Map.of(
+          "workload",
+          "[a-z-]+",
+          "nodes",
+          "[1-9]",
+          "concurrency",
+          "[1-9]\\d{0,2}",
+          "rate",
+          "\\d{1,6}",
+          "millis",
+          "[1-9]\\d{0,7}",
+          PlanStep.DURING_START,
+          "true|false",
+          PlanStep.WATCH_DISKS,
+          "true|false");
+
+  /** The form of each parameter that is no figure of the fault's kind. */
+  private static final Map<String, String> PARAMETERS =
+      Map.ofEntries(
+          Map.entry(PlanStep.ROLES, ROLE),
+          Map.entry(PlanStep.SERVE, ROLE),
+          Map.entry(PlanStep.REJOIN, ROLE),
+          Map.entry(PlanStep.AT, CALL),
+          Map.entry(PlanStep.AFTER, CALL),
+          Map.entry(PlanStep.WHEN, "role:[a-z]+|log:[!-~]+"),
+          Map.entry(PlanStep.WAIT_MILLIS, "[1-9]\\d{0,4}"),
+          Map.entry(PlanStep.WITH_NEXT, "true|false"),
+          Map.entry("restart", "true|false"),
+          Map.entry("named", "[\\w.*-]+"),
+          Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
+
+  /** What is drawn for other runs, and follows from the roles here. */
+  private static final Set<String> OF_TARGETS =
+      Set.of(
+          Parameters.ORDER,
+          Parameters.SIZE,
+          Parameters.EARLY,
+          Parameters.LEADER,
+          Parameters.FLAP_MILLIS);
+
+  private final Map<String, String> keys = new TreeMap<>();
+  private final List<Step> steps = new ArrayList<>();
+
+  private FaultSchedule() {}
+
+  /** Throws {@link UsageException}, with the line, for a mistake in the file. */
+  public static FaultSchedule read(Path file) {
+    byte[] bytes =
+        NoInputException.unlessRead(
+            file,
+            () -> {
+              try (InputStream in = Files.newInputStream(file)) {
+                return in.readNBytes(MOST_BYTES + 1);
+              }
+            });
+    UsageException.refuse(bytes.length > MOST_BYTES, file + ": a schedule has at most 64 KiB");
+    FaultSchedule schedule = parse(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+    UsageException.refuse(
+        schedule.keys.isEmpty() && schedule.steps.isEmpty(),
+        file + " holds no schedule (see docs/explore.md)");
+    return schedule;
+  }
+
+  /** As {@link #read}; messages call the text {@code name}. */
+  public static FaultSchedule parse(String name, String text) {
+    FaultSchedule schedule = new FaultSchedule();
+    List<String> lines = text.lines().toList();
+    for (int at = 0; at < lines.size(); at++) {
+      try {
+        schedule.add(lines.get(at).replaceFirst("(?s)#.*", "").strip());
+      } catch (IllegalArgumentException wrong) {
+        throw new UsageException("%s, line %d: %s".formatted(name, at + 1, wrong.getMessage()));
+      }
+    }
+    return schedule;
+  }
+
+  private void add(String line) {
+    if (line.matches("\\w+\\s*=.*")) {
+      String[] pair = line.split("\\s*=\\s*", 2);
+      require("key", KEYS, pair[0], List.of(pair[1]));
+      require(keys.put(pair[0], pair[1]) == null, pair[0] + " is given twice");
+    } else if (!line.isEmpty()) {
+      steps.add(completed(WrittenPlan.step(line)));
+    }
+  }
+
+  /** The step, with a fixed default for each figure that its kind needs. */
+  private static Step completed(Step step) {
+    require(
+        FaultKind.of(step.kind()).isPresent(),
+        KnownNames.unknown("fault", step.kind(), FaultKind.words()));
+    require(step.forMillis() > 0, "a fault lasts at least 1 ms");
+    Map<String, Object> all = figures(FaultKind.named(step.kind()), new SplittableRandom(0));
+    Map<String, String> forms = new TreeMap<>(PARAMETERS);
+    all.forEach((name, usual) ->
+        forms.put(
+            name,
+            switch (usual) {
+              case Long _ -> "-?\\d{1,9}";
+              case Boolean _ -> "true|false";
+              default -> "write|sync";
+            }));
+    PlannedFault given = new PlannedFault(0, step.kind(), 0, 0, step.parameters());
+    step.parameters()
+        .forEach((name, value) -> {
+          require("parameter", forms, name, given.texts(name));
+          boolean list = name.equals(PlanStep.AFTER) || ROLE.equals(forms.get(name));
+          require(list || !(value instanceof List), name + " takes one value");
+        });
+    all.putAll(step.parameters());
+    boolean atCall = all.containsKey(PlanStep.AT);
+    require(
+        !atCall || step.kind().matches("disk-slow|disk-error"),
+        "at= goes with disk-slow or disk-error");
+    require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
+    require(
+        !all.containsKey(PlanStep.WHEN) || all.containsKey(PlanStep.ROLES), "when= needs roles=");
+    require(
+        !(all.get(PlanStep.WAIT_MILLIS) instanceof Long wait && wait > MOST_WAIT_MILLIS),
+        "waitMillis is at most " + MOST_WAIT_MILLIS);
+    return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
+  }
+
+  /** Draws the figures of a fault, such as the length of a delay. */
+  public static Map<String, Object> figures(FaultKind kind, RandomGenerator random) {
+    Map<String, Object> drawn = Parameters.draw(kind, List.of("n1", "n2", "n3"), random);
+    drawn.keySet().removeAll(OF_TARGETS);
+    return drawn;
+  }
+
+  private static void require(
+      String what, Map<String, String> forms, String name, List<String> values) {
+    require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
+    for (String value : values) {
+      require(
+          value.matches(forms.getOrDefault(name, "")),
+          "'%s' is no value of %s (see docs/explore.md)".formatted(value, name));
+    }
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException(otherwise);
+    }
+  }
+
+  /** The kinds of its faults, sorted. */
+  public List<String> kinds() {
+    return steps.stream().map(Step::kind).distinct().sorted().toList();
+  }
+
+  /** The value of a key; empty if the file does not set it. */
+  public Optional<String> get(String key) {
+    return Optional.ofNullable(keys.get(key));
+  }
+
+  /**
+   * The run of this schedule on the cluster and with the clients of {@code spec}.
+   *
+   * @throws UsageException if the cluster is simulated, or lacks a node that a fault names
+   */
+  public ChosenRun on(RunSpec spec) {
+    UsageException.refuse(
+        Backends.of(spec).simulated(), "a schedule needs real nodes, not --cluster sim");
+    List<PlannedFault> plan = new ArrayList<>();
+    long end = 0;
+    for (PlannedFault fault : WrittenPlan.stepwise(steps)) {
+      Stream.of(PlanStep.ROLES, PlanStep.SERVE, PlanStep.REJOIN)
+          .flatMap(name -> fault.texts(name).stream())
+          .forEach(role -> requireNode(role, spec.nodes()));
+      Map<String, Object> parameters = new TreeMap<>(fault.parameters());
+      Stream.of(PlanStep.DURING_START, PlanStep.WATCH_DISKS)
+          .filter(this::isSet)
+          .forEach(flag -> parameters.put(flag, true));
+      plan.add(fault.with(parameters));
+      end = Math.max(end, (fault.atNanos() + fault.durationNanos()) / 1_000_000);
+    }
+    long millis = get("millis").map(Long::parseLong).orElse(end + TAIL_MILLIS);
+    FaultPolicy unpaced =
+        new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData());
+    RunSpec run = spec.withFaults(kinds()).withFaultPolicy(unpaced).withTimeLimitMillis(millis);
+    return new ChosenRun(run, kinds().isEmpty() ? List.of("none") : kinds(), plan);
+  }
+
+  private boolean isSet(String flag) {
+    return "true".equals(keys.get(flag));
+  }
+
+  private void requireNode(String role, int nodes) {
+    boolean named = role.startsWith("n");
+    UsageException.refuse(
+        !named && isSet(PlanStep.DURING_START),
+        "during the start no node is " + role + " yet: name the nodes n1, n2, ...");
+    UsageException.refuse(
+        !role.equals("leader") && role.charAt(1) - '0' > (named ? nodes : nodes - 1),
+        "the schedule names %s, and there are only %d nodes".formatted(role, nodes));
+  }
+}
