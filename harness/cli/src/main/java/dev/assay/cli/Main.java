@@ -15,6 +15,7 @@ import dev.assay.cli.results.ReportCommand;
 import dev.assay.cli.results.ServeCommand;
 import dev.assay.cli.ring.RingCommand;
 import dev.assay.cli.run.DoctorCommand;
+import dev.assay.cli.run.ExploreCommand;
 import dev.assay.cli.run.InitCommand;
 import dev.assay.cli.run.RunCommand;
 import dev.assay.cli.run.SimulateCommand;
@@ -83,6 +84,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RunCommand.class,
       TryCommand.class,
       SuiteCommand.class,
+      ExploreCommand.class,
       SimulateCommand.class,
       MergeCommand.class,
       CheckCommand.class,

@@ -2,8 +2,12 @@ package dev.assay.cli.bugs;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
+import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
+import dev.assay.engine.Interruption;
+import dev.assay.engine.UsageException;
+import dev.assay.lab.Trials;
 import dev.assay.lab.published.DrillRunner;
 import dev.assay.lab.published.PublishedBug;
 import dev.assay.lab.published.Releases;
@@ -14,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,9 +41,15 @@ final class PublishedCommand extends Subcommand.WithJson {
   private boolean list;
 
   @Option(
+      names = "--explore",
+      paramLabel = "SEED",
+      description = "Lets explore search for each bug with this seed, without the bug's drill.")
+  private @Nullable Long explore;
+
+  @Option(
       names = "--time-budget",
-      description = "How long runs of one bug on one release are begun (4m).")
-  private Duration budget = Duration.ofMinutes(4);
+      description = "No run of a bug on a release starts after this time (4m; with --explore 20m).")
+  private @Nullable Duration budget;
 
   @Option(
       names = "--releases",
@@ -65,11 +77,14 @@ final class PublishedCommand extends Subcommand.WithJson {
     Path jars = releasesFolder == null ? out.resolve("releases") : releasesFolder;
     DrillRunner runner = new DrillRunner(new Releases(jars, "mvn"), out, new TerminalListener());
     runner.prepare(bugs);
+    if (explore != null) {
+      return explore(runner, bugs, explore);
+    }
+    Duration each = budget == null ? Duration.ofMinutes(4) : budget;
     List<Reproduction> results = new ArrayList<>();
     try {
       for (PublishedBug bug : bugs) {
-        results.add(
-            Reproduction.of(bug, budget, (release, seed) -> runner.run(bug, release, seed)));
+        results.add(Reproduction.of(bug, each, (release, seed) -> runner.run(bug, release, seed)));
         printJson(PublishedTable.json(results.getLast()));
       }
     } finally {
@@ -84,5 +99,35 @@ final class PublishedCommand extends Subcommand.WithJson {
         "shown, and not on the release that fixes it: %d of %d%n",
         Collections.frequency(verdicts, Verdict.VALID), verdicts.size());
     return ExitCode.of(Verdict.merge(verdicts));
+  }
+
+  /** Leaves out the bugs that need an upgrade. */
+  private int explore(DrillRunner runner, List<PublishedBug> bugs, long seed)
+      throws IOException, InterruptedException {
+    List<PublishedBug> searched =
+        bugs.stream().filter(bug -> bug.field("older").isEmpty()).toList();
+    UsageException.refuse(searched.isEmpty(), "--explore does not search for bugs of upgrades");
+    int code = ExitCode.VALID;
+    for (PublishedBug bug : searched) {
+      Trials trials =
+          new Trials(
+              Math.max(1, Trials.CORES / 2), budget == null ? Duration.ofMinutes(20) : budget);
+      try (Interruption interruption = trials.cancelOnInterrupt()) {
+        Optional<Reproduction.Run> run = runner.explore(bug, seed, trials, new ExploreProgress());
+        long millis = run.map(Reproduction.Run::millis).orElse(trials.elapsedNanos() / 1_000_000);
+        printJson(
+            Map.of(
+                "bug", bug.name(), "has", bug.has(), "found", run.isPresent(), "millis", millis));
+        text()
+            .printf(
+                "%s on %s: %s after %d s%n",
+                bug.name(), bug.has(), run.isPresent() ? "found" : "not found", millis / 1_000);
+        code = run.isPresent() ? code : ExitCode.UNKNOWN;
+        if (interruption.asked()) {
+          return ExitCode.INTERRUPTED;
+        }
+      }
+    }
+    return code;
   }
 }

@@ -4,17 +4,14 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.RunRequest;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.bugs.Hunts;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
@@ -38,7 +35,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -174,15 +170,11 @@ public final class SuiteCommand extends Subcommand.WithResults {
     Profile known = Profile.of(profile);
     int asked = seeds == null ? known.seeds(simulated()) : seeds;
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
-    String bug = Objects.requireNonNullElse(target.bug, "");
-    if (!bug.isEmpty()) {
-      var _ = UsageException.unlessGiven(() -> Hunts.bug(bug));
-    }
     workloads.forEach(workload -> UsageException.unlessGiven(() -> Workloads.named(workload)));
-    RunSpec first = base(systems.isEmpty() ? null : systems.getFirst(), bug);
+    RunSpec first = target.place(systems.isEmpty() ? null : systems.getFirst());
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
     for (String system : systems.stream().distinct().skip(1).toList()) {
-      tested.add(SuiteRequest.Tested.of(base(system, bug)));
+      tested.add(SuiteRequest.Tested.of(target.place(system)));
     }
     boolean transactions =
         tested.stream()
@@ -191,7 +183,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
     List<String> chosen =
         !named.isEmpty() ? named : transactions ? Workloads.strict() : Workloads.names();
     long millis = timeLimit == null ? known.timeLimitMillis(simulated()) : timeLimit.toMillis();
-    RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed).withBug(bug);
+    RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed);
     return new SuiteRequest(
         known,
         shared,
@@ -200,31 +192,6 @@ public final class SuiteCommand extends Subcommand.WithResults {
         faults,
         each,
         new FaultFit(target.times(), timeLimit != null));
-  }
-
-  /** A run that stands for the cluster and a system; null for the default system. */
-  private RunSpec base(@Nullable String system, String bug) throws IOException {
-    RunSpec base =
-        new RunRequest(
-                system,
-                target.cluster,
-                target.nodes,
-                List.of(),
-                List.of("none"),
-                null,
-                null,
-                null,
-                null,
-                null,
-                target.settings,
-                target.own(),
-                null,
-                FaultPolicy.DEFAULT)
-            .place();
-    if (!bug.isEmpty() && !base.system().equals(REFERENCE)) {
-      throw new UsageException("the system " + base.system() + " has no seeded bugs: " + bug);
-    }
-    return base;
   }
 
   /** The command that repeats the suite. */

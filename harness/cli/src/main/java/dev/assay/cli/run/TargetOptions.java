@@ -4,12 +4,16 @@ import dev.assay.cluster.command.FaultCommands;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
+import dev.assay.engine.bugs.Hunts;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -130,6 +134,37 @@ final class TargetOptions {
             given("--file", file),
             given("--compose", compose)),
         null);
+  }
+
+  /**
+   * A run that stands for the cluster, a system and the seeded bug; null for the default system.
+   */
+  RunSpec place(@Nullable String system) throws IOException {
+    String seeded = Objects.requireNonNullElse(bug, "");
+    if (!seeded.isEmpty()) {
+      var _ = UsageException.unlessGiven(() -> Hunts.bug(seeded));
+    }
+    RunSpec base =
+        new RunRequest(
+                system,
+                cluster,
+                nodes,
+                List.of(),
+                List.of("none"),
+                null,
+                null,
+                null,
+                null,
+                null,
+                settings,
+                own(),
+                null,
+                FaultPolicy.DEFAULT)
+            .place();
+    UsageException.refuse(
+        !seeded.isEmpty() && !base.system().equals(RunRequest.DEFAULTS.system()),
+        "the system " + base.system() + " has no seeded bugs: " + seeded);
+    return base.withBug(seeded);
   }
 
   FaultPolicy times() {

@@ -8,7 +8,14 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.Backends;
+import dev.assay.lab.ResultFiles;
+import dev.assay.lab.Shard;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.ExploreFiles;
+import dev.assay.lab.explore.Explorer;
+import dev.assay.lab.explore.Target;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
 import dev.assay.nemesis.FaultKinds;
@@ -18,7 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the drills of published bugs on ZooKeeper's releases. */
 public record DrillRunner(Releases releases, Path out, RunListener listener) {
@@ -52,6 +62,34 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
         "%s on %s: %s: %s".formatted(bug.name(), release, outcome.word(), judgement.reason()));
     return new Run(
         outcome, judgement.reason(), judged.files().folder().toString(), judged.millis());
+  }
+
+  /**
+   * Lets the explorer search the release that has a bug. The bug's signature only ends the search.
+   *
+   * @return empty if no trial showed the bug; its time is that of the whole search
+   */
+  public Optional<Run> explore(
+      PublishedBug bug, long seed, Trials trials, Explorer.Listener progress)
+      throws IOException, InterruptedException {
+    Target target = Target.of(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
+    Path folder =
+        ResultFiles.folder(out.resolve(bug.name()), "explore", new Stopwatch().began(), seed);
+    String command = target.command().toString();
+    AtomicReference<@Nullable Run> shown = new AtomicReference<>();
+    Explorer.Watcher signature =
+        run -> {
+          if (bug.shownBy(run.judgement().guarantees(), outputs(run.files().nodes()))) {
+            long millis = trials.elapsedNanos() / 1_000_000;
+            shown.compareAndSet(
+                null, new Run(Outcome.SHOWN, run.judgement().reason(), folder.toString(), millis));
+            trials.cancel();
+          }
+        };
+    var _ =
+        new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command))
+            .run(trials, Integer.MAX_VALUE, progress, signature);
+    return Optional.ofNullable(shown.get());
   }
 
   /** A valid run says something of a bug only if the drill did what it is written for. */

@@ -46,7 +46,8 @@ public final class PublishedBug {
         case "loses" -> sign("durable", "which was (acknowledged|seen), is missing", text);
         case "does-not-start" ->
             sign("recovers", "Without a process", "Unable to load database on disk\\s+" + text);
-        case "cause", "breaks", "printed", "never-printed", "reached" -> fields.put(field[0], text);
+        case "cause", "breaks", "reason", "printed", "never-printed", "reached" ->
+            fields.put(field[0], text);
         default -> throw new IllegalStateException("published.txt: unknown field: " + line);
       }
     }
@@ -131,6 +132,19 @@ public final class PublishedBug {
             .withFaults(plan.kinds())
             .withClients(CLIENTS, Integer.parseInt(field("rate")), plan.periodMillis());
     return new ChosenRun(spec.withSeed(seed).withSettings(all), plan.kinds(), plan.stepwise());
+  }
+
+  /**
+   * The release that has the bug, with the default settings and no drill. Behind the proxy each
+   * node has its own view of the members' addresses, with which 3.5 commits nothing after an
+   * election.
+   */
+  RunSpec unscripted(long seed, Function<String, Path> jars) {
+    return RunRequest.DEFAULTS
+        .withSystem("zookeeper")
+        .withCluster(has().startsWith("3.5.") ? "namespace" : "process")
+        .withSeed(seed)
+        .withSettings(Map.of("jars", jars.apply(has()).toString()));
   }
 
   /** Whether a run has the bug's signature; {@code outputs} is all that each node printed. */

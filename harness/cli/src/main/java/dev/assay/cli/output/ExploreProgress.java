@@ -1,0 +1,27 @@
+package dev.assay.cli.output;
+
+import dev.assay.engine.RunListener;
+import dev.assay.lab.explore.Explorer;
+import dev.assay.report.text.TerminalText;
+import java.nio.file.Path;
+
+/** Prints one line for each trial of a search, and none of the trials' own. */
+public final class ExploreProgress implements Explorer.Listener {
+  @Override
+  public RunListener ofRun() {
+    return new RunListener() {
+      @Override
+      public void tell(String line) {}
+
+      @Override
+      public void logTo(Path file) {
+        RunLog.to(file);
+      }
+    };
+  }
+
+  @Override
+  public void ended(String line) {
+    System.err.println(TerminalText.line(line));
+  }
+}

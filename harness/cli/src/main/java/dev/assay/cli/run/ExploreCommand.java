@@ -1,0 +1,172 @@
+package dev.assay.cli.run;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cli.output.ExploreProgress;
+import dev.assay.cli.output.Subcommand;
+import dev.assay.engine.Interruption;
+import dev.assay.engine.Stopwatch;
+import dev.assay.engine.UsageException;
+import dev.assay.lab.PartFile;
+import dev.assay.lab.ResultFiles;
+import dev.assay.lab.Shard;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.ExploreFiles;
+import dev.assay.lab.explore.Explorer;
+import dev.assay.lab.explore.Target;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.Part;
+import dev.assay.report.text.TerminalText;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Searches for bugs at the crash points of a server. */
+@Command(
+    name = "explore",
+    description =
+        "Learns where a server writes to its disk, and crashes it there (docs/explore.md).")
+public final class ExploreCommand extends Subcommand.WithResults {
+  private static final int MOST_PARALLEL = 64;
+  private static final int MOST_FINDINGS = 100;
+
+  @Option(names = "--system", description = "The system under test (reference).")
+  private @Nullable String system;
+
+  @Option(
+      names = "--workload",
+      split = ",",
+      description = "The workloads that trials may use (all that the system serves).")
+  private List<String> workloads = List.of();
+
+  @Option(
+      names = "--faults",
+      split = ",",
+      description = "The kinds and groups of faults that trials may use (all).")
+  private List<String> faults = List.of("all");
+
+  @Mixin private TargetOptions target = new TargetOptions();
+
+  @Option(names = "--time-budget", description = "No trial starts after this time (20m).")
+  private Duration budget = Duration.ofMinutes(20);
+
+  @Option(
+      names = "--max-findings",
+      description = "Stops after N findings are confirmed and shrunk (100).")
+  private int mostFindings = MOST_FINDINGS;
+
+  @Option(names = "--parallel", description = "Trials at a time (one for two cores).")
+  private int parallel = Math.max(1, Trials.CORES / 2);
+
+  @Option(names = "--seed", description = "The seed of all random choices.")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--resume",
+      paramLabel = "DIR",
+      description = "Continues the search in this folder for another budget; repeat its options.")
+  private @Nullable Path resume;
+
+  @Option(names = "--shard", paramLabel = "I/N", description = SHARD_HELP)
+  private @Nullable Shard shard;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    int _ = UsageException.within("--parallel", parallel, 1, MOST_PARALLEL);
+    int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
+    UsageException.refuse(
+        target.times().paced(),
+        "explore learns the times of faults: leave out --fault-duration and --fault-interval");
+    Shard.requireSeed(shard, seed);
+    Long earlier = resume == null ? null : ExploreFiles.seed(resume);
+    long from = givenOrRandom(seed == null ? earlier : seed);
+    Target explored = Target.of(target.place(system).withSeed(from), workloads, faults);
+    return explore(explored, from);
+  }
+
+  private int explore(Target explored, long from) throws IOException, InterruptedException {
+    String command =
+        explored
+            .command()
+            .option("--workload", String.join(",", workloads))
+            .option("--faults", String.join(",", faults), "all")
+            .toString();
+    PartFile part =
+        new PartFile(
+            out,
+            shard,
+            command + " --seed " + from,
+            explored.kinds().toString(),
+            shard == null ? 1 : shard.parts(),
+            "shard");
+    Path folder =
+        resume == null
+            ? ResultFiles.folder(part.folder(), "explore", new Stopwatch().began(), from)
+            : resume;
+    ExploreFiles files =
+        new ExploreFiles(
+            folder,
+            from,
+            command + (shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts()));
+    Explorer explorer = new Explorer(explored, part.shard(), files);
+    notice("explore " + folder + ", seed " + from);
+    Trials trials = new Trials(parallel, budget);
+    try (Interruption _ = trials.cancelOnInterrupt()) {
+      ExploreTable table = explorer.run(trials, mostFindings, new ExploreProgress(), _ -> {});
+      print(table, files.page());
+      int code = ExitCode.of(table.overall());
+      part.write(
+          1, table.cases().stream().map(each -> linked(each, part, files.page())).toList(), code);
+      return code;
+    }
+  }
+
+  /** The case with a link from the part's folder, to its run or else to the search's page. */
+  private static Part.Case linked(Part.Case one, PartFile part, Path page) {
+    String link = part.link(one.report().isEmpty() ? page : page.resolveSibling(one.report()));
+    return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
+  }
+
+  private void print(ExploreTable table, Path page) {
+    PrintStream text = text();
+    text.printf("%n%s: %s%n", table.overall(), table.reason());
+    for (ExploreTable.Finding each : table.findings()) {
+      printJson(
+          Map.of(
+              "finding",
+              each.name(),
+              "verdict",
+              each.status().name().toLowerCase(Locale.ROOT),
+              "reason",
+              each.reason(),
+              "schedule",
+              each.schedule(),
+              "again",
+              each.again()));
+      text.printf("%nfinding %d: %s%n", each.number(), TerminalText.line(each.name()));
+      text.printf("  %s%n", TerminalText.line(each.reason()));
+      text.printf(
+          "  after %d s, by %s; %s%n  again: %s%n",
+          each.foundMillis() / 1_000, each.foundBy(), each.state(), each.again());
+    }
+    table.notes().forEach(text::println);
+    text.printf("%nreport: %s%nagain:  %s%n", page, table.command());
+    printJson(
+        Map.of(
+            "verdict",
+            table.verdict(),
+            "reason",
+            table.reason(),
+            "seed",
+            table.seed(),
+            "report",
+            page));
+  }
+}

@@ -1,0 +1,200 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.lab.explore.Script.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** What is done to a node at a crash point. */
+enum Crash {
+  KILL(FaultKind.KILL, "kill", 0.12),
+  POWER_LOSS(FaultKind.POWER_LOSS, "power loss", 0.25),
+
+  /** The call fails, the node goes on or exits, and it is restarted later. */
+  ERROR(FaultKind.DISK_ERROR, "I/O error", 0.2),
+
+  /** The same without a restart: the other nodes must go on without their leader. */
+  LASTING_ERROR(FaultKind.DISK_ERROR, "I/O error without restart", 1),
+
+  /** The node's connections break while it is held. */
+  RESET(FaultKind.RESET, "reset", 0.3),
+
+  /** Only in files in which the system claims to detect damage. */
+  BIT_FLIP(FaultKind.BIT_FLIP, "bit flip", 0.12),
+  TRUNCATION(FaultKind.TRUNCATE, "truncation", 1);
+
+  private static final long MOST_WAIT_MILLIS = 20_000;
+  private static final long SPARE_MILLIS = 3_000;
+
+  /** How long a node works on after an error or with a damaged file. */
+  private static final long AFFECTED_MILLIS = 1_200;
+
+  /** Added to the cost of a crash that leaves the same files as one at a neighbouring call. */
+  private static final double REDUNDANT = 8;
+
+  /** A file that was created and is still empty is a state that recovery code often overlooks. */
+  private static final double EMPTY_FILE = 1;
+
+  /** Most bits of a file do not matter, so a trial flips several, one after the other. */
+  private static final int FLIPS = 4;
+
+  private final FaultKind kind;
+  final String word;
+
+  /** Of each use, so that the crashes share the trials in inverse proportion. */
+  private final double cost;
+
+  Crash(FaultKind kind, String word, double cost) {
+    this.kind = kind;
+    this.word = word;
+    this.cost = cost;
+  }
+
+  boolean fits(CrashPoint point, Target target) {
+    boolean started = !point.phase().equals(Scenarios.FIRST_START);
+    return target.can(kind)
+        && target.keepsData()
+        && switch (this) {
+          case KILL, POWER_LOSS -> true;
+          case ERROR -> point.atDiskCall();
+          case LASTING_ERROR ->
+              point.atDiskCall()
+                  && point.phase().equals(Scenarios.NORMAL)
+                  && point.role().equals("leader")
+                  && target.minority() > 0;
+          case RESET -> point.atDiskCall() && started;
+          case BIT_FLIP, TRUNCATION ->
+              started
+                  && target.minority() > 0
+                  && (point.event().isEmpty() || point.event().startsWith("sync:"));
+        };
+  }
+
+  /**
+   * Lower is tried sooner. A sync changes nothing that a killed process can see, and only a sync
+   * changes what survives a power loss.
+   *
+   * @param uses how often this crash was tried anywhere
+   */
+  double cost(CrashPoint point, int uses) {
+    boolean sync = point.event().startsWith("sync:");
+    boolean redundant =
+        point.atDiskCall()
+            && (this == POWER_LOSS ? !sync : sync && (this == KILL || this == RESET));
+    boolean empty = this == KILL && point.previous().equals("create:" + point.file());
+    return cost * (1 + uses) + (redundant ? REDUNDANT : 0) - (empty ? EMPTY_FILE : 0);
+  }
+
+  /**
+   * The script that reaches a point of {@code base}, crashes there, and then exposes the damage.
+   */
+  Script at(CrashPoint point, Script base, Target target, RandomGenerator random) {
+    List<String> node = List.of(point.node());
+    Script script = reach(point, base);
+    if (point.event().isEmpty() || (point.atDiskCall() && kind != FaultKind.DISK_ERROR)) {
+      script = script.begin(kind.word(), node);
+    }
+    if (this == BIT_FLIP || this == TRUNCATION) {
+      script = Mutations.withFigures(script, kind, random).set("named", point.file());
+    }
+    for (Step hold : script.open()) {
+      script = hold.kind().equals(FaultKind.DISK_SLOW.word()) ? script.end(hold.fault()) : script;
+    }
+    boolean down = this == KILL || this == POWER_LOSS;
+    script = down ? script : script.work(AFFECTED_MILLIS);
+    for (int flip = 1; this == BIT_FLIP && flip < FLIPS; flip++) {
+      script = Mutations.withFigures(script.end().begin(kind.word(), node), kind, random);
+      script = script.set("named", point.file()).work(AFFECTED_MILLIS);
+    }
+    boolean othersDown = script.open().stream().filter(Crash::stops).count() > (down ? 1 : 0);
+    boolean may = (down || this == ERROR) && !script.duringStart() && target.minority() > 0;
+    String phase = "recovery from " + word;
+    return may && (othersDown || random.nextInt(4) == 0)
+        ? takeOver(script, point.node(), target, phase)
+        : healed(script, target, phase);
+  }
+
+  private static boolean stops(Step fault) {
+    return fault.kind().equals(KILL.kind.word()) || fault.kind().equals(POWER_LOSS.kind.word());
+  }
+
+  /** The steps up to the point, with a fault that waits for it. */
+  private Script reach(CrashPoint point, Script base) {
+    if (point.event().isEmpty()) {
+      return base.first(point.step() + 1).work(Scenarios.WORK_MILLIS);
+    }
+    Script before =
+        point.phase().equals(Scenarios.FIRST_START)
+            ? new Script(base.workload(), false, true, List.of())
+            : base.first(point.step() < 0 ? 1 : point.step());
+    boolean holds = point.atDiskCall() && kind != FaultKind.DISK_ERROR;
+    Script armed =
+        before
+            .begin((holds ? FaultKind.DISK_SLOW : kind).word(), List.of(point.node()))
+            .set(point.atDiskCall() ? PlanStep.AT : PlanStep.WHEN, point.event())
+            .set(PlanStep.AFTER, point.repeated() ? point.previous() : "")
+            .set(
+                PlanStep.WAIT_MILLIS,
+                Math.min(MOST_WAIT_MILLIS, (2 * point.delayMillis() + SPARE_MILLIS) / 100 * 100))
+            .set("restart", this == LASTING_ERROR ? "false" : "");
+    if (point.step() < 0) {
+      return armed;
+    }
+    // The node cannot serve while it is held, so the step must not wait for that.
+    Step cause = base.steps().get(point.step());
+    Map<String, String> parameters = new TreeMap<>(cause.parameters());
+    parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
+    int number = cause.begins() ? armed.next() : cause.fault();
+    return armed
+        .set(PlanStep.WITH_NEXT, true)
+        .plus(new Step(number, cause.kind(), parameters, 0, ""));
+  }
+
+  /** Ends all faults, and waits until all nodes serve. */
+  private static Script healed(Script script, Target target, String phase) {
+    Script healed = script;
+    while (!healed.open().isEmpty()) {
+      healed = healed.end();
+    }
+    if (script.duringStart() || script.open().isEmpty()) {
+      return healed.work(Scenarios.WORK_MILLIS);
+    }
+    boolean restarts =
+        script.open().stream().noneMatch(fault -> fault.parameters().containsKey("restart"));
+    return (restarts ? healed.set(PlanStep.REJOIN, target.roles(false)).phase(phase) : healed)
+        .work(Scenarios.WORK_MILLIS);
+  }
+
+  /**
+   * Takes away the nodes that are up to date, so that the victim and those that were down form the
+   * quorum. No node loses synced data, so a correct server loses nothing.
+   */
+  private static Script takeOver(Script script, String victim, Target target, String phase) {
+    if (script.open().stream().anyMatch(fault -> fault.kind().matches("membership|upgrade"))) {
+      return healed(script, target, phase);
+    }
+    Set<String> quorum = new LinkedHashSet<>(List.of(victim));
+    script.open().stream().filter(Crash::stops).forEach(fault -> quorum.addAll(fault.roles()));
+    List<String> away = new ArrayList<>(target.roles(false));
+    away.removeAll(quorum);
+    while (2 * quorum.size() <= target.place().nodes()) {
+      quorum.add(away.removeLast());
+    }
+    if (away.isEmpty()) {
+      return healed(script, target, phase);
+    }
+    Script alone = script.begin(Scenarios.KILL, away);
+    for (Step fault : script.open().reversed()) {
+      alone = alone.end(fault.fault());
+    }
+    Script served =
+        alone.set(PlanStep.REJOIN, List.copyOf(quorum)).phase(phase + " with a bare quorum");
+    return healed(served.work(Scenarios.WORK_MILLIS), target, "");
+  }
+}

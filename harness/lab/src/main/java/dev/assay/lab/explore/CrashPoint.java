@@ -1,0 +1,45 @@
+package dev.assay.lab.explore;
+
+/**
+ * A moment in one node's work at which a fault can be injected.
+ *
+ * @param role {@code leader} or {@code follower}, as the node is at the end of the phase
+ * @param node the node, as scripts call it
+ * @param event a disk call ({@code sync:log.*}), a log line ({@code log:…}), a role change ({@code
+ *     role:…}), or empty for the end of the phase
+ * @param previous the disk call just before it; empty if there was none in this phase
+ * @param context the files that the node changed before in this phase, and whether other nodes were
+ *     down. Points with the same context and file probably behave alike
+ * @param repeated whether the node made the same call earlier in this phase
+ * @param step the index of the step that starts the phase; -1 before the first fault
+ * @param delayMillis how long after that step it occurred
+ */
+record CrashPoint(
+    String phase,
+    String role,
+    String node,
+    String event,
+    String previous,
+    String context,
+    boolean repeated,
+    int step,
+    long delayMillis) {
+
+  /** Equal for the same point in different trials. */
+  String key() {
+    return String.join("|", phase, role, event, repeated ? previous : "");
+  }
+
+  /** Another point of the same node in the same phase. */
+  CrashPoint at(String other, String before, String otherContext, boolean again, long millis) {
+    return new CrashPoint(phase, role, node, other, before, otherContext, again, step, millis);
+  }
+
+  boolean atDiskCall() {
+    return !event.isEmpty() && !event.startsWith("log:") && !event.startsWith("role:");
+  }
+
+  String file() {
+    return event.substring(event.indexOf(':') + 1);
+  }
+}

@@ -1,0 +1,176 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.run.OutputException;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunFiles;
+import dev.assay.engine.NoInputException;
+import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.UsageException;
+import dev.assay.lab.ResultFiles;
+import dev.assay.report.suite.ExplorePage;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.TerminalText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The folder of a search: its journal, its schedules, the runs that are evidence, and its
+ * summaries.
+ */
+public final class ExploreFiles {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final String JOURNAL = "trials.jsonl";
+  private static final int FORMAT = 1;
+
+  /** Runs without a verdict are kept up to this number, to show why. */
+  private static final int MOST_UNKNOWN = 5;
+
+  private final Path folder;
+  private final Head head;
+  private final Set<String> kept = new TreeSet<>();
+  private int unknown;
+
+  /** The first line of the journal: a search is continued only with the same command. */
+  private record Head(int format, long seed, String command) {}
+
+  /** {@code command} repeats the search, without its seed and budget. */
+  public ExploreFiles(Path folder, long seed, String command) {
+    this.folder = folder;
+    this.head = new Head(FORMAT, seed, command.substring(PastedCommand.assay().length()).strip());
+  }
+
+  /** The seed of the search in a folder. */
+  public static long seed(Path folder) {
+    Path file = folder.resolve(JOURNAL);
+    return NoInputException.unlessRead(
+        file,
+        () -> {
+          try (BufferedReader lines = Files.newBufferedReader(file)) {
+            return parse(Objects.requireNonNullElse(lines.readLine(), ""), Head.class).seed();
+          }
+        });
+  }
+
+  private static <T> T parse(String line, Class<T> type) throws IOException {
+    try {
+      return Optional.ofNullable(JSON.readValue(line, type))
+          .orElseThrow(() -> new IOException("it has an empty line"));
+    } catch (JacksonException damaged) {
+      throw new IOException("it is damaged; start a new search", damaged);
+    }
+  }
+
+  /** Passes on the trials of the journal, or starts one. A line that was cut off is removed. */
+  void readJournal(Consumer<Outcome> each) {
+    Path file = folder.resolve(JOURNAL);
+    if (!Files.exists(file)) {
+      ResultFiles.write(file, JSON.writeValueAsString(head) + "\n");
+      return;
+    }
+    String text =
+        NoInputException.unlessRead(
+            file, () -> Files.readString(file, StandardCharsets.ISO_8859_1));
+    byte[] whole =
+        text.substring(0, text.lastIndexOf('\n') + 1).getBytes(StandardCharsets.ISO_8859_1);
+    List<String> lines = new String(whole, StandardCharsets.UTF_8).lines().toList();
+    Head earlier =
+        NoInputException.unlessRead(
+            file, () -> parse(lines.isEmpty() ? "" : lines.getFirst(), Head.class));
+    UsageException.refuse(
+        !head.equals(earlier),
+        "--resume needs the options of the search in %s: %s --seed %d"
+            .formatted(folder, earlier.command(), earlier.seed()));
+    lines.stream()
+        .skip(1)
+        .forEach(line ->
+            each.accept(NoInputException.unlessRead(file, () -> parse(line, Outcome.class))));
+    ResultFiles.write(file, String.join("\n", lines) + "\n");
+  }
+
+  void append(Outcome outcome) {
+    Path file = folder.resolve(JOURNAL);
+    String line = JSON.writeValueAsString(outcome) + "\n";
+    OutputException.unlessWritten(
+        file, () -> Files.writeString(file, line, StandardOpenOption.APPEND));
+  }
+
+  Path runs() {
+    return folder.resolve("runs");
+  }
+
+  String link(Path run) {
+    return folder.relativize(run).toString();
+  }
+
+  public Path page() {
+    return folder.resolve("explore.html");
+  }
+
+  /** Deletes the run that has just ended, and earlier ones, unless they are evidence. */
+  void prune(String run, Set<String> evidence, Status status) {
+    if (!run.isEmpty() && (status != Status.UNKNOWN || ++unknown > MOST_UNKNOWN)) {
+      kept.add(run);
+    }
+    for (String each : List.copyOf(kept)) {
+      if (!evidence.contains(each) && kept.remove(each)) {
+        OutputException.unlessWritten(
+            folder.resolve(each), () -> RunFiles.delete(folder.resolve(each)));
+      }
+    }
+  }
+
+  private Path schedule(int finding) {
+    return folder.resolve("finding-" + finding + ".schedule");
+  }
+
+  /** The command that runs a finding's schedule. */
+  String again(Target target, int finding) {
+    return RepeatCommand.system("run", target.place())
+        .option("--bug", target.place().bug())
+        .settings(target.place().settings())
+        .option("--schedule", schedule(finding))
+        .toString();
+  }
+
+  /** Rewrites the schedules, {@code explore.json}, the page and {@code junit.xml}. */
+  ExploreTable write(
+      Target target,
+      List<ExploreTable.Finding> findings,
+      Frontier frontier,
+      List<ExploreTable.Trial> trials) {
+    String command = PastedCommand.assay() + " " + head.command() + " --seed " + head.seed();
+    ExploreTable table =
+        ExploreTable.of(
+            target.place().system(),
+            head.seed(),
+            command,
+            target.limits(),
+            findings,
+            frontier.table(),
+            frontier.templates(),
+            frontier.roleSequences(),
+            trials);
+    for (ExploreTable.Finding each : findings) {
+      String comment =
+          "# %s\n# %s\n".formatted(TerminalText.line(each.name()), TerminalText.line(each.again()));
+      ResultFiles.write(schedule(each.number()), comment + each.schedule());
+    }
+    ResultFiles.writeJson(folder.resolve("explore.json"), table);
+    OutputException.unlessWritten(page(), () -> ExplorePage.write(table, page()));
+    OutputException.unlessWritten(folder, () -> table.writeJUnit(folder.resolve("junit.xml")));
+    return table;
+  }
+}

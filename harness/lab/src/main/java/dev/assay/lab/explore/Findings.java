@@ -1,0 +1,160 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.fault.PlanStep;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.Script.Step;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Groups invalid trials by their signature, confirms each group by a replay, and shrinks it. */
+final class Findings {
+  static final int MOST_REPLAYS = 3;
+  private static final int MOST = 100;
+
+  private final List<Finding> all = new ArrayList<>();
+
+  /** One violation, with the smallest script that has shown it. */
+  static final class Finding {
+    final int number;
+    final Outcome first;
+    Outcome smallest;
+    int hits = 1;
+    int replays;
+    boolean confirmed;
+    private boolean busy;
+    private final Set<Script> tried = new HashSet<>();
+    private final Set<Script> undecided = new HashSet<>();
+
+    private Finding(int number, Outcome first) {
+      this.number = number;
+      this.first = first;
+      this.smallest = first;
+    }
+
+    private boolean sameSignature(Outcome other) {
+      return other.status() == Status.INVALID
+          && guarantee(first).equals(guarantee(other))
+          && first.cause().equals(other.cause());
+    }
+
+    /** Without a message of the server, the faults tell two bugs with one symptom apart. */
+    private boolean explains(Outcome other) {
+      return sameSignature(other)
+          && (!first.cause().isEmpty()
+              || other.job().script().kinds().containsAll(smallest.job().script().kinds()));
+    }
+
+    /** The next script to try: without any fault, and then without each one, the last first. */
+    private Optional<Script> smaller() {
+      Script script = smallest.job().script();
+      Stream<Script> calm =
+          first.job().purpose() == Purpose.CRASH && !first.cause().isEmpty()
+              ? Stream.empty()
+              : Stream.of(script.withSteps(script.steps().stream().filter(Step::works).toList()));
+      // A fault that waits for a call is not tried without the step that causes the call.
+      Set<Integer> causes = new HashSet<>();
+      for (int at = 1; at < script.steps().size(); at++) {
+        if (script.steps().get(at - 1).parameters().containsKey(PlanStep.WITH_NEXT)) {
+          causes.add(script.steps().get(at).fault());
+        }
+      }
+      Stream<Script> fewer =
+          script.faults().reversed().stream()
+              .map(Step::fault)
+              .filter(fault -> !causes.contains(fault))
+              .map(script::without);
+      return Stream.concat(calm, fewer)
+          .filter(each -> !each.equals(script) && !each.steps().isEmpty() && !tried.contains(each))
+          .findFirst();
+    }
+
+    boolean shrunk() {
+      return confirmed && smaller().isEmpty();
+    }
+
+    /** A missed deadline may be this machine's fault. Any other violation stands in the history. */
+    Status status() {
+      boolean late = first.anomaly().matches("(recovers|progress):.*");
+      return late && !confirmed ? Status.UNKNOWN : Status.INVALID;
+    }
+  }
+
+  /** One bug shows as several anomalies of the same guarantee. */
+  private static String guarantee(Outcome outcome) {
+    return outcome.anomaly().replaceFirst(":.*", "");
+  }
+
+  /** Without those that shrinking has shown to be the same as an earlier one. */
+  List<Finding> distinct() {
+    return all.stream()
+        .filter(each ->
+            all.stream()
+                .noneMatch(other ->
+                    other.number < each.number && other.confirmed && other.explains(each.smallest)))
+        .toList();
+  }
+
+  /** A replay that is due, or else a step of shrinking. */
+  Optional<Job> next() {
+    List<Finding> idle = distinct().stream().filter(each -> !each.busy).toList();
+    Stream<Job> replays =
+        idle.stream()
+            .filter(each -> !each.confirmed && each.replays < MOST_REPLAYS)
+            .map(each ->
+                new Job(Purpose.REPLAY, each.smallest.job().script(), List.of(), each.number));
+    Stream<Job> smaller =
+        idle.stream()
+            .filter(each -> each.confirmed)
+            .flatMap(each ->
+                each.smaller().stream()
+                    .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
+    return Stream.concat(replays, smaller).findFirst();
+  }
+
+  void started(Job job) {
+    if (job.finding() > 0) {
+      all.get(job.finding() - 1).busy = true;
+    }
+  }
+
+  void ended(Outcome outcome) {
+    Job job = outcome.job();
+    if (job.finding() > 0) {
+      Finding finding = all.get(job.finding() - 1);
+      finding.busy = false;
+      finding.replays += job.purpose() == Purpose.REPLAY ? 1 : 0;
+      // A trial without a verdict refutes nothing, so it is repeated once.
+      if (outcome.status() != Status.UNKNOWN || !finding.undecided.add(job.script())) {
+        finding.tried.add(job.script());
+      }
+      if (finding.sameSignature(outcome)) {
+        finding.hits++;
+        finding.confirmed = true;
+        finding.smallest = outcome;
+        return;
+      }
+    }
+    if (outcome.status() != Status.INVALID) {
+      return;
+    }
+    Optional<Finding> known = all.stream().filter(each -> each.explains(outcome)).findFirst();
+    if (known.isEmpty()) {
+      if (all.size() < MOST) {
+        all.add(new Finding(all.size() + 1, outcome));
+      }
+      return;
+    }
+    known.get().hits++;
+    if (!known.get().confirmed && !known.get().busy) {
+      // This script may repeat better than the one that did not.
+      known.get().smallest = outcome;
+      known.get().replays = Math.min(known.get().replays, MOST_REPLAYS - 1);
+    }
+  }
+}

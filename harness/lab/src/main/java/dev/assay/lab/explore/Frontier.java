@@ -1,0 +1,286 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the search has reached, and what it tries next. Each trial has features, such as "a kill at
+ * this call" or "an I/O error on this file in this phase", and the next crash is the one whose
+ * features were tried least. So the search covers each call and each phase once before it tries
+ * their combinations.
+ */
+final class Frontier {
+  private static final int MOST_POINTS = 5_000;
+  private static final int MOST_TEMPLATES = 100_000;
+  private static final int MOST_KEPT = 1_000;
+
+  /** Of the features that {@link #features} returns, in their order. */
+  private static final double[] WEIGHTS = {1_000, 1.5, 3, 1.5, 0.3};
+
+  /** Added for a point that only a crash has revealed, and for a call that occurred before. */
+  private static final double DEEPER = 3;
+
+  /** Added to a point for each trial that did not reach it, and to a call that showed a finding. */
+  private static final int FRUITLESS = 4;
+
+  /** Added for a crash during the first start, when there are no data to lose. */
+  private static final double EMPTY = 0.5;
+
+  /** A crash of a higher cost resembles one that was tried. */
+  private static final double FAMILIAR = 6;
+
+  private static final long LEAST_OUTAGE_MILLIS = 1_500;
+
+  private final Target target;
+  private final Shard shard;
+  private final List<Script> unlearned;
+  private final Map<String, Reachable> points = new LinkedHashMap<>();
+  private final Map<String, Integer> uses = new HashMap<>();
+  private final Map<String, Status> results = new HashMap<>();
+  private final Set<Integer> templates = new HashSet<>();
+  private final Set<String> roles = new HashSet<>();
+  private final List<Script> kept = new ArrayList<>();
+  private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
+  private long electionMillis = Long.MAX_VALUE;
+  private double lastCost;
+
+  /** A point, and the script that reached it. */
+  private record Reachable(CrashPoint point, Script script, boolean basic) {}
+
+  Frontier(Target target, Shard shard) {
+    this.target = target;
+    this.shard = shard;
+    this.unlearned = new ArrayList<>(Scenarios.basic(target));
+  }
+
+  /**
+   * Mixed faults get an eighth of the time while there are unfamiliar crashes. Afterwards they get
+   * two fifths, and variations one.
+   */
+  Job next(RandomGenerator random) {
+    if (!unlearned.isEmpty()) {
+      return new Job(Purpose.LEARN, unlearned.getFirst(), List.of(), 0);
+    }
+    long outage =
+        electionMillis == Long.MAX_VALUE
+            ? LEAST_OUTAGE_MILLIS
+            : Math.clamp(electionMillis * 5 / 4, LEAST_OUTAGE_MILLIS, 20_000);
+    Mutations mutations = new Mutations(target, outage, this::uses, random);
+    long all =
+        spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
+    boolean familiar = lastCost > FAMILIAR;
+    boolean mix = spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
+    Job crash = mix || (familiar && spent(Purpose.VARY) < all / 5) ? null : crash(random);
+    if (crash != null) {
+      return crash;
+    }
+    if (mix || kept.isEmpty()) {
+      return withPairs(Purpose.MIX, mutations.mixed(workload(random)));
+    }
+    return withPairs(Purpose.VARY, mutations.vary(mutations.any(kept)));
+  }
+
+  private long spent(Purpose purpose) {
+    return spentMillis.getOrDefault(purpose, 0L);
+  }
+
+  private int uses(String feature) {
+    return uses.getOrDefault(feature, 0);
+  }
+
+  /** Registers show the most kinds of anomaly, so they get every other mix. */
+  private String workload(RandomGenerator random) {
+    String register = target.prefer("register");
+    List<String> all = new ArrayList<>(target.workloads());
+    Collections.shuffle(all, random);
+    return uses(register) <= uses(Purpose.MIX.name()) / 2
+        ? register
+        : Collections.min(all, Comparator.comparingInt(this::uses));
+  }
+
+  private static Job withPairs(Purpose purpose, Script script) {
+    List<String> features = new ArrayList<>(List.of(purpose.name()));
+    if (purpose == Purpose.MIX) {
+      features.add(script.workload());
+      script.kinds().forEach(kind -> features.add(Mutations.pair(script.workload(), kind)));
+    }
+    return new Job(purpose, script, features, 0);
+  }
+
+  private static List<String> features(CrashPoint point, Crash crash) {
+    return List.of(
+        crash + "@" + point.key(),
+        crash + " call " + point.event() + " after " + point.previous(),
+        crash + " file " + point.file() + " after " + point.context(),
+        crash + " call " + point.event(),
+        crash + " in " + point.phase() + "|" + point.role(),
+        crash.name(),
+        point.key());
+  }
+
+  /** A crash trial in words. */
+  static String describe(Job job) {
+    String[] parts = job.features().getFirst().split("[@|]", -1);
+    return "%s of the %s %s (%s)"
+        .formatted(
+            Crash.valueOf(parts[0]).word,
+            parts[2],
+            parts[3].isEmpty() ? "at the end of the phase" : "at " + parts[3],
+            parts[1]);
+  }
+
+  /** Null once every crash of this shard was tried twice. */
+  private @Nullable Job crash(RandomGenerator random) {
+    Reachable best = null;
+    Crash how = Crash.KILL;
+    double least = Double.MAX_VALUE;
+    for (Reachable each : points.values()) {
+      CrashPoint point = each.point();
+      for (Crash crash : Crash.values()) {
+        List<String> features = crash.fits(point, target) ? features(point, crash) : List.of();
+        if (features.isEmpty()
+            || uses(features.getFirst()) > 1
+            || !isMine(each, features.getFirst())) {
+          continue;
+        }
+        double cost =
+            crash.cost(point, uses(crash.name()))
+                + random.nextDouble()
+                + (each.basic() ? 0 : DEEPER)
+                + (point.phase().equals(Scenarios.FIRST_START) ? EMPTY : 0)
+                + (point.repeated() ? DEEPER : 0)
+                + uses("missed " + point.key());
+        for (int at = 0; at < WEIGHTS.length; at++) {
+          cost += WEIGHTS[at] * uses(features.get(at));
+        }
+        if (cost < least) {
+          least = cost;
+          best = each;
+          how = crash;
+        }
+      }
+    }
+    lastCost = least;
+    return best == null
+        ? null
+        : new Job(
+            Purpose.CRASH,
+            how.at(best.point(), best.script(), target, random),
+            features(best.point(), how),
+            0);
+  }
+
+  /** All shards learn the basic points, and share them. Deeper ones belong to their finder. */
+  private boolean isMine(Reachable each, String crash) {
+    return !each.basic() || Math.floorMod(crash.hashCode(), shard.parts()) == shard.index() - 1;
+  }
+
+  /** Notes that a trial has started, so that parallel ones differ. */
+  void started(Job job) {
+    job.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
+    if (job.purpose() == Purpose.LEARN) {
+      unlearned.remove(job.script());
+    }
+  }
+
+  /** Takes a trial in, and returns what it reached for the first time. */
+  Seen ended(Outcome outcome) {
+    Job job = outcome.job();
+    Seen seen = outcome.seen();
+    if (job.finding() > 0) {
+      return Seen.NOTHING;
+    }
+    spentMillis.merge(job.purpose(), outcome.millis(), Long::sum);
+    boolean basic = job.purpose() == Purpose.LEARN;
+    electionMillis =
+        basic && seen.electionMillis() > 0
+            ? Math.min(electionMillis, seen.electionMillis())
+            : electionMillis;
+    if (job.purpose() == Purpose.CRASH) {
+      noteCrash(job.features(), outcome);
+    }
+    List<CrashPoint> newPoints =
+        seen.points().stream()
+            .filter(point ->
+                points.size() < MOST_POINTS
+                    && points.putIfAbsent(
+                            point.key(),
+                            new Reachable(point, job.script(), basic || point.step() < 0))
+                        == null)
+            .toList();
+    List<Integer> newLines =
+        seen.templates().stream()
+            .filter(line -> templates.size() < MOST_TEMPLATES && templates.add(line))
+            .toList();
+    boolean newRoles = !seen.roles().isEmpty() && roles.add(seen.roles());
+    if ((newRoles || !newPoints.isEmpty() || !newLines.isEmpty()) && outcome.proven()) {
+      kept.add(job.script());
+      kept.subList(0, Math.max(0, kept.size() - MOST_KEPT)).clear();
+    }
+    return new Seen(newPoints, newLines, seen.roles(), seen.electionMillis());
+  }
+
+  private void noteCrash(List<String> features, Outcome outcome) {
+    if (outcome.status() == Status.INVALID) {
+      uses.merge(features.get(1), FRUITLESS, Integer::sum);
+      uses.merge(features.get(WEIGHTS.length), 1, Integer::sum);
+    } else if (!outcome.proven()) {
+      uses.merge("missed " + features.getLast(), FRUITLESS, Integer::sum);
+    }
+    Status status =
+        outcome.proven() || outcome.status() == Status.INVALID ? outcome.status() : Status.NOT_RUN;
+    results.merge(features.getFirst(), status, Frontier::gravest);
+  }
+
+  private static Status gravest(Status one, Status other) {
+    return one == Status.INVALID || other == Status.NOT_RUN ? one : other;
+  }
+
+  /** Points, log templates and role sequences together. */
+  int coverage() {
+    return points.size() + templates.size() + roles.size();
+  }
+
+  int templates() {
+    return templates.size();
+  }
+
+  int roleSequences() {
+    return roles.size();
+  }
+
+  /** All points, with the result of each crash that was tried there. */
+  List<ExploreTable.Point> table() {
+    List<ExploreTable.Point> rows = new ArrayList<>();
+    for (Reachable each : points.values()) {
+      CrashPoint point = each.point();
+      Map<String, Status> tried = new TreeMap<>();
+      for (Crash crash : Crash.values()) {
+        Optional.ofNullable(results.get(features(point, crash).getFirst()))
+            .ifPresent(status -> tried.put(crash.word, status));
+      }
+      rows.add(
+          new ExploreTable.Point(
+              point.phase(), point.role(), point.event(), point.previous(), tried));
+    }
+    return rows;
+  }
+}

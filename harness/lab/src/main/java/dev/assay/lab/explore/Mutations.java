@@ -1,0 +1,140 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.lab.explore.Script.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Random scripts, and variations of scripts that reached something new.
+ *
+ * @param outageMillis a time that outlasts a leader election
+ * @param uses how often a workload was run with a kind of fault, by {@link #pair}
+ */
+record Mutations(
+    Target target, long outageMillis, ToIntFunction<String> uses, RandomGenerator random) {
+  private static final List<Track> TRACKS =
+      List.of(Track.NETWORK, Track.CLOCK, Track.PROCESS, Track.DISK);
+
+  /** Longer scripts are not extended, nor searched for crash points. */
+  static final int MOST_STEPS = 30;
+
+  static String pair(String workload, String kind) {
+    return workload + " with " + kind;
+  }
+
+  /** Draws the figures of the last step. */
+  static Script withFigures(Script script, FaultKind kind, RandomGenerator random) {
+    Script drawn = script;
+    for (Map.Entry<String, Object> figure : FaultSchedule.figures(kind, random).entrySet()) {
+      drawn = drawn.set(figure.getKey(), figure.getValue());
+    }
+    return drawn;
+  }
+
+  /** One fault of each track in turn, of the kinds that the workload has met least. */
+  Script mixed(String workload) {
+    Script script =
+        new Script(workload, random.nextBoolean(), false, List.of())
+            .work(2 * Scenarios.WORK_MILLIS);
+    for (Track track : shuffled(TRACKS)) {
+      for (FaultKind kind : leastUsed(workload, track).stream().toList()) {
+        script =
+            begin(script, kind)
+                .work(outageMillis)
+                .end()
+                .set(PlanStep.REJOIN, target.roles(false))
+                .work(Scenarios.WORK_MILLIS);
+      }
+    }
+    return script;
+  }
+
+  private Optional<FaultKind> leastUsed(String workload, Track track) {
+    return shuffled(List.of(FaultKind.values())).stream()
+        .filter(kind -> kind.track() == track && target.can(kind) && !kind.rolls())
+        .filter(kind -> kind != FaultKind.CORE && kind != FaultKind.MEMBERSHIP)
+        .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
+        .filter(kind ->
+            target.minority() > 0 || (kind != FaultKind.BIT_FLIP && kind != FaultKind.TRUNCATE))
+        .min(Comparator.comparingInt(kind -> uses.applyAsInt(pair(workload, kind.word()))));
+  }
+
+  /** Aims at the first leader half of the time. Only a power loss or a kill hits all nodes. */
+  private Script begin(Script script, FaultKind kind) {
+    List<String> roles = target.roles(false);
+    List<String> hit = List.of(random.nextBoolean() ? roles.getFirst() : any(roles));
+    if (kind.hitsLeader() || kind == FaultKind.KILL_ALL) {
+      hit = List.of();
+    } else if (kind == FaultKind.POWER_LOSS || kind.track() == Track.CLOCK) {
+      hit = random.nextBoolean() ? roles : hit;
+    }
+    return withFigures(script.begin(kind.word(), hit), kind, random);
+  }
+
+  /** Another workload, a link or clock fault on top, or another scenario afterwards. */
+  Script vary(Script script) {
+    int way = script.duringStart() || script.steps().size() > MOST_STEPS ? 0 : random.nextInt(3);
+    boolean healthy =
+        script.faults().stream().noneMatch(fault -> fault.parameters().containsKey("restart"));
+    if (way == 0 || !healthy) {
+      return script.withWorkload(any(target.workloads()));
+    }
+    Scenarios scenarios = new Scenarios(target, shuffled(target.roles(false)));
+    Optional<FaultKind> kind =
+        leastUsed(script.workload(), random.nextBoolean() ? Track.NETWORK : Track.CLOCK);
+    return way == 1 || kind.isEmpty() || !target.keepsData()
+        ? any(scenarios.after(script))
+        : overlaid(script, kind.get());
+  }
+
+  /** The fault spans one step and the work after it, and that step does not wait for nodes. */
+  private Script overlaid(Script script, FaultKind kind) {
+    List<Step> steps = script.steps();
+    List<Integer> places =
+        IntStream.range(1, steps.size())
+            .filter(at -> !steps.get(at).works())
+            .filter(at -> !steps.get(at).parameters().containsKey(PlanStep.WITH_NEXT))
+            .filter(at -> !steps.get(at - 1).parameters().containsKey(PlanStep.WITH_NEXT))
+            .boxed()
+            .toList();
+    if (places.isEmpty()) {
+      return script;
+    }
+    int at = any(places);
+    Step covered = steps.get(at);
+    Map<String, String> parameters = new TreeMap<>(covered.parameters());
+    parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
+    Script varied = script.first(at).plus(begin(script, kind).steps().getLast());
+    varied =
+        varied
+            .plus(covered.with(parameters, ""))
+            .work(outageMillis)
+            .end(script.next())
+            .work(outageMillis);
+    return varied.withSteps(
+        Stream.concat(varied.steps().stream(), steps.stream().skip(at + 1)).toList());
+  }
+
+  <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  private <T> List<T> shuffled(List<T> all) {
+    List<T> copy = new ArrayList<>(all);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+}

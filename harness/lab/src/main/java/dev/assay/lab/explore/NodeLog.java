@@ -1,0 +1,79 @@
+package dev.assay.lab.explore;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The end of a node's log, as templates: lines without what differs from run to run. */
+record NodeLog(List<String> lines) {
+  private static final int MOST_BYTES = 1 << 20;
+  private static final int LONGEST_LINE = 600;
+  private static final int WORDS = 14;
+
+  /** A message of an exit stands among this many last lines; stack traces can be long. */
+  private static final int LAST_LINES = 80;
+
+  /** How runtimes and logging libraries mark the cause of an exit, the most specific first. */
+  private static final List<Pattern> CAUSES =
+      Stream.of(
+              "^Caused by: ",
+              "^panic: |\\b(?i:panic|fatal)\\b",
+              "^[\\w.$]+(Exception|Error)\\b",
+              "(?i)error|fail")
+          .map(Pattern::compile)
+          .toList();
+
+  private static final Pattern SEPARATOR = Pattern.compile("[^\\w/-]+");
+  private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]+");
+
+  /** Empty if the node has no log. */
+  static NodeLog read(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return new NodeLog(List.of());
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      in.skipNBytes(Math.max(0, Files.size(file) - MOST_BYTES));
+      String text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
+      return new NodeLog(
+          text.lines()
+              .map(line -> line.substring(0, Math.min(line.length(), LONGEST_LINE)))
+              .toList());
+    }
+  }
+
+  /** The first words of a line, without numbers, ids and paths. */
+  static String template(String line) {
+    return SEPARATOR
+        .splitAsStream(line)
+        .filter(WORD.asMatchPredicate())
+        .limit(WORDS)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** In order and with repetitions; without indented lines, such as those of a stack trace. */
+  List<String> templates() {
+    return messages(lines).map(NodeLog::template).filter(each -> !each.isEmpty()).toList();
+  }
+
+  private static Stream<String> messages(List<String> lines) {
+    return lines.stream()
+        .filter(line -> !line.isEmpty() && !Character.isWhitespace(line.charAt(0)));
+  }
+
+  /** The template of the line that most likely says why the node exited. */
+  String cause() {
+    List<String> last =
+        messages(lines.reversed().subList(0, Math.min(LAST_LINES, lines.size()))).toList();
+    return CAUSES.stream()
+        .flatMap(cause -> last.stream().filter(cause.asPredicate()))
+        .findFirst()
+        .map(line -> template(line.replaceFirst("^Caused by: ", "")))
+        .orElse("no message");
+  }
+}

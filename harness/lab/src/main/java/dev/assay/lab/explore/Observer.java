@@ -1,0 +1,331 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.cluster.disk.CallLog;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.run.RunSpecJson;
+import dev.assay.engine.JudgedRun;
+import dev.assay.lab.RunFindings;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.explore.Script.Step;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads from a trial's files what it reached, and whether the server is to blame for its verdict.
+ */
+final class Observer {
+  private static final int MOST_POINTS = 60;
+  private static final int MOST_TEMPLATES = 2_000;
+  private static final int MOST_FILES = 6;
+  private static final int MOST_LEADERS = 6;
+
+  /** The time of a log line or a role change is not known; an election has some room in this. */
+  private static final long UNTIMED_MILLIS = 1_500;
+
+  private final Target target;
+  private final Script script;
+  private final JudgedRun run;
+  private final List<Entry> history;
+  private final List<Entry> steps;
+  private final long originMillis;
+  private final Map<String, NodeLog> logs = new TreeMap<>();
+  private final Map<String, List<Call>> calls = new TreeMap<>();
+
+  private record Call(long millis, String name) {}
+
+  /** What follows one step, in milliseconds of the history. */
+  private record Phase(String name, int step, long from, long to) {}
+
+  Observer(Target target, Script script, JudgedRun run) throws IOException {
+    this.target = target;
+    this.script = script;
+    this.run = run;
+    this.history = History.read(run.files().history()).entries();
+    this.steps = nemesis(EntryType.INVOKE).toList();
+    this.originMillis = Instant.parse(RunSpecJson.read(run.files().run()).started()).toEpochMilli();
+    for (String node : run.spec().nodeNames()) {
+      Path folder = run.files().nodes().resolve(node);
+      logs.put(node, NodeLog.read(folder.resolve("server.log")));
+      Path file = folder.resolve(CallLog.FILE);
+      List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+      calls.put(
+          node,
+          lines.stream()
+              .map(line -> line.split(" ", 2))
+              .map(pair -> new Call(Long.parseLong(pair[0]) - originMillis, pair[1]))
+              .toList());
+    }
+  }
+
+  private Stream<Entry> nemesis(EntryType type) {
+    return history.stream()
+        .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == type);
+  }
+
+  private static long millis(Entry entry) {
+    return entry.time() / 1_000_000;
+  }
+
+  Outcome outcome(Job job, String folder) {
+    Judgement judgement = run.judgement();
+    boolean proven = judgement.faultsProven() == script.faults().size();
+    List<Guarantee> broken =
+        RunFindings.violations(judgement).stream().filter(each -> !excused(each)).toList();
+    if (broken.isEmpty()) {
+      Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
+      return new Outcome(
+          job, status, proven, "", "", judgement.reason(), seen(proven), folder, run.millis(), 0);
+    }
+    // A node that exits by itself explains a failed recovery, but not lost or stale data.
+    Guarantee first = broken.stream().min(Comparator.comparing(Observer::ofLiveness)).orElseThrow();
+    String cause = ofLiveness(first) ? exited().map(logs::get).map(NodeLog::cause).orElse("") : "";
+    String anomaly = cause.isEmpty() ? RunFindings.classOf(first) : "survives: node-exits";
+    return new Outcome(
+        job,
+        Status.INVALID,
+        proven,
+        anomaly,
+        cause,
+        first.reason(),
+        Seen.NOTHING,
+        folder,
+        run.millis(),
+        0);
+  }
+
+  private static boolean ofLiveness(Guarantee guarantee) {
+    return Set.of("survives", "recovers", "progress").contains(guarantee.name());
+  }
+
+  /** A node that exited by itself, or whose last process is gone. */
+  private Optional<String> exited() {
+    List<Entry> starts = Events.of(history, Events.STARTED).toList();
+    return Events.of(history, Events.DIED)
+        .filter(death ->
+            !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
+                || starts.stream()
+                    .noneMatch(start ->
+                        start.actor().equals(death.actor()) && start.index() > death.index()))
+        .map(death -> death.actor().toString())
+        .findFirst();
+  }
+
+  /**
+   * A node may stop serving, or exit, after an I/O error until it is restarted. That is correct as
+   * long as the other nodes serve.
+   */
+  private boolean excused(Guarantee broken) {
+    List<String> failed =
+        nemesis(EntryType.INFO)
+            .map(Events::fields)
+            .filter(fields -> Boolean.FALSE.equals(fields.get("restart")))
+            .flatMap(fields -> Events.texts(fields, "nodes").stream())
+            .toList();
+    if (failed.isEmpty() || !ofLiveness(broken)) {
+      return false;
+    }
+    long finalPhase = Events.finalPhase(history);
+    Set<String> serving = new TreeSet<>(failed);
+    history.stream()
+        .filter(entry -> entry.index() > finalPhase && entry.type() == EntryType.OK)
+        .forEach(entry -> serving.add(String.valueOf(entry.node())));
+    return serving.containsAll(logs.keySet());
+  }
+
+  private Seen seen(boolean proven) {
+    List<CrashPoint> points = new ArrayList<>();
+    List<String> nodes = cast();
+    for (Phase phase :
+        proven && script.steps().size() <= Mutations.MOST_STEPS ? phases() : List.<Phase>of()) {
+      boolean first = phase.name().equals(Scenarios.FIRST_START);
+      for (int at = 0; at < nodes.size(); at++) {
+        String node = nodes.get(at);
+        points.addAll(points(phase, node, first ? node : target.roles(false).get(at)));
+      }
+    }
+    List<Integer> templates =
+        logs.values().stream()
+            .flatMap(log -> log.templates().stream())
+            .map(String::hashCode)
+            .distinct()
+            .limit(MOST_TEMPLATES)
+            .toList();
+    String roles =
+        Events.of(history, Events.LEADER)
+            .limit(MOST_LEADERS)
+            .map(each -> "" + nodes.indexOf(each.actor().toString()))
+            .collect(Collectors.joining());
+    return new Seen(points, templates, roles, electionMillis());
+  }
+
+  /** The nodes in the order of {@link Target#roles}. */
+  private List<String> cast() {
+    List<String> nodes = new ArrayList<>(run.spec().nodeNames());
+    String leader = leaderAt(steps.isEmpty() ? Long.MAX_VALUE : millis(steps.getFirst()));
+    if (target.namesLeader() && nodes.remove(leader)) {
+      nodes.addFirst(leader);
+    }
+    return nodes;
+  }
+
+  private String leaderAt(long millis) {
+    return Events.of(history, Events.LEADER)
+        .filter(each -> millis(each) <= millis)
+        .map(each -> each.actor().toString())
+        .reduce("", (_, later) -> later);
+  }
+
+  private long electionMillis() {
+    long longest = 0;
+    for (Entry answer : nemesis(EntryType.INFO).toList()) {
+      for (Entry asked : steps) {
+        Map<?, ?> fields = Events.fields(asked);
+        if (asked.op() == answer.op()
+            && fields.containsKey(PlanStep.SERVE)
+            && "begin".equals(fields.get("phase"))) {
+          longest = Math.max(longest, millis(answer) - millis(asked));
+        }
+      }
+    }
+    return longest;
+  }
+
+  /** The nemesis takes the script's steps in order, each with one invocation. */
+  private List<Phase> phases() {
+    List<Long> times = new ArrayList<>(steps.stream().map(Observer::millis).toList());
+    Events.of(history, Events.HEALED).forEach(healed -> times.add(millis(healed)));
+    if (script.duringStart() || times.size() <= steps.size()) {
+      return List.of();
+    }
+    long main =
+        Events.of(history, Events.PHASE)
+            .filter(each -> "main".equals(each.value()))
+            .mapToLong(Observer::millis)
+            .findFirst()
+            .orElse(0);
+    List<Phase> phases = new ArrayList<>();
+    phases.add(new Phase(Scenarios.FIRST_START, -1, 0, main));
+    phases.add(new Phase(Scenarios.NORMAL, -1, main, times.getFirst()));
+    for (int at = 0, taken = 0; at < script.steps().size() && taken < steps.size(); at++) {
+      Step step = script.steps().get(at);
+      if (!step.phase().isEmpty()) {
+        phases.add(new Phase(step.phase(), at, times.get(taken), times.get(taken + 1)));
+      }
+      taken += step.works() ? 0 : 1;
+    }
+    return phases;
+  }
+
+  private List<CrashPoint> points(Phase phase, String node, String called) {
+    String role = node.equals(leaderAt(phase.to())) ? "leader" : "follower";
+    boolean subject = phase.step() < 0 || subjects(phase).contains(called);
+    CrashPoint end =
+        new CrashPoint(
+            phase.name(), role, called, "", "", phase.name(), false, phase.step(), UNTIMED_MILLIS);
+    List<CrashPoint> points = atCalls(phase, node, end, subject);
+    if (subject && phase.step() >= 0) {
+      points.add(end);
+    }
+    boolean changes = !phase.name().equals(Scenarios.NORMAL) && (subject || role.equals("leader"));
+    if (!target.watchesDisks() && changes) {
+      untimed(phase, node, role, subject)
+          .forEach(event -> points.add(end.at(event, "", phase.name(), false, UNTIMED_MILLIS)));
+    }
+    Set<String> keys = new HashSet<>();
+    return points.stream().filter(point -> keys.add(point.key())).limit(MOST_POINTS).toList();
+  }
+
+  private List<CrashPoint> atCalls(Phase phase, String node, CrashPoint end, boolean subject) {
+    List<CrashPoint> points = new ArrayList<>();
+    Set<String> made = new HashSet<>();
+    Set<String> files = new LinkedHashSet<>();
+    boolean down = !script.first(phase.step() + 1).open().isEmpty();
+    String situation = down && subject ? "bare quorum " : phase.step() < 0 ? phase.name() : "";
+    String previous = "";
+    for (Call call : calls(node, phase.from(), phase.to())) {
+      String file = call.name().substring(call.name().indexOf(':') + 1);
+      boolean repeated = !made.add(call.name());
+      // The usual calls of other nodes belong to normal operation.
+      if (subject || !isUsual(node, call.name())) {
+        String context = situation + files(files, file);
+        points.add(end.at(call.name(), previous, context, repeated, call.millis() - phase.from()));
+      }
+      previous = call.name();
+      files.add(file);
+    }
+    return points;
+  }
+
+  private static String files(Set<String> changed, String except) {
+    return changed.stream()
+        .filter(file -> !file.equals(except))
+        .limit(MOST_FILES)
+        .sorted()
+        .toList()
+        .toString();
+  }
+
+  /** The nodes that return with the step that starts a phase. */
+  private List<String> subjects(Phase phase) {
+    Step cause = script.steps().get(phase.step());
+    return script.faults().stream()
+        .filter(fault ->
+            fault.fault() == cause.fault()
+                && (!cause.begins() || !fault.kind().equals(Scenarios.KILL)))
+        .flatMap(fault -> fault.roles().stream())
+        .toList();
+  }
+
+  private List<Call> calls(String node, long from, long to) {
+    return calls.getOrDefault(node, List.of()).stream()
+        .filter(call -> call.millis() >= from && call.millis() < to)
+        .toList();
+  }
+
+  private boolean isUsual(String node, String call) {
+    long first = steps.isEmpty() ? 0 : millis(steps.getFirst());
+    return calls(node, first - Scenarios.WORK_MILLIS, first).stream()
+        .anyMatch(each -> each.name().equals(call));
+  }
+
+  /** The node's role change, and the lines since its log last repeated its first line. */
+  private List<String> untimed(Phase phase, String node, String role, boolean subject) {
+    List<String> events =
+        new ArrayList<>(target.namesLeader() ? List.of("role:" + role) : List.of());
+    List<String> lines = Objects.requireNonNull(logs.get(node)).templates();
+    if (subject && !lines.isEmpty()) {
+      int restart = lines.lastIndexOf(lines.getFirst());
+      List<String> life =
+          phase.step() < 0
+              ? lines.subList(0, restart == 0 ? lines.size() : restart)
+              : lines.subList(restart, lines.size());
+      life.forEach(line -> events.add("log:" + line.replace(' ', '*')));
+    }
+    return events;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.assay.lab.explore;
+
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.List;
+
+/**
+ * A finished trial: one line of the journal.
+ *
+ * @param status valid, invalid, unknown, or error if it could not be run
+ * @param proven whether all its faults were proven, so that it reached its crash point
+ * @param anomaly of an invalid trial, as {@code guarantee: anomaly}
+ * @param cause the template of the message with which a node exited; else empty
+ * @param folder of the run, from the search's folder; it is kept only for a finding
+ * @param endMillis the search's time when it ended
+ */
+record Outcome(
+    Job job,
+    Status status,
+    boolean proven,
+    String anomaly,
+    String cause,
+    String reason,
+    Seen seen,
+    String folder,
+    long millis,
+    long endMillis) {
+
+  /** Why a trial is run. */
+  enum Purpose {
+    LEARN,
+    CRASH,
+    MIX,
+    VARY,
+    REPLAY,
+    SHRINK
+  }
+
+  /**
+   * A trial that is to be run.
+   *
+   * @param features what it tries; each makes later trials with the same feature less urgent
+   * @param finding the number of the finding that it replays or shrinks; else 0
+   */
+  record Job(Purpose purpose, Script script, List<String> features, int finding) {}
+
+  /**
+   * What a trial reached.
+   *
+   * @param templates hashes of the templates of its log lines
+   * @param roles the sequence of its leaders
+   * @param electionMillis the longest wait for a new leader; 0 if there was none
+   */
+  record Seen(List<CrashPoint> points, List<Integer> templates, String roles, long electionMillis) {
+    static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0);
+  }
+
+  Outcome with(Seen other, long end) {
+    return new Outcome(job, status, proven, anomaly, cause, reason, other, folder, millis, end);
+  }
+}

@@ -1,0 +1,140 @@
+package dev.assay.lab.explore;
+
+import static dev.assay.core.fault.PlanStep.REJOIN;
+import static dev.assay.core.fault.PlanStep.SERVE;
+
+import dev.assay.checker.fault.FaultKind;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The situations in which a replicated server writes what it does not write in normal operation.
+ */
+record Scenarios(Target target, List<String> roles) {
+  static final String KILL = FaultKind.KILL.word();
+  static final String FIRST_START = "first start";
+  static final String NORMAL = "normal operation";
+
+  /** Long enough for some acknowledged writes. */
+  static final long WORK_MILLIS = 400;
+
+  /** At the busy rate, more writes than most servers keep in memory for a follower. */
+  private static final long LONG_ABSENCE_MILLIS = 4_000;
+
+  /** A node that keeps no data may serve before it has fetched them all. */
+  private static final long REFILL_MILLIS = 3_000;
+
+  /** The scripts from which the explorer learns. */
+  static List<Script> basic(Target target) {
+    Script start = Script.of(target.prefer("set", "register")).work(WORK_MILLIS);
+    return new Scenarios(target, target.roles(false)).after(start);
+  }
+
+  /** Each scenario that is possible, appended to a script after which all nodes serve. */
+  List<Script> after(Script start) {
+    List<Script> all = new ArrayList<>();
+    if (target.minority() > 0) {
+      all.add(
+          rejoin(start.begin(KILL, follower()).work(WORK_MILLIS).end(), "catch-up from the log"));
+      all.add(
+          rejoin(
+              start
+                  .begin(KILL, leader())
+                  .set(SERVE, followers())
+                  .phase("leader change")
+                  .work(WORK_MILLIS)
+                  .end(),
+              "return of the leader"));
+      if (target.can(FaultKind.PARTITION_ONE)) {
+        // Writes that were never committed show best when replicas are compared.
+        all.add(deposedLeader(start.withWorkload(target.prefer("replicas", "set", "register"))));
+      }
+    }
+    if (!target.keepsData()) {
+      return all;
+    }
+    // Sustained writes lead to snapshots and new log files.
+    Script busy = new Script(start.workload(), true, false, start.steps());
+    all.add(
+        rejoin(
+            busy.work(LONG_ABSENCE_MILLIS / 2)
+                .begin(KILL, roles.subList(roles.size() - 1, roles.size()))
+                .end(),
+            ""));
+    all.add(rejoin(start.begin(KILL, roles).end(), "restart of all nodes"));
+    if (target.minority() > 0) {
+      all.add(newLeader(start, WORK_MILLIS, "catch-up from a new leader"));
+      all.add(newLeader(busy, LONG_ABSENCE_MILLIS, "catch-up after a long absence"));
+      all.add(restoredQuorum(start));
+    }
+    all.addAll(changes(start));
+    return all;
+  }
+
+  /** What an operator does, once in a script. */
+  private List<Script> changes(Script start) {
+    List<Script> all = new ArrayList<>();
+    String membership = FaultKind.MEMBERSHIP.word();
+    if (target.can(FaultKind.MEMBERSHIP) && !start.kinds().contains(membership)) {
+      all.add(
+          rejoin(
+              start.begin(membership, follower()).work(WORK_MILLIS).end(),
+              "joining as a new member"));
+    }
+    String upgrade = FaultKind.UPGRADE.word();
+    if (target.can(FaultKind.UPGRADE) && !start.kinds().contains(upgrade)) {
+      all.add(
+          rejoin(start.begin(upgrade, follower()).phase("upgrade").work(WORK_MILLIS).end(), ""));
+    }
+    return all;
+  }
+
+  private List<String> leader() {
+    return roles.subList(0, 1);
+  }
+
+  private List<String> follower() {
+    return roles.subList(1, 2);
+  }
+
+  private List<String> followers() {
+    return roles.subList(1, roles.size());
+  }
+
+  private Script rejoin(Script healed, String phase) {
+    return healed
+        .set(REJOIN, roles)
+        .phase(phase)
+        .work(target.keepsData() ? WORK_MILLIS : REFILL_MILLIS);
+  }
+
+  private Script deposedLeader(Script start) {
+    Script cut = start.begin(FaultKind.PARTITION_ONE.word(), leader()).set(SERVE, followers());
+    return rejoin(cut.work(WORK_MILLIS).end(), "return of a deposed leader");
+  }
+
+  /** A follower misses writes and an election. */
+  private Script newLeader(Script start, long absence, String phase) {
+    List<String> others = new ArrayList<>(roles);
+    others.removeAll(follower());
+    Script elected =
+        start
+            .begin(KILL, follower())
+            .work(WORK_MILLIS)
+            .begin(KILL, leader())
+            .end()
+            .set(REJOIN, others);
+    return rejoin(elected.work(absence).end(), phase);
+  }
+
+  /** A follower that lacks committed writes returns when the others cannot form a quorum. */
+  private Script restoredQuorum(Script start) {
+    List<String> more = roles.subList(2, 2 + target.minority());
+    List<String> up = new ArrayList<>(roles);
+    up.removeAll(more);
+    Script behind = start.begin(KILL, follower()).work(WORK_MILLIS).begin(KILL, more);
+    Script back =
+        behind.end(start.next()).set(REJOIN, up).phase("catch-up that restores the quorum");
+    return rejoin(back.work(WORK_MILLIS).end(), "");
+  }
+}

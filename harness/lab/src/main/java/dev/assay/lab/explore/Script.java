@@ -1,0 +1,153 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.fault.PlanStep;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A trial's faults as a sequence of steps. Immutable.
+ *
+ * @param busy whether clients work at several times the usual rate
+ * @param duringStart whether the steps are taken while the cluster starts for the first time
+ */
+record Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
+  /** The time between two steps that follow each other at once. */
+  private static final long STEP_MILLIS = 10;
+
+  /**
+   * The beginning or the end of a fault, or a time in which clients work.
+   *
+   * @param fault 0 for work
+   * @param kind empty unless a fault begins
+   * @param phase what the server does after this step; empty if its crash points are not collected
+   */
+  record Step(int fault, String kind, Map<String, String> parameters, long millis, String phase) {
+    boolean begins() {
+      return !kind.isEmpty();
+    }
+
+    boolean works() {
+      return fault == 0;
+    }
+
+    List<String> roles() {
+      return List.of(parameters.getOrDefault(PlanStep.ROLES, "").split("\\+"));
+    }
+
+    Step with(Map<String, String> others, String otherPhase) {
+      return new Step(fault, kind, others, millis, otherPhase);
+    }
+  }
+
+  static Script of(String workload) {
+    return new Script(workload, false, false, List.of());
+  }
+
+  Script withSteps(List<Step> others) {
+    return new Script(workload, busy, duringStart, List.copyOf(others));
+  }
+
+  Script withWorkload(String other) {
+    return new Script(other, busy, duringStart, steps);
+  }
+
+  Script plus(Step step) {
+    return withSteps(Stream.concat(steps.stream(), Stream.of(step)).toList());
+  }
+
+  /** The number of the next fault that begins. */
+  int next() {
+    return 1 + steps.stream().mapToInt(Step::fault).max().orElse(0);
+  }
+
+  /** Without roles, the kind chooses the nodes. */
+  Script begin(String kind, List<String> roles) {
+    return plus(new Step(next(), kind, Map.of(), 0, "")).set(PlanStep.ROLES, roles);
+  }
+
+  Script end(int fault) {
+    return plus(new Step(fault, "", Map.of(), 0, ""));
+  }
+
+  /** Ends the open fault that began last. */
+  Script end() {
+    return end(open().getLast().fault());
+  }
+
+  Script work(long millis) {
+    return plus(new Step(0, "", Map.of(), millis, ""));
+  }
+
+  /** Sets a parameter of the last step, unless the value is empty. */
+  Script set(String name, Object value) {
+    String text =
+        value instanceof List<?> all
+            ? all.stream().map(String::valueOf).collect(Collectors.joining("+"))
+            : value.toString();
+    Step last = steps.getLast();
+    Map<String, String> parameters = new TreeMap<>(last.parameters());
+    parameters.put(name, text);
+    return text.isEmpty()
+        ? this
+        : first(steps.size() - 1).plus(last.with(parameters, last.phase()));
+  }
+
+  /** Names the phase that the last step starts. */
+  Script phase(String name) {
+    return first(steps.size() - 1).plus(steps.getLast().with(steps.getLast().parameters(), name));
+  }
+
+  Script first(int count) {
+    return withSteps(steps.subList(0, count));
+  }
+
+  Script without(int fault) {
+    return withSteps(steps.stream().filter(step -> step.fault() != fault).toList());
+  }
+
+  List<Step> faults() {
+    return steps.stream().filter(Step::begins).toList();
+  }
+
+  /** The faults that have begun and not ended. */
+  List<Step> open() {
+    return faults().stream()
+        .filter(begun -> steps.stream().filter(step -> step.fault() == begun.fault()).count() == 1)
+        .toList();
+  }
+
+  Set<String> kinds() {
+    return faults().stream().map(Step::kind).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The lines of a schedule file for its length and its faults, which must all have ended. */
+  String lines() {
+    Map<Integer, Long> begun = new TreeMap<>();
+    Map<Integer, Step> faults = new TreeMap<>();
+    Map<Long, String> lines = new TreeMap<>();
+    long clock = 0;
+    for (Step step : steps) {
+      if (step.begins()) {
+        begun.put(step.fault(), clock);
+        faults.put(step.fault(), step);
+      } else if (!step.works()) {
+        Step fault = Objects.requireNonNull(faults.get(step.fault()));
+        long at = begun.getOrDefault(step.fault(), 0L);
+        Map<String, String> parameters = new TreeMap<>(fault.parameters());
+        parameters.putAll(step.parameters());
+        StringBuilder line = new StringBuilder(fault.kind() + " " + at + " " + (clock - at));
+        parameters.forEach(
+            (name, value) -> line.append(' ').append(name).append('=').append(value));
+        lines.put(at, line + "\n");
+      }
+      clock += step.works() ? step.millis() : STEP_MILLIS;
+    }
+    return "millis=" + clock + "\n" + String.join("", lines.values());
+  }
+}

@@ -1,0 +1,152 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.engine.ChosenRun;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.RingRuns;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.system.Descriptions;
+import dev.assay.engine.system.Systems;
+import dev.assay.nemesis.FaultKinds;
+import dev.assay.workloads.Workloads;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The system that is explored, and what may be done to it.
+ *
+ * @param place its cluster, settings and clients
+ * @param workloads not empty
+ * @param kinds the kinds of fault that are allowed and possible
+ * @param namesLeader whether its nodes report which of them leads
+ */
+public record Target(
+    RunSpec place, List<String> workloads, List<String> kinds, boolean namesLeader) {
+  /** Enough for some writes between any two steps. */
+  private static final long USUAL_RATE = 100;
+
+  private static final long BUSY_FACTOR = 4;
+
+  /**
+   * Checks that a system can be explored here.
+   *
+   * @param asked workloads; empty for all that the system serves
+   * @param faults kinds and groups
+   */
+  public static Target of(RunSpec place, List<String> asked, List<String> faults)
+      throws IOException {
+    Backend backend = Backends.of(place);
+    UsageException.refuse(
+        backend.simulated() || !backend.notSelectable().isEmpty(),
+        "explore starts and kills real nodes: use --cluster process, namespace or docker");
+    SystemUnderTest system = Systems.of(new ChosenRun(place, faults));
+    List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
+    if (workloads.isEmpty()) {
+      workloads.addAll(Workloads.strict());
+      workloads.removeAll(Systems.unserved(system).keySet());
+      workloads.removeAll(RingRuns.unserved(place.settings()).keySet());
+    }
+    UsageException.refuse(
+        workloads.isEmpty(), "the system serves no workload by default: give --workload");
+    for (String workload : workloads) {
+      var _ = UsageException.unlessGiven(() -> Workloads.named(workload));
+      Systems.requireReady(new ChosenRun(place.withWorkload(workload), faults));
+    }
+    FaultKinds.Means means = backend.means(system, place.settings(), place.own());
+    List<String> kinds =
+        UsageException.unlessGiven(() -> FaultKinds.expand(faults, place.nodes(), means));
+    UsageException.refuse(
+        !kinds.contains(FaultKind.KILL.word()), "explore needs the fault kill: add it to --faults");
+    return new Target(place, List.copyOf(workloads), kinds, system.saysWhoLeads());
+  }
+
+  boolean can(FaultKind kind) {
+    return kinds.contains(kind.word());
+  }
+
+  /** Whether the nodes' disk calls are seen. */
+  boolean watchesDisks() {
+    return can(FaultKind.DISK_SLOW);
+  }
+
+  boolean keepsData() {
+    return place.faultPolicy().keepsData();
+  }
+
+  /** The command that explores this system. */
+  public PastedCommand command() {
+    return RepeatCommand.system("explore", place)
+        .option("--nodes", place.nodes(), place.own().file().isEmpty() ? "3" : "")
+        .option("--bug", place.bug())
+        .settings(place.settings());
+  }
+
+  /** What the search cannot try, as sentences. */
+  public List<String> limits() {
+    if (!keepsData()) {
+      return List.of("The system keeps no data across restarts, so no crash points are tried.");
+    }
+    if (!watchesDisks()) {
+      return List.of(
+          "Disk calls are not seen (no FUSE, or --faults excludes disk-slow): the crash"
+              + " points are log lines and role changes.");
+    }
+    return can(FaultKind.BIT_FLIP)
+        ? List.of()
+        : List.of(
+            "No file is damaged: the system declares no files in which it detects damage, or"
+                + " --faults excludes bit-flip.");
+  }
+
+  /** The first of these workloads that is available, or else any. */
+  String prefer(String... names) {
+    return Stream.of(names).filter(workloads::contains).findFirst().orElse(workloads.getFirst());
+  }
+
+  /** How scripts call the nodes, the first leader first. */
+  List<String> roles(boolean duringStart) {
+    return duringStart || !namesLeader
+        ? place.nodeNames()
+        : IntStream.range(0, place.nodes()).mapToObj(at -> at == 0 ? "leader" : "f" + at).toList();
+  }
+
+  /** How many nodes may be down while the others serve. */
+  int minority() {
+    return (place.nodes() - 1) / 2;
+  }
+
+  /** The schedule file of a script. */
+  String schedule(Script script) {
+    return "workload=%s\nnodes=%d\nconcurrency=%d\nrate=%d\n%s%s%s"
+        .formatted(
+            script.workload(),
+            place.nodes(),
+            place.concurrency(),
+            rate(script),
+            watchesDisks() ? PlanStep.WATCH_DISKS + "=true\n" : "",
+            script.duringStart() ? PlanStep.DURING_START + "=true\n" : "",
+            script.lines());
+  }
+
+  private long rate(Script script) {
+    long usual = place.rate() > 0 ? (long) Math.ceil(place.rate()) : USUAL_RATE;
+    return script.busy() ? BUSY_FACTOR * usual : usual;
+  }
+
+  /** A trial runs the text of its schedule, so that a saved schedule is what was tested. */
+  ChosenRun run(Script script, long seed) {
+    RunSpec spec =
+        place.withWorkload(script.workload()).withRate((double) rate(script)).withSeed(seed);
+    return FaultSchedule.parse("a generated schedule", schedule(script)).on(spec);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.lab.explore.Findings.Finding;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FindingsTest {
+  private final Findings findings = new Findings();
+
+  private static Job job(String... kinds) {
+    Script script = Script.of("set").work(100);
+    for (String kind : kinds) {
+      script = script.begin(kind, List.of("f1")).work(100).end();
+    }
+    return new Job(Purpose.MIX, script, List.of(), 0);
+  }
+
+  /** Runs all replays and steps of shrinking against a server that fails under one kind. */
+  private void followUp(String kind, String anomaly) {
+    for (Optional<Job> next = findings.next(); next.isPresent(); next = findings.next()) {
+      Job job = next.get();
+      findings.started(job);
+      findings.ended(
+          job.script().kinds().contains(kind)
+              ? Searches.invalid(job, anomaly, "")
+              : Searches.valid(job, Searches.target(3, true)));
+    }
+  }
+
+  @Test
+  void aFindingIsShrunkToTheFaultThatCausesItAndThenExplainsOtherTrialsWithThatFault() {
+    findings.ended(Searches.invalid(job("kill", "power-loss", "delay"), "durable: lost", ""));
+    followUp("power-loss", "durable: lost");
+    findings.ended(Searches.invalid(job("pause", "power-loss"), "durable: stale", ""));
+    assertThat(findings.distinct()).hasSize(1);
+    Finding finding = findings.distinct().getFirst();
+    assertThat(finding.shrunk()).isTrue();
+    assertThat(finding.smallest.job().script().kinds()).containsExactly("power-loss");
+    findings.ended(Searches.invalid(job("reset"), "durable: lost", ""));
+    assertThat(findings.distinct()).hasSize(2);
+  }
+
+  @Test
+  void exitsAreGroupedByTheirMessage() {
+    findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "bad epoch"));
+    findings.ended(Searches.invalid(job("power-loss"), "survives: node-exits", "bad epoch"));
+    findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "empty log"));
+    assertThat(findings.distinct()).extracting(each -> each.hits).containsExactly(2, 1);
+  }
+
+  @Test
+  void withoutAReplayALostWriteIsStillInvalidAndAMissedDeadlineIsUnknown() {
+    findings.ended(Searches.invalid(job("kill"), "durable: lost", ""));
+    findings.ended(Searches.invalid(job("kill"), "progress: stalled", ""));
+    followUp("none", "");
+    assertThat(findings.distinct())
+        .extracting(Finding::status)
+        .containsExactly(Status.INVALID, Status.UNKNOWN);
+    assertThat(findings.distinct()).allMatch(each -> each.replays == Findings.MOST_REPLAYS);
+  }
+
+  @Test
+  void theCauseOfAnExitIsItsInnermostErrorWithoutNumbersAndPaths() {
+    NodeLog log =
+        new NodeLog(
+            List.of(
+                "12:00:01.5 ERROR cannot load",
+                "some.Exception: cannot run",
+                "\tat some.Class.method(Class.java:12)",
+                "Caused by: other.Exception: epoch 17 in /data/n1/epoch is too old",
+                "12:00:01.6 ERROR exiting with code 1"));
+    assertThat(log.cause()).isEqualTo("other Exception epoch in is too old");
+  }
+}

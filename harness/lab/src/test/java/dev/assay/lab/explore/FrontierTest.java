@@ -1,0 +1,124 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.Script.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FrontierTest {
+  private static final long SEED = 44;
+
+  private static List<Job> search(Target target, Shard shard, int trials) {
+    Frontier frontier = new Frontier(target, shard);
+    RandomGenerator random = new SplittableRandom(SEED);
+    List<Job> jobs = new ArrayList<>();
+    while (jobs.size() < trials) {
+      jobs.add(frontier.next(random));
+      frontier.started(jobs.getLast());
+      var _ = frontier.ended(Searches.valid(jobs.getLast(), target));
+    }
+    return jobs;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void everyTrialIsAValidScheduleThatHealsItsFaultsAndDamagesOneNodeAtMost(int nodes) {
+    Target target = Searches.target(nodes, true);
+    List<Job> jobs = search(target, new Shard(1, 1), 400);
+    for (Job job : jobs) {
+      Script script = job.script();
+      String what = "seed " + SEED + ": " + script;
+      assertThat(script.open()).as(what).isEmpty();
+      assertThat(target.run(script, 1).plan()).as(what).hasSameSizeAs(script.faults());
+      for (int at = 1; at <= script.steps().size(); at++) {
+        assertThat(
+                script.first(at).open().stream()
+                    .filter(FrontierTest::destroysData)
+                    .flatMap(fault -> fault.roles().stream())
+                    .distinct())
+            .as(what)
+            .hasSizeLessThanOrEqualTo(Math.min(1, target.minority()));
+      }
+    }
+    assertThat(jobs)
+        .extracting(Job::purpose)
+        .contains(Purpose.LEARN, Purpose.CRASH, Purpose.MIX, Purpose.VARY);
+  }
+
+  private static boolean destroysData(Step fault) {
+    return fault.kind().matches("bit-flip|truncate|membership");
+  }
+
+  @Test
+  void aSystemWithoutDataLosesOneProcessAtATimeAndGetsTimeToRefillIt() {
+    for (Job job : search(Searches.target(3, false), new Shard(1, 1), 200)) {
+      List<Step> steps = job.script().steps();
+      for (Step fault : job.script().faults()) {
+        if (FaultKind.named(fault.kind()).has(FaultKind.Trait.RESTARTS)) {
+          assertThat(fault.roles()).hasSize(1);
+          Step end =
+              steps.reversed().stream()
+                  .filter(step -> step.fault() == fault.fault())
+                  .findFirst()
+                  .orElseThrow();
+          assertThat(end.parameters()).as("seed %d: %s", SEED, job).containsKey("rejoin");
+          assertThat(steps.get(steps.indexOf(end) + 1).millis()).isGreaterThan(2_000);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aCrashIsNotRepeatedWhileOthersAreUntriedAndLeadsToCrashesDuringItsRecovery() {
+    List<String> crashes = crashes(new Shard(1, 1), 500);
+    assertThat(crashes).doesNotHaveDuplicates().anyMatch(each -> each.contains("@recovery from"));
+  }
+
+  @Test
+  void shardsShareTheBasicCrashes() {
+    List<String> first = new ArrayList<>(crashes(new Shard(1, 2), 80));
+    first.removeIf(each -> each.contains("@recovery from"));
+    assertThat(first).isNotEmpty().doesNotContainAnyElementsOf(crashes(new Shard(2, 2), 80));
+  }
+
+  private static List<String> crashes(Shard shard, int trials) {
+    return search(Searches.target(3, true), shard, trials).stream()
+        .filter(job -> job.purpose() == Purpose.CRASH)
+        .map(job -> job.features().getFirst())
+        .toList();
+  }
+
+  @Test
+  void aNodeThatCrashedWhileItRestoredTheQuorumMustServeWithoutTheUpToDateNode() {
+    Target target = Searches.target(3, true);
+    String phase = "catch-up that restores the quorum";
+    Script base =
+        Scenarios.basic(target).stream()
+            .filter(each -> each.toString().contains(phase))
+            .findFirst()
+            .orElseThrow();
+    int step = base.steps().stream().map(Step::phase).toList().indexOf(phase);
+    CrashPoint point =
+        new CrashPoint(phase, "follower", "f1", "create:x", "", "", false, step, 500);
+    assertThat(Crash.KILL.at(point, base, target, new SplittableRandom(SEED)).lines())
+        .isEqualTo(
+            """
+            millis=1700
+            kill 400 430 roles=f1
+            kill 810 70 rejoin=f1+f2 roles=f2
+            disk-slow 820 30 at=create:x roles=f1 waitMillis=4000 withNext=true
+            kill 840 30 roles=f1
+            kill 860 430 rejoin=leader+f1+f2 roles=leader
+            """);
+  }
+}

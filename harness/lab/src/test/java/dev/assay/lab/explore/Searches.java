@@ -1,0 +1,57 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
+import dev.assay.engine.RunRequest;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Targets and outcomes without a server. */
+final class Searches {
+  private Searches() {}
+
+  static Target target(int nodes, boolean keepsData) {
+    List<String> kinds =
+        FaultKind.words(
+            Stream.of(FaultKind.values())
+                .filter(
+                    kind -> kind.leastNodes() <= nodes && (keepsData || !kind.needsKeptData(nodes)))
+                .filter(kind -> kind.group().isPresent())
+                .toList());
+    FaultPolicy policy = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, keepsData);
+    RunSpec place = RunRequest.DEFAULTS.withNodes(nodes).withFaultPolicy(policy);
+    return new Target(place, List.of("register", "set", "lock"), kinds, true);
+  }
+
+  /** A valid trial in which the first node replaces a file in each phase. */
+  static Outcome valid(Job job, Target target) {
+    List<CrashPoint> points = new ArrayList<>();
+    List<Script.Step> steps = job.script().steps();
+    for (int at = -1; at < steps.size() && steps.size() <= Mutations.MOST_STEPS; at++) {
+      String phase = at < 0 ? Scenarios.NORMAL : steps.get(at).phase();
+      for (String call :
+          phase.isEmpty()
+              ? List.<String>of()
+              : List.of("write:a.tmp", "sync:a.tmp", "rename:a.tmp")) {
+        String node = target.roles(false).get(Math.min(1, target.place().nodes() - 1));
+        points.add(
+            new CrashPoint(
+                phase, at < 0 ? "leader" : "follower", node, call, "", "", false, at, 100));
+      }
+    }
+    points.add(
+        new CrashPoint(Scenarios.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
+    Seen seen = new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000);
+    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", 1_000, 0);
+  }
+
+  static Outcome invalid(Job job, String anomaly, String cause) {
+    return new Outcome(job, Status.INVALID, true, anomaly, cause, "", Seen.NOTHING, "", 1_000, 0);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.assay.report.suite;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.JUnitFile;
+import dev.assay.report.text.Wording;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What a search has tried and found, as {@code explore.json} holds it. Components may be added, but
+ * never renamed.
+ *
+ * @param verdict {@code valid}, {@code invalid} or {@code unknown}
+ * @param notes what could not be tried
+ */
+public record ExploreTable(
+    String system,
+    long seed,
+    String command,
+    String verdict,
+    String reason,
+    List<String> notes,
+    List<Finding> findings,
+    List<Point> points,
+    int logTemplates,
+    int roleSequences,
+    List<Trial> trials) {
+
+  /**
+   * A violation.
+   *
+   * @param status unknown for a missed deadline that did not repeat
+   * @param hits how many trials showed it
+   * @param report the page of its smallest run, from the search's folder
+   */
+  public record Finding(
+      int number,
+      String name,
+      Status status,
+      String reason,
+      String foundBy,
+      long foundMillis,
+      int hits,
+      String state,
+      String schedule,
+      String again,
+      String report) {}
+
+  /**
+   * A crash point.
+   *
+   * @param event empty for the end of the phase
+   * @param tried the result of each fault that was tried there; "not run" if the point did not
+   *     recur
+   */
+  public record Point(
+      String phase, String role, String event, String previous, Map<String, Status> tried) {
+    boolean hit() {
+      return tried.values().stream().anyMatch(status -> status != Status.NOT_RUN);
+    }
+  }
+
+  /**
+   * One run.
+   *
+   * @param proven whether all its faults were proven
+   * @param coverage the crash points, log templates and role sequences that were known after it
+   */
+  public record Trial(
+      String purpose, Status status, boolean proven, long endMillis, int coverage) {}
+
+  /**
+   * A search without findings is valid only if it got past learning, and most trials had a verdict.
+   */
+  public static ExploreTable of(
+      String system,
+      long seed,
+      String command,
+      List<String> notes,
+      List<Finding> findings,
+      List<Point> points,
+      int logTemplates,
+      int roleSequences,
+      List<Trial> trials) {
+    List<Trial> passed =
+        trials.stream().filter(each -> each.status() == Status.VALID && each.proven()).toList();
+    Verdict verdict = Verdict.UNKNOWN;
+    String reason;
+    if (!findings.isEmpty()) {
+      boolean sure = findings.stream().anyMatch(each -> each.status() == Status.INVALID);
+      verdict = sure ? Verdict.INVALID : verdict;
+      reason = Wording.count(findings.size(), "finding") + " in ";
+    } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
+      reason = "No trial after learning was valid; a larger --time-budget may help: ";
+    } else if (2 * passed.size() < trials.size()) {
+      reason = "Most trials had no verdict or missed a fault: ";
+    } else {
+      verdict = Verdict.VALID;
+      reason = "No finding in ";
+    }
+    return new ExploreTable(
+        system,
+        seed,
+        command,
+        verdict.word(),
+        reason + done(trials.size(), passed.size(), points),
+        notes,
+        findings,
+        points,
+        logTemplates,
+        roleSequences,
+        trials);
+  }
+
+  private static String done(int trials, int passed, List<Point> points) {
+    return "%s, of which %d were valid with all faults proven; faults were injected at %d of %s."
+        .formatted(
+            Wording.count(trials, "trial"),
+            passed,
+            points.stream().filter(Point::hit).count(),
+            Wording.count(points.size(), "crash point"));
+  }
+
+  public Verdict overall() {
+    return Verdict.valueOf(verdict.toUpperCase(Locale.ROOT));
+  }
+
+  public long millis() {
+    return trials.isEmpty() ? 0 : trials.getLast().endMillis();
+  }
+
+  /** One case for each finding, or one for the search if there is none. */
+  public List<Part.Case> cases() {
+    Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;
+    return findings.isEmpty()
+        ? List.of(new Part.Case("explore " + system, status, reason, command, ""))
+        : findings.stream()
+            .map(each ->
+                new Part.Case(
+                    "finding " + each.number() + ": " + each.name(),
+                    each.status(),
+                    each.reason(),
+                    each.again(),
+                    each.report()))
+            .toList();
+  }
+
+  public void writeJUnit(Path file) throws IOException {
+    JUnitFile junit = new JUnitFile("assay explore " + system);
+    junit.property("seed", Long.toString(seed));
+    for (Part.Case each : cases()) {
+      JUnitFile.Kind kind =
+          each.status() == Status.INVALID ? JUnitFile.Kind.FAILURE : JUnitFile.Kind.ERROR;
+      JUnitFile.Problem problem =
+          each.status() == Status.VALID
+              ? null
+              : new JUnitFile.Problem(kind, "", each.reason(), each.again());
+      junit.add(new JUnitFile.Case("assay.explore." + system, each.name(), "", problem, reason));
+    }
+    junit.write(file, JUnitFile.seconds(millis() / 1e3), "");
+  }
+}
