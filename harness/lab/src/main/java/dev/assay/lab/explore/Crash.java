@@ -38,8 +38,8 @@ enum Crash {
   /** Added to the cost of a crash that leaves the same files as one at a neighbouring call. */
   private static final double REDUNDANT = 8;
 
-  /** A file that was created and is still empty is a state that recovery code often overlooks. */
-  private static final double EMPTY_FILE = 1;
+  /** Taken off where recovery code often fails: a file is still empty, or was never synced. */
+  private static final double SUSPECT = 1;
 
   /** Most bits of a file do not matter, so a trial flips several, one after the other. */
   private static final int FLIPS = 4;
@@ -88,7 +88,8 @@ enum Crash {
         point.atDiskCall()
             && (this == POWER_LOSS ? !sync : sync && (this == KILL || this == RESET));
     boolean empty = this == KILL && point.previous().equals("create:" + point.file());
-    return cost * (1 + uses) + (redundant ? REDUNDANT : 0) - (empty ? EMPTY_FILE : 0);
+    boolean unsynced = this == POWER_LOSS && point.event().isEmpty() && !point.previous().isEmpty();
+    return cost * (1 + uses) + (redundant ? REDUNDANT : 0) - (empty || unsynced ? SUSPECT : 0);
   }
 
   /**

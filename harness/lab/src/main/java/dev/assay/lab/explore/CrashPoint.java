@@ -7,7 +7,8 @@ package dev.assay.lab.explore;
  * @param node the node, as scripts call it
  * @param event a disk call ({@code sync:log.*}), a log line ({@code log:…}), a role change ({@code
  *     role:…}), or empty for the end of the phase
- * @param previous the disk call just before it; empty if there was none in this phase
+ * @param previous the disk call just before it; empty if there was none in this phase. At the end
+ *     of a phase, a write that was never synced
  * @param context the files that the node changed before in this phase, and whether other nodes were
  *     down. Points with the same context and file probably behave alike
  * @param repeated whether the node made the same call earlier in this phase

@@ -126,11 +126,12 @@ final class Frontier {
   }
 
   private static List<String> features(CrashPoint point, Crash crash) {
+    String call = point.event().isEmpty() ? "end of " + point.phase() : point.event();
     return List.of(
         crash + "@" + point.key(),
-        crash + " call " + point.event() + " after " + point.previous(),
+        crash + " call " + call + " after " + point.previous(),
         crash + " file " + point.file() + " after " + point.context(),
-        crash + " call " + point.event(),
+        crash + " call " + call,
         crash + " in " + point.phase() + "|" + point.role(),
         crash.name(),
         point.key());

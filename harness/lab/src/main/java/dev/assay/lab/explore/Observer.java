@@ -249,7 +249,7 @@ final class Observer {
             phase.name(), role, called, "", "", phase.name(), false, phase.step(), UNTIMED_MILLIS);
     List<CrashPoint> points = atCalls(phase, node, end, subject);
     if (subject && phase.step() >= 0) {
-      points.add(end);
+      points.add(end.at("", unsynced(phase, node), phase.name(), false, UNTIMED_MILLIS));
     }
     boolean changes = !phase.name().equals(Scenarios.NORMAL) && (subject || role.equals("leader"));
     if (!target.watchesDisks() && changes) {
@@ -279,6 +279,16 @@ final class Observer {
       files.add(file);
     }
     return points;
+  }
+
+  /** A write to a file that the node never synced in a phase; empty if there is none. */
+  private String unsynced(Phase phase, String node) {
+    List<String> made = calls(node, phase.from(), phase.to()).stream().map(Call::name).toList();
+    return made.stream()
+        .filter(call -> call.startsWith("write:") && !isUsual(node, call))
+        .filter(call -> !made.contains(call.replaceFirst("write:", "sync:")))
+        .findFirst()
+        .orElse("");
   }
 
   private static String files(Set<String> changed, String except) {

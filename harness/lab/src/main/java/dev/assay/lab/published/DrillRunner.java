@@ -79,7 +79,8 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
     AtomicReference<@Nullable Run> shown = new AtomicReference<>();
     Explorer.Watcher signature =
         run -> {
-          if (bug.shownBy(run.judgement().guarantees(), outputs(run.files().nodes()))) {
+          boolean caused = bug.found("needs", run.judgement().kindsProven());
+          if (caused && bug.shownBy(run.judgement().guarantees(), outputs(run.files().nodes()))) {
             long millis = trials.elapsedNanos() / 1_000_000;
             shown.compareAndSet(
                 null, new Run(Outcome.SHOWN, run.judgement().reason(), folder.toString(), millis));
