@@ -16,6 +16,9 @@ enum Crash {
   KILL(FaultKind.KILL, "kill", 0.12),
   POWER_LOSS(FaultKind.POWER_LOSS, "power loss", 0.25),
 
+  /** All nodes lose power, so that only what they had synced survives. */
+  BLACKOUT(FaultKind.POWER_LOSS, "cluster-wide power loss", 0.25),
+
   /** The call fails, the node goes on or exits, and it is restarted later. */
   ERROR(FaultKind.DISK_ERROR, "I/O error", 0.2),
 
@@ -62,6 +65,7 @@ enum Crash {
         && target.keepsData()
         && switch (this) {
           case KILL, POWER_LOSS -> true;
+          case BLACKOUT -> point.event().isEmpty() && target.place().nodes() > 1;
           case ERROR -> point.atDiskCall();
           case LASTING_ERROR ->
               point.atDiskCall()
@@ -96,22 +100,23 @@ enum Crash {
    * The script that reaches a point of {@code base}, crashes there, and then exposes the damage.
    */
   Script at(CrashPoint point, Script base, Target target, RandomGenerator random) {
-    List<String> node = List.of(point.node());
+    List<String> node = this == BLACKOUT ? target.roles(false) : List.of(point.node());
     Script script = reach(point, base);
     if (point.event().isEmpty() || (point.atDiskCall() && kind != FaultKind.DISK_ERROR)) {
       script = script.begin(kind.word(), node);
     }
     if (this == BIT_FLIP || this == TRUNCATION) {
-      script = Mutations.withFigures(script, kind, random).set("named", point.file());
+      script = damaging(script, point, target, random);
     }
     for (Step hold : script.open()) {
       script = hold.kind().equals(FaultKind.DISK_SLOW.word()) ? script.end(hold.fault()) : script;
     }
-    boolean down = this == KILL || this == POWER_LOSS;
+    boolean down = this == KILL || kind == FaultKind.POWER_LOSS;
     script = down ? script : script.work(AFFECTED_MILLIS);
     for (int flip = 1; this == BIT_FLIP && flip < FLIPS; flip++) {
-      script = Mutations.withFigures(script.end().begin(kind.word(), node), kind, random);
-      script = script.set("named", point.file()).work(AFFECTED_MILLIS);
+      script =
+          damaging(script.end().begin(kind.word(), node), point, target, random)
+              .work(AFFECTED_MILLIS);
     }
     boolean othersDown = script.open().stream().filter(Crash::stops).count() > (down ? 1 : 0);
     boolean may = (down || this == ERROR) && !script.duringStart() && target.minority() > 0;
@@ -119,6 +124,18 @@ enum Crash {
     return may && (othersDown || random.nextInt(4) == 0)
         ? takeOver(script, point.node(), target, phase)
         : healed(script, target, phase);
+  }
+
+  /**
+   * Completes the last step. Healing restores the file before the final reads, so the damage shows
+   * only to a workload that keeps comparing the nodes.
+   */
+  private Script damaging(Script script, CrashPoint point, Target target, RandomGenerator random) {
+    return Mutations.withFigures(script, kind, random)
+        .set("named", point.file())
+        .set(PlanStep.SERVE, target.roles(false))
+        .set(PlanStep.WAIT_MILLIS, SPARE_MILLIS)
+        .withWorkload(target.prefer("replicas", script.workload()));
   }
 
   private static boolean stops(Step fault) {

@@ -140,7 +140,7 @@ final class Frontier {
   /** A crash trial in words. */
   static String describe(Job job) {
     String[] parts = job.features().getFirst().split("[@|]", -1);
-    return "%s of the %s %s (%s)"
+    return "%s: the %s %s (%s)"
         .formatted(
             Crash.valueOf(parts[0]).word,
             parts[2],
