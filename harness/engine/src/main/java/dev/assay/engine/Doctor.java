@@ -44,13 +44,10 @@ public final class Doctor {
   /** The faults of a backend on this machine. */
   public static Faults of(Backend backend) {
     String why = backend.unavailable();
-    return faults(
+    Capabilities can =
         why.isEmpty()
             ? backend.capabilities(RunSpec.Own.NONE)
-            : Capabilities.of(FaultKinds.actions(), why));
-  }
-
-  private static Faults faults(Capabilities can) {
+            : Capabilities.of(FaultKinds.actions(), why);
     Faults faults = new Faults(new TreeSet<>(), new TreeMap<>());
     can.actions().forEach(action -> faults.kinds.addAll(FaultKinds.of(action)));
     for (ActionKind action : FaultKinds.actions()) {

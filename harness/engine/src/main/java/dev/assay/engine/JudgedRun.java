@@ -167,7 +167,8 @@ public record JudgedRun(
     return again ? Optional.of(fromCommand()) : Optional.empty();
   }
 
-  private String fromCommand() {
+  /** The command that repeats the run from its folder. */
+  public String fromCommand() {
     return PastedCommand.of("run", "--from", files.folder().toString());
   }
 

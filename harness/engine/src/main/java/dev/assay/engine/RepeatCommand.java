@@ -2,17 +2,14 @@ package dev.assay.engine;
 
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
 import java.util.List;
 
 /** Writes the command line that repeats a run. */
 public final class RepeatCommand {
   private RepeatCommand() {}
 
-  /**
-   * The command.
-   *
-   * @param faultWords the faults as they were named
-   */
+  /** {@code faultWords} are the faults as the user named them. */
   public static String of(RunSpec spec, List<String> faultWords) {
     PastedCommand command = system("run", spec);
     // A description has defaults of its own, so nothing is left out for it.
@@ -27,7 +24,7 @@ public final class RepeatCommand {
         .option("--fault-interval", spec.faultPolicy().interval())
         .option("--concurrency", spec.concurrency(), described ? "" : "10")
         .option("--rate", spec.rate() == 0 && !described ? null : spec.rate())
-        .option("--time-limit", TimeSpan.text(spec.timeLimitMillis()))
+        .option("--time-limit", TimeRange.text(spec.timeLimitMillis()))
         .option("--bug", spec.bug())
         .settings(spec.settings())
         .option("--seed", spec.seed())

@@ -19,6 +19,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.SystemLabel;
+import dev.assay.core.run.TimeRange;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.spi.Cluster;
@@ -136,7 +137,7 @@ public final class Run {
     List<String> words = chosen.faultWords();
     String late =
         "no time for it in "
-            + TimeSpan.text(spec.timeLimitMillis())
+            + TimeRange.text(spec.timeLimitMillis())
             + "; another seed takes others";
     return new RunDescription(
         spec,

@@ -229,11 +229,9 @@ public record RunRequest(
     return fitted(spec, base.faultPolicy(), words, means.usual());
   }
 
-  private static double checkedRate(double perSecond) {
-    refuse(
-        !(perSecond >= 0 && perSecond <= 1e6),
-        "--rate must be between 0 and 1000000, not " + perSecond);
-    return perSecond;
+  private static double checkedRate(double rate) {
+    refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
+    return rate;
   }
 
   private int count(RunSpec base, RunSpec.Own mine) throws IOException {

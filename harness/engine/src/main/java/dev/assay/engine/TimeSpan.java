@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads and writes {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
+/** Reads {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
 public final class TimeSpan {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
@@ -31,11 +31,6 @@ public final class TimeSpan {
       throw new IllegalArgumentException("a duration of zero is of no use");
     }
     return duration;
-  }
-
-  /** The shortest form that {@link #parse} reads. */
-  public static String text(long millis) {
-    return TimeRange.text(millis);
   }
 
   /** Reads {@code 5s} or {@code 2s-8s}. Throws {@link IllegalArgumentException} for other texts. */

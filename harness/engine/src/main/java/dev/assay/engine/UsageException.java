@@ -4,9 +4,7 @@ import dev.assay.checker.KnownNames;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/**
- * The user has asked for something that is not there. The message is one line: what, and what is.
- */
+/** Wrong usage. The message is one line: what is wrong, and what would be right. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -32,11 +32,7 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     return given.equals(RunSpec.Own.NONE) && brought == null;
   }
 
-  /**
-   * What is chosen, in place of what an earlier run had.
-   *
-   * @throws UsageException for an endpoint that is none, and for what does not go together
-   */
+  /** Overrides an earlier run's. Throws {@link UsageException} for bad or conflicting options. */
   RunSpec.Own chosen(RunSpec.Own base) {
     boolean described = !given.file().isEmpty();
     RunSpec.Own speaker =

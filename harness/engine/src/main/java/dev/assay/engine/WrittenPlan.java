@@ -28,11 +28,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
   /** Each fault begins up to so much later than it says. */
   private static final long CHANCE_MILLIS = 60;
 
-  /**
-   * A fault of the drill.
-   *
-   * @param atMillis when it begins, counted from the beginning of the period
-   */
+  /** One fault; {@code atMillis} counts from the start of the period. */
   public record Step(String kind, long atMillis, long forMillis, Map<String, Object> parameters) {
     private PlannedFault at(long millis) {
       return new PlannedFault(0, kind, millis * 1_000_000, forMillis * 1_000_000, parameters);
@@ -51,11 +47,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     return steps.stream().map(Step::kind).distinct().sorted().toList();
   }
 
-  /**
-   * Reads the text of a drill.
-   *
-   * @throws IllegalArgumentException if it is none; says which part
-   */
+  /** Throws {@link IllegalArgumentException}, which names the malformed part. */
   public static WrittenPlan parse(String text) {
     String[] parts = text.strip().split("\\s*;\\s*", -1);
     List<Step> steps = Stream.of(parts).skip(1).map(WrittenPlan::step).toList();

@@ -8,12 +8,9 @@ import dev.assay.engine.bugs.Hunt;
 import java.util.List;
 
 /**
- * What one run showed, as far as its history tells.
+ * The result of one run, from its history alone.
  *
- * @param spec the run
- * @param verdict its verdict
  * @param classes every class of anomaly that was seen, as {@code guarantee: anomaly}
- * @param reason one sentence
  */
 public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, String reason) {
   public static RunFindings of(RunSpec spec, Judgement judgement) {

@@ -9,11 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One of several parts of a command's work. Parts share nothing but the command.
- *
- * @param index from 1
- */
+/** One part of a command's work, counted from 1. Parts share nothing but the command. */
 public record Shard(int index, int parts) {
   private static final Pattern FORM = Pattern.compile("(auto|\\d{1,9})/(\\d{1,9})");
   private static final String GITLAB = "CI_NODE_INDEX";
@@ -81,10 +77,9 @@ public record Shard(int index, int parts) {
 
   /** Parts that drew their own seeds would not make a whole. */
   public static void requireSeed(@Nullable Shard shard, @Nullable Long seed) {
-    if (shard != null && seed == null) {
-      throw new UsageException(
-          "--shard needs --seed, the same for all parts: the number of the pipeline will do");
-    }
+    UsageException.refuse(
+        shard != null && seed == null,
+        "--shard needs --seed, the same for all parts: the number of the pipeline will do");
   }
 
   /** How many of {@code size} items belong to this part. */

@@ -3,7 +3,6 @@ package dev.assay.lab;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.sim.FaultPlans;
 import dev.assay.engine.sim.Simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,8 +109,7 @@ public final class SimulationBatch {
 
   private static Seeded timed(RunSpec spec) {
     long before = Trials.cpuNanos();
-    Simulation.Result result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.WATCHED);
-    return seeded(result, Trials.cpuNanos() - before);
+    return seeded(Simulation.run(spec), Trials.cpuNanos() - before);
   }
 
   /** A sentence about this run as one about any: without nodes and numbers. */

@@ -9,6 +9,7 @@ import dev.assay.engine.bugs.Hunts;
 import dev.assay.engine.bugs.Twin;
 import dev.assay.lab.hunt.HuntScore;
 import java.io.PrintStream;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The seeded bugs, and published ones. */
@@ -28,7 +29,6 @@ public final class BugsCommand extends Subcommand {
         "say what: assay bugs list, assay bugs hunt, assay bugs worth, or assay bugs published");
   }
 
-  /** Lists the seeded bugs and the benign twins. */
   @Command(
       name = "list",
       description = "Lists the seeded bugs and the benign twins, with how each is hunted.")
@@ -64,7 +64,9 @@ public final class BugsCommand extends Subcommand {
           line(out, "flagged by", twin.origin());
         }
       }
-      line(out, "hunted by", HuntScore.scene(target.scene()));
+      List<String> faults = target.scene().faults();
+      String under = faults.isEmpty() ? "no faults" : String.join(", ", faults);
+      line(out, "hunted by", target.scene().workload() + " under " + under);
     }
 
     private static void line(PrintStream out, String name, String text) {

@@ -131,9 +131,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
                 .filter(target ->
                     simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
                 .toList();
-    if (chosen.isEmpty()) {
-      throw new UsageException("nothing of what was named is hunted so: " + names);
-    }
+    UsageException.refuse(chosen.isEmpty(), "nothing of what was named is hunted so: " + names);
     return chosen;
   }
 

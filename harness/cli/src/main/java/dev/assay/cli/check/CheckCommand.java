@@ -252,10 +252,9 @@ public final class CheckCommand extends Subcommand.WithJson {
   }
 
   private int follow(HistoryFormat form) {
-    if (dot != null || report != null || witness != null) {
-      throw new UsageException(
-          "--dot, --report and --witness need the whole history; --follow does not keep it");
-    }
+    UsageException.refuse(
+        dot != null || report != null || witness != null,
+        "--dot, --report and --witness need the whole history; --follow does not keep it");
     if (files.size() > 1 || (form != HistoryFormat.AUTO && form != HistoryFormat.JSONL)) {
       throw new UsageException("--follow judges one file, of the format jsonl");
     }

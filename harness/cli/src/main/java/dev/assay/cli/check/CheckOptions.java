@@ -295,9 +295,8 @@ final class CheckOptions implements Cloneable {
 
   /** The checker for {@code --follow}. */
   StreamingChecker streaming(Meaning meaning) {
-    if (initial != null) {
-      throw new UsageException("--initial is for whole histories, and not for --follow");
-    }
+    UsageException.refuse(
+        initial != null, "--initial is for whole histories, and not for --follow");
     long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
     String known =
         "--follow judges --model "

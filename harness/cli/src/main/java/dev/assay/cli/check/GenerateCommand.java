@@ -1,5 +1,7 @@
 package dev.assay.cli.check;
 
+import static dev.assay.engine.UsageException.refuse;
+
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.generate.GeneratedModel;
@@ -103,18 +105,14 @@ public final class GenerateCommand extends Subcommand {
   public Integer call() {
     Subject of = subject();
     List<String> files = workload != null ? arguments : arguments.stream().skip(1).toList();
-    if (files.size() > 1) {
-      throw new UsageException("there is a model, or --workload, not both: " + arguments);
-    }
+    refuse(files.size() > 1, "there is a model, or --workload, not both: " + arguments);
     if (list || of == null) {
       Stream<Subject> all =
           Stream.concat(Stream.of(GeneratedModel.values()), Stream.of(GeneratedWorkload.values()));
       (of == null ? all : Stream.of(of)).forEach(GenerateCommand::print);
       return ExitCode.VALID;
     }
-    if (files.isEmpty()) {
-      throw new UsageException("where to? say generate %s OUT".formatted(words(of)));
-    }
+    refuse(files.isEmpty(), "where to? say generate %s OUT".formatted(words(of)));
     NewHistory target = new NewHistory(Path.of(files.getFirst()), format, "--format");
     HistorySettings settings = settings(of);
     target.requireNew(force);
@@ -159,9 +157,7 @@ public final class GenerateCommand extends Subcommand {
     if (values != 0 && !of.repeats()) {
       throw new UsageException("--values is for register and cas-register, not " + words(of));
     }
-    if (keys != 0 && !of.keyed()) {
-      throw new UsageException("--keys is not for %s, which has none".formatted(words(of)));
-    }
+    refuse(keys != 0 && !of.keyed(), "--keys is not for %s, which has none".formatted(words(of)));
     Set<String> known = of.plants().keySet();
     for (String plant : plants) {
       if (!known.contains(plant)) {

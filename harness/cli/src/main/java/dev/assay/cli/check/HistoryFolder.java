@@ -65,11 +65,7 @@ record HistoryFolder(
     }
   }
 
-  /**
-   * The consistency model of the test; empty if the folder names none.
-   *
-   * @throws UsageException if it names several
-   */
+  /** Empty if the folder names no model. Throws {@link UsageException} if it names several. */
   Optional<String> onlyConsistency() {
     UsageException.refuse(
         consistency.size() > 1,

@@ -43,11 +43,10 @@ record HistoryStart(List<Entry> entries) {
           entry = source.next()) {
         entries.add(entry);
       }
-      return new HistoryStart(entries);
     } catch (IOException | HistoryException cutOrBroken) {
       // The byte limit may cut an entry. A broken file is reported when it is checked.
-      return new HistoryStart(entries);
     }
+    return new HistoryStart(entries);
   }
 
   /** A field of the first line of an Assay run. */

@@ -28,9 +28,6 @@ public final class ExitCode {
   /** Of several results the gravest: a fault of the surroundings, invalid, unknown, valid. */
   public static int gravest(Collection<Integer> codes) {
     int most = codes.stream().mapToInt(code -> code).max().orElse(VALID);
-    if (most > UNKNOWN) {
-      return most;
-    }
-    return codes.contains(INVALID) ? INVALID : most;
+    return most <= UNKNOWN && codes.contains(INVALID) ? INVALID : most;
   }
 }

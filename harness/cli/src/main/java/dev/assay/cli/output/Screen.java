@@ -6,12 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Whether an output stream of this process leads to a terminal, and whether it takes colours.
- *
- * @param terminal whether to a terminal on which a line can be written over
- * @param colours whether words may have colours: not if {@code NO_COLOR} is set
- */
+/** Whether a stream's lines can be overwritten, and coloured (not with {@code NO_COLOR}). */
 public record Screen(boolean terminal, boolean colours) {
   public static final Screen OUT = of(1);
   public static final Screen ERR = of(2);

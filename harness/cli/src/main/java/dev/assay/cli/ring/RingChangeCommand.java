@@ -37,9 +37,7 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
       return List.of();
     }
     String[] parts = auth.split(":", 2);
-    if (parts.length < 2) {
-      throw new UsageException("--auth needs SCHEME:ID, as in digest:super:PASSWORD");
-    }
+    UsageException.refuse(parts.length < 2, "--auth needs SCHEME:ID, as in digest:super:PASSWORD");
     return List.of(OwnRequests.authenticate(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
   }
 

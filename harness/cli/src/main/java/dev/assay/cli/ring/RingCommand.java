@@ -1,5 +1,7 @@
 package dev.assay.cli.ring;
 
+import static dev.assay.engine.UsageException.refuse;
+
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.JsonText;
@@ -40,7 +42,6 @@ import picocli.CommandLine.Parameters;
       RingLoadCommand.class
     })
 public final class RingCommand extends Subcommand.WithJson {
-  private static final int MOST_WEIGHT_DIGITS = 3;
 
   @Option(
       names = "--ensembles",
@@ -83,9 +84,7 @@ public final class RingCommand extends Subcommand.WithJson {
   @Override
   public Integer call() {
     for (String path : paths) {
-      if (!path.startsWith("/")) {
-        throw new UsageException("'%s' is no path: it begins with /".formatted(path));
-      }
+      refuse(!path.startsWith("/"), "'%s' is no path: it begins with /".formatted(path));
     }
     View view = view();
     View next = UsageException.unlessGiven(() -> next(view));
@@ -96,10 +95,7 @@ public final class RingCommand extends Subcommand.WithJson {
   private View view() {
     long given =
         Stream.of(file != null, !at.isEmpty(), !ensembles.isEmpty()).filter(b -> b).count();
-    if (given != 1) {
-      throw new UsageException(
-          "which ring? Say --at HOST:PORT, or --view FILE, or --ensembles east,west");
-    }
+    refuse(given != 1, "which ring? Say --at HOST:PORT, or --view FILE, or --ensembles east,west");
     if (virtualNodes != null && ensembles.isEmpty()) {
       throw new UsageException("the view says how many virtual nodes there are");
     }
@@ -130,9 +126,7 @@ public final class RingCommand extends Subcommand.WithJson {
 
   /** The one that is there, if nothing changes. */
   private View next(View view) {
-    if (joining != null && leaving != null) {
-      throw new UsageException("one change at a time: --join or --leave");
-    }
+    refuse(joining != null && leaving != null, "one change at a time: --join or --leave");
     if (joining != null) {
       return view.joined(ensemble(joining));
     }
@@ -142,7 +136,7 @@ public final class RingCommand extends Subcommand.WithJson {
   private static Ensemble ensemble(String text) {
     String[] parts = text.split("=", 2);
     String weight = parts.length == 1 ? "1" : parts[1];
-    if (weight.length() > MOST_WEIGHT_DIGITS || !weight.matches("[0-9]+")) {
+    if (!weight.matches("[0-9]{1,3}")) {
       throw new IllegalArgumentException("'%s' is no weight, which is 1 to 100".formatted(weight));
     }
     return new Ensemble(parts[0], Integer.parseInt(weight), List.of());

@@ -2,6 +2,7 @@ package dev.assay.cli.run;
 
 import dev.assay.core.run.OutputException;
 import dev.assay.report.suite.SuiteTable;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What GitHub shows of a suite or a run that was a step of a job: annotations, which are lines of
@@ -39,7 +41,7 @@ record GitHubActions(Map<String, String> environment) {
         case NOT_RUN, WAIVED, VALID -> {}
       }
     }
-    long notRun = table.rows().stream().filter(GitHubActions::notRun).count();
+    long notRun = table.rows().stream().filter(row -> row.status() == Status.NOT_RUN).count();
     if (notRun > 0) {
       warnings.addFirst(line("warning", "suite", notRun + " runs were not done."));
     }
@@ -48,24 +50,14 @@ record GitHubActions(Map<String, String> environment) {
       warnings.addFirst(line("warning", "suite", "faults never proven: " + missing));
     }
     table.notes().forEach(note -> warnings.addFirst(line("warning", "suite", note)));
-    List<String> lines = new ArrayList<>(errors.stream().limit(MOST).toList());
-    warnings.stream().limit(MOST).forEach(lines::add);
-    return List.copyOf(lines);
-  }
-
-  private static boolean notRun(SuiteTable.Row row) {
-    return row.status() == SuiteTable.Status.NOT_RUN;
+    return Stream.of(errors, warnings).flatMap(lines -> lines.stream().limit(MOST)).toList();
   }
 
   /** A line that GitHub obeys, whatever stands in the texts. */
   static String line(String level, String title, String text) {
     String cut = text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
-    String safe = title(title).replace(":", "%3A").replace(",", "%2C");
+    String safe = escaped("Assay: " + title).replace(":", "%3A").replace(",", "%2C");
     return "::" + level + " title=" + safe + "::" + escaped(cut);
-  }
-
-  private static String title(String text) {
-    return escaped("Assay: " + text);
   }
 
   private static String escaped(String text) {

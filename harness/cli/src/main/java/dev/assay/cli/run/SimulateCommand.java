@@ -74,12 +74,9 @@ public final class SimulateCommand extends Subcommand.WithResults {
     }
     SeedSearch search = new SeedSearch(workload, bug, settings);
     var _ = UsageException.unlessGiven(() -> search.spec(from));
-    if (seeds < 1) {
-      throw new UsageException("--seeds must be at least 1, not " + seeds);
-    }
-    if (shrink && seed == null) {
-      throw new UsageException("--shrink needs --seed: which run shall be made smaller?");
-    }
+    UsageException.refuse(seeds < 1, "--seeds must be at least 1, not " + seeds);
+    UsageException.refuse(
+        shrink && seed == null, "--shrink needs --seed: which run shall be made smaller?");
     if (shard != null && seed != null) {
       throw new UsageException("--shard splits --seeds, and --seed is one run: leave one out");
     }

@@ -6,10 +6,10 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
@@ -206,8 +206,8 @@ public final class SuiteCommand extends Subcommand.WithResults {
         .option("--faults", String.join(",", faults))
         .option("--fault-duration", target.times().duration())
         .option("--fault-interval", target.times().interval())
-        .option("--time-limit", timeLimit == null ? "" : TimeSpan.text(timeLimit.toMillis()))
-        .option("--time-budget", timeBudget == null ? "" : TimeSpan.text(timeBudget.toMillis()))
+        .option("--time-limit", timeLimit == null ? "" : TimeRange.text(timeLimit.toMillis()))
+        .option("--time-budget", timeBudget == null ? "" : TimeRange.text(timeBudget.toMillis()))
         .option("--seeds", seeds)
         .option("--bug", target.bug)
         .settings(target.settings)

@@ -112,9 +112,7 @@ final class TargetOptions {
 
   /** Throws {@link UsageException} for an option that says nothing. */
   UserSystem own() {
-    if (endpoints != null && endpoints.isEmpty()) {
-      throw new UsageException("--endpoints is empty");
-    }
+    UsageException.refuse(endpoints != null && endpoints.isEmpty(), "--endpoints is empty");
     String set = given("--fault-set", faultSet);
     Map<String, String> commands =
         set.isEmpty()
@@ -136,9 +134,7 @@ final class TargetOptions {
         null);
   }
 
-  /**
-   * A run that stands for the cluster, a system and the seeded bug; null for the default system.
-   */
+  /** A run that stands for the cluster, the seeded bug and a system (null: the default). */
   RunSpec place(@Nullable String system) throws IOException {
     String seeded = Objects.requireNonNullElse(bug, "");
     if (!seeded.isEmpty()) {
@@ -173,9 +169,7 @@ final class TargetOptions {
 
   /** A variable that is not set must not make a script test the reference server instead. */
   private static String given(String option, @Nullable Object value) {
-    if (value != null && value.toString().isBlank()) {
-      throw new UsageException(option + " is empty");
-    }
+    UsageException.refuse(value != null && value.toString().isBlank(), option + " is empty");
     return value == null ? "" : value.toString();
   }
 }

@@ -5,12 +5,11 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RecordedRun;
-import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.Trials;
@@ -61,7 +60,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
       Shrunk shrunk =
           new ShrinkRuns(trials, out, TerminalListener::new, progress).recorded(recorded, tries);
       refreshIndex(out);
-      String spent = "the time budget of " + TimeSpan.text(budget.toMillis()) + " is used up";
+      String spent = "the time budget of " + TimeRange.text(budget.toMillis()) + " is used up";
       String stopped = trials.cancelled() ? "interrupted" : trials.over() ? spent : "";
       print(shrunk, stopped, trials.elapsedNanos() / 1_000_000);
       int code = shrunk.run() == null ? ExitCode.UNKNOWN : ExitCode.INVALID;
@@ -93,7 +92,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     text.printf("  %d of %d faults, ", plan.size(), shrunk.original().plan().size());
     text.printf("%d of %d clients, ", now.concurrency(), was.concurrency());
     text.print(
-        TimeSpan.text(now.timeLimitMillis()) + " of " + TimeSpan.text(was.timeLimitMillis()));
+        TimeRange.text(now.timeLimitMillis()) + " of " + TimeRange.text(was.timeLimitMillis()));
     text.println(
         now.nodes() == was.nodes() ? "" : ", %d of %d nodes".formatted(now.nodes(), was.nodes()));
     for (PlannedFault fault : plan) {
@@ -105,11 +104,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     judged.judgement().guarantees().stream()
         .flatMap(guarantee -> guarantee.story().stream())
         .forEach(each -> text.println("      " + TerminalText.line(each)));
-    text.printf("  run:    %s%n  again:  %s%n", judged.files().folder(), again(judged));
-  }
-
-  private static String again(JudgedRun judged) {
-    return PastedCommand.of("run", "--from", judged.files().folder().toString());
+    text.printf("  run:    %s%n  again:  %s%n", judged.files().folder(), judged.fromCommand());
   }
 
   private static Map<String, Object> fields(Shrunk shrunk, String stopped, long millis) {
@@ -125,19 +120,14 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     fields.put("clientsBefore", (long) shrunk.original().spec().concurrency());
     fields.put("timeLimitMillis", shrunk.smallest().spec().timeLimitMillis());
     fields.put("timeLimitMillisBefore", shrunk.original().spec().timeLimitMillis());
-    fields.put("operations", run == null ? Nil.NIL : operations(run));
+    fields.put("operations", run == null ? Nil.NIL : run.judgement().operationsInAll());
     fields.put("run", run == null ? Nil.NIL : run.files().folder().toString());
-    fields.put("again", run == null ? Nil.NIL : again(run));
+    fields.put("again", run == null ? Nil.NIL : run.fromCommand());
     fields.put("otherViolations", shrunk.others().stream().map(Path::toString).toList());
     fields.put("runs", (long) shrunk.runs());
     fields.put("stopped", stopped);
     fields.put("millis", millis);
     return fields;
-  }
-
-  private static Map<String, Object> operations(JudgedRun judged) {
-    var done = judged.judgement().operationsInAll();
-    return Map.of("ok", done.ok(), "fail", done.fail(), "info", done.info());
   }
 
   record Fault(String kind, long atMillis, long forMillis, Object parameters) {}

@@ -14,24 +14,13 @@ import java.io.IOException;
 
 /** Containers that a user's test has started. */
 final class BorrowedBackend extends RealBackend {
-  @Override
-  public String name() {
-    return "testcontainers";
+  BorrowedBackend() {
+    super("testcontainers", "only a test can hand its containers over: run that test");
   }
 
   @Override
   public Capabilities capabilities(RunSpec.Own own) {
     return UsersContainers.capabilities();
-  }
-
-  @Override
-  public String notSelectable() {
-    return "only a test can hand its containers over: run that test";
-  }
-
-  @Override
-  boolean outlivesRuns() {
-    return true;
   }
 
   @Override

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The containers of a user's Compose file. */
 public final class ComposeBackend extends RealBackend {
-  ComposeBackend() {}
+  /** Bind mounts may keep data from run to run, and the images' versions are unknown. */
+  ComposeBackend() {
+    super("compose", "which Compose file? Give --compose FILE");
+  }
 
   /** Throws {@link UsageException} for a file that Compose refuses. */
   public static ComposeFile read(RunSpec.Own own) throws IOException {
@@ -35,28 +38,12 @@ public final class ComposeBackend extends RealBackend {
   }
 
   @Override
-  public String name() {
-    return "compose";
-  }
-
-  @Override
   public Capabilities capabilities(RunSpec.Own own) {
     return UsersContainers.capabilities();
   }
 
   @Override
-  public String notSelectable() {
-    return "which Compose file? Give --compose FILE";
-  }
-
-  @Override
   public boolean controlsLinks(@Nullable SystemUnderTest tested) {
-    return true;
-  }
-
-  /** Bind mounts may keep data from run to run, and the images' versions are unknown. */
-  @Override
-  boolean outlivesRuns() {
     return true;
   }
 

@@ -18,9 +18,8 @@ import java.util.Set;
 
 /** Containers that the harness creates. */
 final class DockerBackend extends RealBackend {
-  @Override
-  public String name() {
-    return "docker";
+  DockerBackend() {
+    super("docker", "");
   }
 
   @Override

@@ -32,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster that is already running; the user's commands inject its faults. */
 final class EndpointBackend extends RealBackend {
-  @Override
-  public String name() {
-    return "endpoints";
+  EndpointBackend() {
+    super("endpoints", "which endpoints? Give --endpoints HOST:PORT,...");
   }
 
   @Override
@@ -43,18 +42,8 @@ final class EndpointBackend extends RealBackend {
   }
 
   @Override
-  public String notSelectable() {
-    return "which endpoints? Give --endpoints HOST:PORT,...";
-  }
-
-  @Override
   public boolean controlsLinks(@Nullable SystemUnderTest tested) {
     return false;
-  }
-
-  @Override
-  boolean outlivesRuns() {
-    return true;
   }
 
   @Override

@@ -31,12 +31,8 @@ final class NamespaceBackend extends RealBackend {
   private final SandboxedRecorder.@Nullable Order order;
 
   NamespaceBackend(SandboxedRecorder.@Nullable Order order) {
+    super("namespace", "");
     this.order = order;
-  }
-
-  @Override
-  public String name() {
-    return "namespace";
   }
 
   @Override
@@ -64,10 +60,9 @@ final class NamespaceBackend extends RealBackend {
   @Override
   public Consumer<List<Entry>> record(Run.Recording recording)
       throws IOException, InterruptedException {
-    if (recording.chosen().brought() != null) {
-      throw new UsageException(
-          "a server class cannot run on the cluster namespace: use a description file");
-    }
+    UsageException.refuse(
+        recording.chosen().brought() != null,
+        "a server class cannot run on the cluster namespace: use a description file");
     if (!unavailable().isEmpty()) {
       throw new EnvironmentException(unavailable());
     }

@@ -17,9 +17,8 @@ import java.util.Set;
 
 /** Local processes, linked through the harness's proxy. */
 final class ProcessBackend extends RealBackend {
-  @Override
-  public String name() {
-    return "process";
+  ProcessBackend() {
+    super("process", "");
   }
 
   @Override

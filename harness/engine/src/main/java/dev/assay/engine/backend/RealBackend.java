@@ -26,14 +26,32 @@ import java.util.TreeSet;
 
 /** A backend whose nodes run in real time. */
 abstract class RealBackend implements Backend {
+  private final String name;
+  private final String notSelectable;
+
+  RealBackend(String name, String notSelectable) {
+    this.name = name;
+    this.notSelectable = notSelectable;
+  }
+
+  @Override
+  public final String name() {
+    return name;
+  }
+
+  @Override
+  public final String notSelectable() {
+    return notSelectable;
+  }
+
   /** Creates the cluster; its nodes are not started yet. */
   abstract RealCluster open(
       SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException;
 
-  /** Whether the cluster was running before the run, and keeps its data afterwards. */
-  boolean outlivesRuns() {
-    return false;
+  /** Whether data may outlive a run, as in every cluster that the user supplies. */
+  final boolean outlivesRuns() {
+    return !notSelectable.isEmpty();
   }
 
   /** The system as a client of this cluster. May contact the nodes. */

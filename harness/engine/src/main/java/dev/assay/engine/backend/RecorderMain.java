@@ -10,7 +10,6 @@ import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
-import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.SandboxedRecorder.Order;
@@ -21,25 +20,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.slf4j.LoggerFactory;
 
 /** The process that {@link SandboxedRecorder} starts in the sandbox. */
 public final class RecorderMain {
+  private static final PrintStream HARNESS =
+      new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
+
   private RecorderMain() {}
 
   /** The argument is the order, as JSON. */
   public static void main(String[] arguments) {
-    PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     System.setOut(System.err);
     Thread.ofPlatform().daemon().start(RecorderMain::exitAtEndOfInput);
-    Reporter reporter =
-        new Reporter(out, SandboxedRecorder.JSON.readValue(arguments[0], Order.class));
+    Order order = SandboxedRecorder.JSON.readValue(arguments[0], Order.class);
     try {
-      recordInside(reporter.order, reporter);
-      reporter.say("recorded", "");
+      recordInside(order);
+      report("recorded", "");
     } catch (IOException | InterruptedException | RuntimeException failure) {
       String keyword =
           switch (failure) {
@@ -52,7 +51,7 @@ public final class RecorderMain {
       if (keyword.equals("failed")) {
         LoggerFactory.getLogger(RecorderMain.class).error("the run failed", failure);
       }
-      reporter.say(keyword, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+      report(keyword, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
     System.exit(0);
   }
@@ -66,46 +65,18 @@ public final class RecorderMain {
     System.exit(0);
   }
 
-  private static void recordInside(Order order, RunListener listener)
-      throws IOException, InterruptedException {
+  private static void recordInside(Order order) throws IOException, InterruptedException {
     RunFiles files = new RunFiles(Path.of(order.folder()));
     RunDescription run = RunSpecJson.read(files.run());
     ChosenRun chosen =
         new ChosenRun(run.spec(), run.faultWords(), order.replay() ? run.plan() : null);
     Backend.Prepared prepared =
-        new NamespaceBackend(order).prepared(chosen, Systems.of(chosen), "", listener);
+        new NamespaceBackend(order).prepared(chosen, Systems.of(chosen), "", order);
     Stopwatch clock = new Stopwatch(Instant.parse(run.started()), order.beganNanos());
-    var _ = new Run.Recording(chosen, prepared, run, files, clock, listener).here();
+    var _ = new Run.Recording(chosen, prepared, run, files, clock, order).here();
   }
 
-  private record Reporter(PrintStream out, Order order) implements RunListener {
-    void say(String keyword, String text) {
-      out.println(keyword + " " + text.replaceAll("\\R", " "));
-    }
-
-    @Override
-    public void tell(String line) {
-      say("tell", line);
-    }
-
-    @Override
-    public void status(String line) {
-      say("status", line);
-    }
-
-    @Override
-    public Duration statusEvery() {
-      return order.statusEvery();
-    }
-
-    @Override
-    public boolean keep() {
-      return order.keep();
-    }
-
-    @Override
-    public boolean stopEarly() {
-      return order.stopEarly();
-    }
+  static void report(String keyword, String text) {
+    HARNESS.println(keyword + " " + text.replaceAll("\\R", " "));
   }
 }

@@ -38,7 +38,7 @@ final class SandboxedRecorder {
 
   private SandboxedRecorder() {}
 
-  /** What the recorder needs besides {@code run.json}. */
+  /** What the recorder needs besides {@code run.json}. Also the listener of its run. */
   record Order(
       String folder,
       long beganNanos,
@@ -47,7 +47,18 @@ final class SandboxedRecorder {
       Sandbox.Owner owner,
       Duration statusEvery,
       boolean keep,
-      boolean stopEarly) {}
+      boolean stopEarly)
+      implements RunListener {
+    @Override
+    public void tell(String line) {
+      RecorderMain.report("tell", line);
+    }
+
+    @Override
+    public void status(String line) {
+      RecorderMain.report("status", line);
+    }
+  }
 
   static void record(Run.Recording recording) throws IOException, InterruptedException {
     RunFiles files = recording.files();

@@ -38,9 +38,7 @@ public final class Backup {
       throw new NoInputException(
           "there is no log in " + source.log() + ": name a server's dataDir", null);
     }
-    if (Files.exists(backup)) {
-      throw new UsageException(backup + " exists: name a new folder");
-    }
+    UsageException.refuse(Files.exists(backup), backup + " exists: name a new folder");
     OutputException.unlessWritten(backup, () -> copy(source, backup, copy -> seal(copy, data)));
   }
 

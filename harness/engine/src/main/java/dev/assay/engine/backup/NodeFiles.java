@@ -12,12 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-/**
- * The files that a server needs to start.
- *
- * @param snapshots the folder of the snapshots
- * @param log the folder of the log; often the same
- */
+/** The folders of the snapshots and the log that a server needs to start; often the same. */
 public record NodeFiles(Path snapshots, Path log) {
   static final String STATE = "state";
 

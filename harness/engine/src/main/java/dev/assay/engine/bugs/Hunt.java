@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 /**
  * How a seeded bug is hunted.
  *
- * @param bug the bug
  * @param scene the kind of run that must show it
  * @param declared the classes of anomaly that count, each as {@code guarantee: anomaly}
  * @param seeds the budget from one base seed; for an equivalent bug, the seeds that must stay clean

@@ -16,16 +16,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A kind of simulated run; with a seed it is one run. What it does not fix is drawn from the seed.
+ * A kind of simulated run; with a seed it is one run. Whatever it leaves open is drawn.
  *
- * @param workload what clients do
  * @param faults kinds and groups of faults; empty for none
  * @param nodes the sizes of the ensemble that a seed may draw
- * @param clients how many
  * @param rate operations a second over all clients
  * @param faultMillis how long faults go on
  * @param calmMillis how long clients go on after the last fault
- * @param settings settings of the world and the server that are fixed
+ * @param settings the fixed settings of the world and the server
  */
 public record HuntScenario(
     String workload,

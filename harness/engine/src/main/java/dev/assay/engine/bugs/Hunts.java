@@ -21,11 +21,7 @@ public final class Hunts {
     return List.copyOf(TABLE.hunts.values());
   }
 
-  /**
-   * The hunt that is declared for a bug.
-   *
-   * @throws IllegalArgumentException if none is
-   */
+  /** Throws {@link IllegalArgumentException} if no hunt is declared for the bug. */
   public static Hunt of(SeededBug bug) {
     Hunt hunt = TABLE.hunts.get(bug);
     if (hunt == null) {
@@ -65,11 +61,7 @@ public final class Hunts {
     return all;
   }
 
-  /**
-   * What goes by these names; all when there are none.
-   *
-   * @throws IllegalArgumentException for a name that is not there; the message lists those that are
-   */
+  /** All if no name is given. An unknown one is an {@link IllegalArgumentException} with a list. */
   public static List<HuntTarget> named(List<String> names) {
     List<HuntTarget> all = targets();
     if (names.isEmpty()) {

@@ -3,15 +3,10 @@ package dev.assay.engine.bugs;
 import dev.assay.core.run.RunSpec;
 
 /**
- * A run that looks like trouble and is none: a judge that flags it raises a false alarm.
+ * A negative control: a run that looks faulty but is not. Flagging it is a false alarm.
  *
- * @param name its name on the command line
- * @param unusual what is unusual about it
- * @param origin why one might flag it
- * @param promise what holds all the same
- * @param scene the kind of run
- * @param seeds how many seeds are tried from one base seed
- * @param quick whether it is among the few that are tried when time is short
+ * @param origin why a checker might flag it
+ * @param promise the guarantee that still holds
  */
 public record Twin(
     String name,

@@ -48,11 +48,7 @@ public final class RandomSimulation {
     return draw(seed, workload, bug, Map.of());
   }
 
-  /**
-   * The same with some settings of the world fixed; all others are drawn as without them.
-   *
-   * @throws IllegalArgumentException if one is not known, or makes no sense
-   */
+  /** With some settings fixed. Throws {@link IllegalArgumentException} for a wrong one. */
   public static RunSpec draw(long seed, String workload, String bug, Map<String, String> fixed) {
     RandomGenerator dice = new Seed(seed).fork("swarm").random();
     int voters = List.of(1, 3, 3, 3, 5).get(dice.nextInt(5));
@@ -95,11 +91,7 @@ public final class RandomSimulation {
     return kinds;
   }
 
-  /**
-   * The same run with all settings of the world: those that it does not have are drawn.
-   *
-   * @throws IllegalArgumentException if it has one that is not known, or makes no sense
-   */
+  /** Draws the missing settings. Throws {@link IllegalArgumentException} for a wrong one. */
   public static RunSpec completed(RunSpec spec) {
     RandomGenerator dice = new Seed(spec.seed()).fork("settings").random();
     Map<String, String> drawn = new TreeMap<>();
@@ -153,11 +145,7 @@ public final class RandomSimulation {
     }
   }
 
-  /**
-   * What the run's world is like.
-   *
-   * @throws IllegalArgumentException if a setting is not known, or makes no sense
-   */
+  /** Throws {@link IllegalArgumentException} for an unknown or malformed setting. */
   static WorldSettings world(RunSpec spec) {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.keySet().removeAll(List.of(DRILL, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));

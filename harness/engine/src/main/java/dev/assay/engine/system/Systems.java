@@ -38,11 +38,7 @@ public final class Systems {
 
   private Systems() {}
 
-  /**
-   * The system of a name.
-   *
-   * @throws UsageException when there is none; names those that there are
-   */
+  /** Throws {@link UsageException}, with the known names, if there is no such system. */
   public static synchronized SystemUnderTest named(String name) throws IOException {
     Path folder = distribution().resolve("systems").resolve(name);
     if (!name.matches("[a-z0-9-]+") || !Files.isDirectory(folder)) {
@@ -100,21 +96,13 @@ public final class Systems {
     return UsageException.unlessGiven(() -> system.configured(chosen.spec().settings()));
   }
 
-  /**
-   * The system that the user brings along, or else the one of a name.
-   *
-   * @throws UsageException when there is none
-   */
+  /** The user's system, or else the named one. Throws {@link UsageException} if there is none. */
   public static SystemUnderTest of(RunSpec.Own own, String name) throws IOException {
     SystemUnderTest brought = brought(own, name);
     return brought == null ? named(name) : brought;
   }
 
-  /**
-   * The system that the user brings along; null when it is one of Assay's.
-   *
-   * @param name which, where the user brings several
-   */
+  /** The user's system, picked by {@code name} if there are several; null for one of Assay's. */
   public static @Nullable SystemUnderTest brought(RunSpec.Own own, @Nullable String name)
       throws IOException {
     if (!own.file().isEmpty()) {
@@ -126,11 +114,7 @@ public final class Systems {
     return own.plugin().isEmpty() ? null : plugin(Path.of(own.plugin()), name);
   }
 
-  /**
-   * Does nothing when a workload can be run on a system.
-   *
-   * @throws UsageException when it cannot; says why, and which can
-   */
+  /** Throws {@link UsageException}, with the reason and alternatives, for an unserved workload. */
   public static void requireServed(SystemUnderTest system, String workload) {
     Map<String, String> unsupported = unserved(system);
     String why = unsupported.get(workload);
@@ -173,7 +157,7 @@ public final class Systems {
   }
 
   private static Path distribution() {
-    return Distribution.folder(System.getProperties(), System.getenv());
+    return distribution(System.getProperties(), System.getenv());
   }
 
   /** It stays open: classes are loaded as long as the process lives. */
@@ -220,39 +204,35 @@ public final class Systems {
     }
   }
 
-  /** The folders into which the build puts Assay's own systems and their servers. */
-  static final class Distribution {
-    private Distribution() {}
-
-    /**
-     * Its folder: the property {@code assay.dist}, or what is built in the checkout that the
-     * property {@code assay.home} or the variable {@code ASSAY_HOME} names.
-     *
-     * @throws UsageException when there is none; says how to get it
-     */
-    static Path folder(Properties properties, Map<String, String> environment) {
-      String dist = properties.getProperty("assay.dist");
-      if (dist != null) {
-        return Path.of(dist);
-      }
-      String home = properties.getProperty("assay.home", environment.get("ASSAY_HOME"));
-      if (home == null || home.isEmpty()) {
-        throw missing("and its place is not known");
-      }
-      return Stream.of(Path.of(home, "target", "dist"), Path.of(home))
-          .filter(folder -> Files.isDirectory(folder.resolve("systems")))
-          .findFirst()
-          .orElseThrow(() -> missing("and " + home + " holds no build of Assay"))
-          .toAbsolutePath();
+  /**
+   * The folder of Assay's own systems and servers: the property {@code assay.dist}, or what is
+   * built in the checkout that the property {@code assay.home} or the variable {@code ASSAY_HOME}
+   * names.
+   *
+   * @throws UsageException when there is none; says how to get it
+   */
+  static Path distribution(Properties properties, Map<String, String> environment) {
+    String dist = properties.getProperty("assay.dist");
+    if (dist != null) {
+      return Path.of(dist);
     }
-
-    private static UsageException missing(String why) {
-      return new UsageException(
-          "Assay's own systems need its distribution, "
-              + why
-              + ": let ASSAY_HOME (or -Dassay.home) name a checkout of Assay in which ./assay was"
-              + " run once, or an unpacked release");
+    String home = properties.getProperty("assay.home", environment.get("ASSAY_HOME"));
+    if (home == null || home.isEmpty()) {
+      throw missing("and its place is not known");
     }
+    return Stream.of(Path.of(home, "target", "dist"), Path.of(home))
+        .filter(folder -> Files.isDirectory(folder.resolve("systems")))
+        .findFirst()
+        .orElseThrow(() -> missing("and " + home + " holds no build of Assay"))
+        .toAbsolutePath();
+  }
+
+  private static UsageException missing(String why) {
+    return new UsageException(
+        "Assay's own systems need its distribution, "
+            + why
+            + ": let ASSAY_HOME (or -Dassay.home) name a checkout of Assay in which ./assay was"
+            + " run once, or an unpacked release");
   }
 
   /** The system of a user's jar; {@code name} picks one of several. */

@@ -12,11 +12,7 @@ public final class Versions {
     return version == null ? "development" : version;
   }
 
-  /**
-   * All of them, and that of the system under test under its name.
-   *
-   * @param version as its module says; empty when it is not known, which is left out
-   */
+  /** Adds the version of the system under test, under its name, unless it is empty. */
   public static Map<String, String> with(String system, String version) {
     Map<String, String> versions = all();
     if (!version.isEmpty()) {

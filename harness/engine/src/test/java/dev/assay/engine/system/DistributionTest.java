@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Systems.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ class DistributionTest {
   private static Path folder(Map<String, String> properties, Map<String, String> environment) {
     Properties all = new Properties();
     all.putAll(properties);
-    return Distribution.folder(all, environment);
+    return Systems.distribution(all, environment);
   }
 
   @Test

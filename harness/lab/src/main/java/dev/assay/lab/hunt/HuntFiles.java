@@ -19,11 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/**
- * A finished hunt, and its files {@code hunt.json} and {@code hunt.html}.
- *
- * @param command repeats it
- */
+/** A finished hunt, the command that repeats it, and {@code hunt.json} and {@code hunt.html}. */
 public record HuntFiles(
     Path folder,
     Backend backend,

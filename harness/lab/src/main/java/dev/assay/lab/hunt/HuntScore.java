@@ -1,7 +1,7 @@
 package dev.assay.lab.hunt;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.engine.TimeSpan;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.bugs.Hunt;
 import dev.assay.engine.bugs.HuntScenario;
@@ -163,19 +163,13 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
     StringJoiner run = new StringJoiner(", ");
     run.add(String.join(" or ", sizes) + " nodes");
     run.add("%d clients, %.0f operations a second".formatted(scene.clients(), scene.rate()));
-    String calm = TimeSpan.text(Math.max(1, scene.calmMillis()));
-    run.add(TimeSpan.text(scene.faultMillis()) + " of faults and " + calm + " without");
+    String calm = TimeRange.text(Math.max(1, scene.calmMillis()));
+    run.add(TimeRange.text(scene.faultMillis()) + " of faults and " + calm + " without");
     scene.settings().forEach((key, value) -> run.add(key + "=" + value));
     return List.of(
         new Fact("Workload", scene.workload()),
         new Fact("Faults", scene.faults().isEmpty() ? "none" : String.join(", ", scene.faults())),
         new Fact("Run", run.toString()),
         new Fact("Budget", target.seeds() + " seeds from each base seed"));
-  }
-
-  /** A scene in one line. */
-  public static String scene(HuntScenario scene) {
-    String faults = scene.faults().isEmpty() ? "no faults" : String.join(", ", scene.faults());
-    return scene.workload() + " under " + faults;
   }
 }

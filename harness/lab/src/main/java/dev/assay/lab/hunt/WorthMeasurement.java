@@ -55,9 +55,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
             .map(Hunt.class::cast)
             .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
             .toList();
-    if (hunts.isEmpty()) {
-      throw new UsageException("processes show nothing of what was named: " + names);
-    }
+    UsageException.refuse(hunts.isEmpty(), "processes show nothing of what was named: " + names);
     return hunts;
   }
 
@@ -116,10 +114,9 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
     try {
       SeededRuns stored = SeededRuns.parse(Files.readString(file));
       String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
-      if (!names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON))) {
-        throw new UsageException(
-            "%s was measured on other levels: name no bug, to measure all".formatted(file));
-      }
+      UsageException.refuse(
+          !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
+          "%s was measured on other levels: name no bug, to measure all".formatted(file));
       return stored;
     } catch (IOException | HistoryException broken) {
       throw NoInputException.of(file, broken);

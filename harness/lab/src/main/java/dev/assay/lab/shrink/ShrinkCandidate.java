@@ -3,7 +3,7 @@ package dev.assay.lab.shrink;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.TimeSpan;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.sim.RandomSimulation;
 import dev.assay.simulator.WorldSettings;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   /** One line of progress. */
   String text() {
     List<String> kinds = plan.stream().map(PlannedFault::kind).toList();
-    String time = TimeSpan.text(spec.timeLimitMillis());
+    String time = TimeRange.text(spec.timeLimitMillis());
     String rate = spec.rate() == 0 ? "" : "; " + (long) spec.rate() + " operations a second";
     return "faults: %s; %d nodes; %d clients; %s%s"
         .formatted(kinds.isEmpty() ? "none" : kinds, spec.nodes(), spec.concurrency(), time, rate);

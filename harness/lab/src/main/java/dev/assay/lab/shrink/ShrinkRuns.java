@@ -1,9 +1,10 @@
 package dev.assay.lab.shrink;
 
+import static dev.assay.lab.RunFindings.violations;
+
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.engine.ChosenRun;
@@ -87,7 +88,7 @@ public final class ShrinkRuns {
         return new Shrunk(found.anomaly(), original, best, smallest, List.of(), found.runs());
       }
     }
-    anomaly = violated(judgement).map(RunFindings::classOf).findFirst().orElse("");
+    anomaly = violations(judgement).stream().map(RunFindings::classOf).findFirst().orElse("");
     if (anomaly.isEmpty()) {
       String is = recorded.files().folder() + " is " + judgement.verdict().word();
       throw new UsageException("the run " + is + ": only an invalid one can be shrunk");
@@ -108,9 +109,7 @@ public final class ShrinkRuns {
     return new Shrunk(anomaly, replay, shrinker.best(), smallest, kept, shrinker.runs());
   }
 
-  /**
-   * Shrinks a simulated run in memory. Throws {@link IllegalArgumentException} unless it failed.
-   */
+  /** Shrinks in memory. Throws {@link IllegalArgumentException} unless the run failed. */
   public static Shrunk simulated(
       Simulation.Result failed, Simulation.Inside inside, Trials trials, Consumer<String> progress)
       throws IOException, InterruptedException {
@@ -151,7 +150,8 @@ public final class ShrinkRuns {
       throw new EnvironmentException(
           "a heal failed, so no further run starts; see " + run.files().report());
     }
-    List<String> found = violated(run.judgement()).map(RunFindings::classOf).sorted().toList();
+    List<String> found =
+        violations(run.judgement()).stream().map(RunFindings::classOf).sorted().toList();
     boolean failed = found.stream().anyMatch(each -> isSame(each, anomaly));
     String verdict = run.judgement().verdict().word() + (found.isEmpty() ? "" : " " + found);
     progress.accept(failed ? "it fails: " + anomaly : "it does not fail so, it is " + verdict);
@@ -175,14 +175,9 @@ public final class ShrinkRuns {
   private static Outcome outcome(
       ShrinkCandidate candidate, boolean failed, Judgement judgement, String anomaly) {
     Stream<Guarantee> same =
-        violated(judgement).filter(g -> isSame(RunFindings.classOf(g), anomaly));
+        violations(judgement).stream().filter(g -> isSame(RunFindings.classOf(g), anomaly));
     long shown = same.flatMap(g -> g.evidence().stream()).mapToLong(Entry::time).max().orElse(0);
-    var all = judgement.operationsInAll();
-    return new Outcome(candidate, failed, all.ok() + all.fail() + all.info(), shown / 1_000_000);
-  }
-
-  private static Stream<Guarantee> violated(Judgement judgement) {
-    return judgement.guarantees().stream().filter(each -> each.verdict() == Verdict.INVALID);
+    return new Outcome(candidate, failed, judgement.operationsInAll().all(), shown / 1_000_000);
   }
 
   private static List<String> words(ShrinkCandidate candidate) {

@@ -36,11 +36,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
     runs = runs.stream().limit(MOST).toList();
   }
 
-  /**
-   * Reads the file; none is there when nothing has failed.
-   *
-   * @throws IllegalArgumentException if it is not what {@link #write} writes
-   */
+  /** Empty without a file. Throws {@link IllegalArgumentException} for a malformed one. */
   public static FailedSeeds read(Path file) throws IOException {
     if (!Files.exists(file)) {
       return new FailedSeeds(List.of());
@@ -57,11 +53,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
     return new FailedSeeds(runs);
   }
 
-  /**
-   * Writes the file whole, or not at all.
-   *
-   * @param now as an ISO 8601 instant
-   */
+  /** Replaces the file atomically; {@code now} is an ISO 8601 instant. */
   public void write(Path file, String now, Map<String, String> versions) {
     List<JsonNode> failed = new ArrayList<>();
     for (ChosenRun run : runs) {

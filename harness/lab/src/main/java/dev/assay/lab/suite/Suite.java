@@ -2,6 +2,7 @@ package dev.assay.lab.suite;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
@@ -9,7 +10,6 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Versions;
 import dev.assay.lab.PartFile;
@@ -165,7 +165,7 @@ public final class Suite {
             watch.began().toString(),
             request.base().seed(),
             watch.millis(),
-            TimeSpan.text(budget.toMillis()),
+            TimeRange.text(budget.toMillis()),
             command,
             summary.runs().stream().map(run -> run.row(failedBefore(run), this::link)).toList(),
             summary.kinds(),

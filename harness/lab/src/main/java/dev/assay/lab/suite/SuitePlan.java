@@ -10,6 +10,7 @@ import dev.assay.engine.sim.RandomSimulation;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.SimCluster;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -46,11 +47,7 @@ public final class SuitePlan {
     this.request = request;
   }
 
-  /**
-   * The planned runs, in the order in which they are to be done.
-   *
-   * @throws IllegalArgumentException if a fault is not known or not possible on the cluster
-   */
+  /** In order. Throws {@link IllegalArgumentException} for an unknown or impossible fault. */
   public static List<ChosenRun> of(SuiteRequest request) {
     SuitePlan plan = new SuitePlan(request);
     List<Cell> cells = plan.cells();
@@ -84,9 +81,10 @@ public final class SuitePlan {
   /** Where workloads are few, each has several cells, since a run has time for a few kinds only. */
   private List<Cell> paired(SuiteRequest.Tested system, List<String> workloads) {
     List<String> all = FaultKinds.expand(List.of("all"), request.base().nodes(), system.means());
-    Map<String, List<String>> paired = new FaultPairing(all).paired(workloads);
+    Map<String, Set<String>> paired = new FaultPairing(all).paired(workloads);
     List<Cell> cells = new ArrayList<>();
-    paired.forEach((workload, kinds) -> {
+    paired.forEach((workload, own) -> {
+      List<String> kinds = List.copyOf(own);
       int runs = (kinds.size() + MOST_KINDS - 1) / MOST_KINDS;
       for (int run = 0; run < runs; run++) {
         List<String> some =
@@ -166,28 +164,24 @@ public final class SuitePlan {
     }
 
     /** The kinds of each workload, those first that it is known to be weak against. */
-    Map<String, List<String>> paired(List<String> workloads) {
-      Map<String, LinkedHashSet<String>> all = new LinkedHashMap<>();
+    Map<String, Set<String>> paired(List<String> workloads) {
+      Map<String, Set<String>> all = new LinkedHashMap<>();
       for (String workload : workloads) {
-        LinkedHashSet<String> own = new LinkedHashSet<>();
+        Set<String> own = new LinkedHashSet<>();
         weakest(workload).stream().limit(KINDS - 1).forEach(kind -> take(own, kind));
         all.put(workload, own);
       }
       List<String> left = new ArrayList<>(kinds);
       left.removeIf(kind -> used(kind) > 0);
       while (!left.isEmpty() && !all.isEmpty()) {
-        LinkedHashSet<String> fewest =
-            all.values().stream().min(Comparator.comparingInt(LinkedHashSet::size)).orElseThrow();
-        take(fewest, left.removeFirst());
+        take(Collections.min(all.values(), Comparator.comparingInt(Set::size)), left.removeFirst());
       }
-      for (LinkedHashSet<String> own : all.values()) {
+      for (Set<String> own : all.values()) {
         while (own.size() < Math.min(KINDS, kinds.size())) {
           take(own, rarest(own));
         }
       }
-      Map<String, List<String>> paired = new LinkedHashMap<>();
-      all.forEach((workload, own) -> paired.put(workload, List.copyOf(own)));
-      return paired;
+      return all;
     }
 
     /**

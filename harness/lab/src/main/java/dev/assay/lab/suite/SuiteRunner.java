@@ -1,7 +1,7 @@
 package dev.assay.lab.suite;
 
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.ChosenRun;
-import dev.assay.engine.TimeSpan;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.Trials;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -47,7 +47,7 @@ final class SuiteRunner {
           done.put(run, ended);
           progress.accept(ended);
         });
-    String budget = TimeSpan.text(trials.budget().toMillis());
+    String budget = TimeRange.text(trials.budget().toMillis());
     String late = "It did not fit into the time budget of " + budget + ".";
     String why = trials.cancelled() ? INTERRUPTED : late;
     return planned.stream().map(run -> done.getOrDefault(run, SuiteRun.notRun(run, why))).toList();

@@ -18,12 +18,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/**
- * What came of a suite.
- *
- * @param runs every planned run, the gravest first
- * @param waivers what was waived
- */
+/** The result of a suite: every planned run, the gravest first. */
 public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
   public SuiteSummary {
     runs = runs.stream().sorted(Comparator.comparing(SuiteRun::status)).toList();

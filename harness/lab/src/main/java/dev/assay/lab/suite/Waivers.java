@@ -8,7 +8,6 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.RunFindings;
 import dev.assay.workloads.Workloads;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -44,12 +43,9 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
 
   /** Reads a file; throws {@link NoInputException} if it is unreadable or malformed. */
   public static Waivers read(Path file) {
-    try {
-      LocalDate today = LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
-      return parse(Files.readAllLines(file), Workloads.all(), today);
-    } catch (IOException | IllegalArgumentException unreadable) {
-      throw NoInputException.of(file, unreadable);
-    }
+    LocalDate today = LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
+    return NoInputException.unlessRead(
+        file, () -> parse(Files.readAllLines(file), Workloads.all(), today));
   }
 
   /**
@@ -117,26 +113,20 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   List<Waiver> covering(RunSpec spec, Judgement judgement) {
     List<Waiver> covering = new ArrayList<>();
     for (Guarantee violation : RunFindings.violations(judgement)) {
-      Waiver waiver =
-          live.stream().filter(each -> each.covers(spec, violation)).findFirst().orElse(null);
-      if (waiver == null) {
+      var waiver = live.stream().filter(each -> each.covers(spec, violation)).findFirst();
+      if (waiver.isEmpty()) {
         return List.of();
       }
-      covering.add(waiver);
+      covering.add(waiver.get());
     }
     return covering.stream().distinct().toList();
   }
 
   /**
-   * A violation that is known and stays for now.
+   * A known violation that is accepted for now. Workload, system and anomaly may be {@code *}.
    *
-   * @param line where it stands in its file
-   * @param workload the workload, or {@code *}
-   * @param system the system, or {@code *}
-   * @param guarantee the broken promise
-   * @param anomaly what is seen of it, or {@code *}
+   * @param line its line in the file
    * @param until the last day on which it counts
-   * @param reason why it stays
    */
   public record Waiver(
       int line,
