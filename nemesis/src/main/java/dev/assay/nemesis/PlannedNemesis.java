@@ -127,7 +127,7 @@ public final class PlannedNemesis implements Nemesis {
       await(begun, trigger.get());
     } else if (begun.kind.hitsLeader()) {
       LeaderSearch.start(cluster, driver, leader -> inject(begun, leader));
-    } else if (Boolean.TRUE.equals(begun.fault.parameters().get(Parameters.LEADER))) {
+    } else if (begun.fault.has(Parameters.LEADER)) {
       LeaderSearch.once(cluster, driver, leader -> inject(begun, leader));
     } else {
       inject(begun, "");
@@ -138,9 +138,7 @@ public final class PlannedNemesis implements Nemesis {
   private void replay(Active begun, ReplayedMoment then) {
     Consumer<String> found =
         leader -> {
-          boolean special =
-              begun.kind.hitsLeader()
-                  || Boolean.TRUE.equals(begun.fault.parameters().get(Parameters.LEADER));
+          boolean special = begun.kind.hitsLeader() || begun.fault.has(Parameters.LEADER);
           begun.cast = special ? begun.fault : then.recast(begun.fault, leader);
           Runnable strike = () -> inject(begun, special ? leader : "");
           if (lines == null || then.line().isEmpty()) {
@@ -254,10 +252,8 @@ public final class PlannedNemesis implements Nemesis {
       flap(begun, action);
       return;
     }
-    FaultAction restart =
-        new FaultAction(action.id(), action.kind(), back, List.of(), action.parameters());
     cluster.heal(
-        restart,
+        action.on(back),
         healed ->
             driver.post(() -> {
               if (begun.kind == FaultKind.RESTART) {
@@ -279,7 +275,7 @@ public final class PlannedNemesis implements Nemesis {
   private void flap(Active begun, FaultAction action) {
     Object period = begun.fault.parameters().get(Parameters.FLAP_MILLIS);
     if (!begun.ending && period instanceof Number millis) {
-      begun.flapping = new Flapping(cluster, driver, action, millis.longValue() * 1_000_000);
+      begun.flapping = new Flapping(action, millis.longValue() * 1_000_000);
     }
   }
 
@@ -382,41 +378,31 @@ public final class PlannedNemesis implements Nemesis {
 
   /** Lets one fault at a time onto a track, in the order in which they came. */
   static final class TrackQueue {
-    private static final int NONE = -1;
-
+    /** The first one holds the track. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
-    private int holder = NONE;
 
     private record Waiting(int fault, Runnable task) {}
 
     /** Runs the task when the track is free: now, or during a later {@link #release}. */
     void acquire(int fault, Runnable task) {
-      if (holder == NONE) {
-        holder = fault;
+      waiting.add(new Waiting(fault, task));
+      if (waiting.size() == 1) {
         task.run();
-      } else {
-        waiting.add(new Waiting(fault, task));
       }
     }
 
     /** The fault has ended, or does not want the track any more. */
     void release(int fault) {
+      boolean held = !waiting.isEmpty() && waiting.element().fault() == fault;
       waiting.removeIf(other -> other.fault() == fault);
-      if (holder != fault) {
-        return;
-      }
-      holder = NONE;
-      @Nullable Waiting next = waiting.poll();
-      if (next != null) {
-        acquire(next.fault(), next.task());
+      if (held && !waiting.isEmpty()) {
+        waiting.element().task().run();
       }
     }
   }
 
   /** A cut that opens and closes, again and again, until it is stopped. Lives on the driver. */
-  static final class Flapping {
-    private final Cluster cluster;
-    private final Driver driver;
+  private final class Flapping {
     private final FaultAction action;
     private final long periodNanos;
     private boolean closed = true;
@@ -424,9 +410,7 @@ public final class PlannedNemesis implements Nemesis {
     private long turns;
 
     /** Begins with a cut that is closed, and opens it first after one period. */
-    Flapping(Cluster cluster, Driver driver, FaultAction action, long periodNanos) {
-      this.cluster = cluster;
-      this.driver = driver;
+    Flapping(FaultAction action, long periodNanos) {
       this.action = action;
       this.periodNanos = periodNanos;
       later();

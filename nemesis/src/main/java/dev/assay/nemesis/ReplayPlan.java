@@ -6,7 +6,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -90,9 +89,7 @@ public final class ReplayPlan {
               String.valueOf(parameters.getOrDefault(LINE, "")),
               String.valueOf(parameters.getOrDefault(NODE, "")),
               Map.of(),
-              parameters.get(DELAY_MICROS) instanceof Number micros
-                  ? micros.longValue() * 1_000
-                  : 0));
+              fault.figure(DELAY_MICROS, 0) * 1_000));
     }
 
     /** The fault with this moment among its parameters, and no other one. */
@@ -122,11 +119,8 @@ public final class ReplayPlan {
       if (!(fault.parameters().get(Parameters.ORDER) instanceof List<?> order)) {
         return fault;
       }
-      List<String> parts = new ArrayList<>();
-      order.forEach(node -> parts.add(now(String.valueOf(node), leads)));
-      Map<String, Object> parameters = new TreeMap<>(fault.parameters());
-      parameters.put(Parameters.ORDER, Collections.unmodifiableList(parts));
-      return fault.with(parameters);
+      return fault.with(
+          Parameters.ORDER, order.stream().map(node -> now(String.valueOf(node), leads)).toList());
     }
   }
 }

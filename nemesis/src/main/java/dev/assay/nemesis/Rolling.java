@@ -63,8 +63,7 @@ final class Rolling {
       done.accept(new Evidence(proven, String.join("; ", seen), details));
       return;
     }
-    FaultAction turn =
-        new FaultAction(action.id(), action.kind(), List.of(node), List.of(), action.parameters());
+    FaultAction turn = action.on(List.of(node));
     cluster.inject(turn, evidence -> driver.post(() -> injected(node, turn, evidence)));
   }
 
@@ -110,26 +109,16 @@ final class Rolling {
     }
 
     private void round() {
+      endIf(hurried || driver.now() >= deadline);
       if (over) {
         return;
       }
-      if (hurried || driver.now() >= deadline) {
-        end();
-        return;
-      }
-      cluster.status(
-          node,
-          status ->
-              driver.post(() -> {
-                if (status.serves()) {
-                  end();
-                }
-              }));
+      cluster.status(node, status -> driver.post(() -> endIf(status.serves())));
       driver.at(driver.now() + ROUND_NANOS, this::round);
     }
 
-    private void end() {
-      if (!over) {
+    private void endIf(boolean done) {
+      if (done && !over) {
         over = true;
         next();
       }

@@ -321,10 +321,8 @@ public final class Schedule {
     List<FaultKind> shuffled = new ArrayList<>(kinds);
     Collections.shuffle(shuffled, Random.from(random));
     Map<Track, List<FaultKind>> waiting = new EnumMap<>(Track.class);
-    for (Track track : Track.values()) {
-      waiting.put(
-          track, new ArrayList<>(shuffled.stream().filter(kind -> kind.track() == track).toList()));
-    }
+    shuffled.forEach(
+        kind -> waiting.computeIfAbsent(kind.track(), _ -> new ArrayList<>()).add(kind));
     List<FaultKind> order = new ArrayList<>();
     FaultKind first =
         shuffled.stream().filter(FaultKind::hitsLeader).findFirst().orElse(shuffled.getFirst());

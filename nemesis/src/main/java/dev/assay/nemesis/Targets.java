@@ -45,21 +45,27 @@ final class Targets {
       order.remove(special);
       order.addFirst(special);
     }
-    List<String> hit = order.subList(0, size(fault, order.size()));
+    List<String> hit =
+        order.subList(0, Math.clamp(fault.figure(Parameters.SIZE, 1), 1, order.size()));
     List<String> rest = without(order, hit);
     List<String> leader = List.of(special);
     return switch (kind.target()) {
       case NODES -> action(fault, kind, hit, List.of());
       case LEADER -> action(fault, kind, leader, List.of());
       case ALL -> action(fault, kind, nodes, List.of());
-      case EACH -> action(fault, kind, sized(fault) ? hit : order, List.of());
+      case EACH ->
+          action(
+              fault,
+              kind,
+              fault.parameters().containsKey(Parameters.SIZE) ? hit : order,
+              List.of());
       case SPLIT -> action(fault, kind, hit, Links.between(hit, rest));
       case SPLIT_LEADER ->
           action(fault, kind, leader, Links.between(leader, without(order, leader)));
       case MAJORITY_RING -> action(fault, kind, order, Links.majorityRing(order));
       case BRIDGE -> action(fault, kind, order, Links.bridge(order));
       case ONE_WAY -> {
-        boolean inbound = Boolean.TRUE.equals(fault.parameters().get(Parameters.INBOUND));
+        boolean inbound = fault.has(Parameters.INBOUND);
         yield action(fault, kind, hit, inbound ? Links.from(rest, hit) : Links.from(hit, rest));
       }
       case CLIENT_LINKS -> action(fault, kind, hit, Links.ofClients(hit));
@@ -72,16 +78,13 @@ final class Targets {
   static PlannedFault rotated(PlannedFault fault, List<String> nodes) {
     List<String> order = new ArrayList<>(order(fault, nodes));
     Collections.rotate(order, -1);
-    Map<String, Object> parameters = new TreeMap<>(fault.parameters());
-    parameters.put(Parameters.ORDER, List.copyOf(order));
-    return fault.with(parameters);
+    return fault.with(Parameters.ORDER, List.copyOf(order));
   }
 
   /** Those of an action's nodes that come back at once, after a loss of power. */
   static List<String> early(PlannedFault fault, FaultAction action) {
     List<String> nodes = action.nodes();
-    long early =
-        fault.parameters().get(Parameters.EARLY) instanceof Number number ? number.longValue() : 0;
+    long early = fault.figure(Parameters.EARLY, 0);
     return nodes.subList(nodes.size() - Math.clamp(early, 0, nodes.size()), nodes.size());
   }
 
@@ -104,15 +107,6 @@ final class Targets {
               .formatted(fault.id(), order, nodes));
     }
     return nodes;
-  }
-
-  private static boolean sized(PlannedFault fault) {
-    return fault.parameters().containsKey(Parameters.SIZE);
-  }
-
-  private static int size(PlannedFault fault, int nodes) {
-    Object size = fault.parameters().getOrDefault(Parameters.SIZE, 1L);
-    return size instanceof Number number ? Math.clamp(number.longValue(), 1, nodes) : 1;
   }
 
   private static List<String> without(List<String> nodes, List<String> some) {
@@ -150,9 +144,8 @@ final class Targets {
 
     /** All links that begin or end at these nodes, those of clients too. */
     static List<Link> around(List<String> nodes, List<String> all) {
-      List<String> rest = all.stream().filter(node -> !nodes.contains(node)).toList();
       List<Link> links = new ArrayList<>(from(nodes, nodes));
-      links.addAll(between(nodes, rest));
+      links.addAll(between(nodes, without(all, nodes)));
       links.addAll(ofClients(nodes));
       return links;
     }

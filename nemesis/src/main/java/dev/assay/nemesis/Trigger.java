@@ -38,8 +38,7 @@ record Trigger(String moment, long delayNanos, boolean hitsMomentNode) {
     if (!(fault.parameters().get(MOMENT) instanceof String moment)) {
       return Optional.empty();
     }
-    long micros =
-        fault.parameters().get(DELAY_MICROS) instanceof Number number ? number.longValue() : 0;
+    long micros = fault.figure(DELAY_MICROS, 0);
     return Optional.of(
         new Trigger(moment, micros * 1_000, MOMENT_NODE.equals(fault.parameters().get(HITS))));
   }

@@ -111,7 +111,7 @@ class PlanInARunTest {
             (_, _) -> new Echo(driver),
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(millis, 10_000)).start();
+        new Runner(parts, RunnerSettings.of(millis, 10_000), null).start();
     assertThat(driver.runUntil(end::isDone, limit.toNanos() + 120 * SECOND)).isTrue();
     return history;
   }

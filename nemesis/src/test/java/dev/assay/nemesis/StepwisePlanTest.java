@@ -54,7 +54,7 @@ class StepwisePlanTest {
             (_, _) -> new PlanInARunTest.Echo(driver),
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(500, 30_000, 10_000, -1)).start();
+        new Runner(parts, RunnerSettings.of(500, 30_000, 10_000, -1), null).start();
     assertThat(driver.runUntil(end::isDone, 120_000 * MILLI)).isTrue();
   }
 

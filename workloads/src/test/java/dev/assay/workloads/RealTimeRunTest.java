@@ -116,7 +116,8 @@ class RealTimeRunTest {
             workload,
             (_, node) -> workload.client(service.open(node)),
             writer),
-        RunnerSettings.of(millis, 5_000));
+        RunnerSettings.of(millis, 5_000),
+        null);
   }
 
   @Test

@@ -74,7 +74,7 @@ final class VirtualRun {
             clients,
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(MAIN_MILLIS, 5_000)).start();
+        new Runner(parts, RunnerSettings.of(MAIN_MILLIS, 5_000), null).start();
     assertThat(driver.runUntil(end::isDone, driver.now() + MOST_NANOS)).isTrue();
     assertThat(end.join()).isEqualTo(new RunCompletion.Completed());
   }

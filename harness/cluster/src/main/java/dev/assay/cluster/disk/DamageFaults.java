@@ -61,7 +61,8 @@ final class DamageFaults implements FaultFamily {
       if (!holders.isEmpty()) {
         return new Evidence(false, name + " is held down by fault " + holders, Map.of());
       }
-      if (!Damage.possible(disk, system.durableFiles(disk.files()), action)) {
+      boolean flip = action.kind() == ActionKind.BIT_FLIP;
+      if (Damage.places(disk, system.durableFiles(disk.files()), flip).isEmpty()) {
         return new Evidence(false, name + NOTHING, Map.of());
       }
       proven &= damaged(action, name, disk, seen, details);
@@ -85,7 +86,7 @@ final class DamageFaults implements FaultFamily {
         killed.proven()
             ? Damage.to(disk, system.durableFiles(disk.files()), action)
             : Optional.empty();
-    boolean there = damage.isPresent() && damage.get().there();
+    boolean there = damage.isPresent() && damage.get().sign().seen();
     damage.ifPresent(own -> details.putAll(own.details()));
     seen.add(damage.map(own -> "on " + name + " " + own.what()).orElse(name + NOTHING));
     NodeFaults.Tried tried = processes.tryStart(name, action.id());
@@ -144,33 +145,15 @@ final class DamageFaults implements FaultFamily {
    * notice it. In the newest file of a log a crash may leave any part of what was written last; so
    * there a flipped bit counts only where something durable follows, and a cut does not count at
    * all. A snapshot counts once it is whole.
+   *
+   * @param details its location, so that a later run can repeat it
    */
-  static final class Damage {
-    private final NodeDisk disk;
-    private final int fault;
-    private final String what;
-    private final Map<String, Object> details;
-    private final Sign sign;
-
+  record Damage(NodeDisk disk, int fault, String what, Map<String, Object> details, Sign sign) {
     private record Place(String name, long end) {}
 
-    /** By what a node can see that the damage is there. */
-    private interface Sign {
+    /** Tests whether a reader of the file sees the damage. */
+    interface Sign {
       boolean seen() throws IOException;
-    }
-
-    private Damage(NodeDisk disk, int fault, String what, Map<String, Object> details, Sign sign) {
-      this.disk = disk;
-      this.fault = fault;
-      this.what = what;
-      this.details = details;
-      this.sign = sign;
-    }
-
-    /** Whether there is a file that can be damaged. */
-    static boolean possible(NodeDisk disk, DurableFiles files, FaultAction action)
-        throws IOException {
-      return !places(disk, files, action.kind() == ActionKind.BIT_FLIP).isEmpty();
     }
 
     /** Damages one of the files, if there is one that can be. */
@@ -260,21 +243,6 @@ final class DamageFaults implements FaultFamily {
       return places;
     }
 
-    String what() {
-      return what;
-    }
-
-    /** Where it is, for who wants to do the same again. */
-    Map<String, Object> details() {
-      return details;
-    }
-
-    /** Whether the disk says so to those who read the file. */
-    boolean there() throws IOException {
-      return sign.seen();
-    }
-
-    /** Ends it. */
     FileDamages.State undo() {
       return disk.calls().mend(fault);
     }

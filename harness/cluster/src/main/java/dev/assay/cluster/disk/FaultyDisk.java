@@ -55,10 +55,6 @@ final class FaultyDisk implements FuseOperations {
     int run() throws IOException;
   }
 
-  private interface Change {
-    void run() throws IOException;
-  }
-
   FaultyDisk(Errno errno, FileNames names, DiskTroubles troubles, DiskPower power) {
     this.errno = errno;
     this.names = names;
@@ -105,7 +101,7 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** What is done when it does not fail. */
-  private static Deed done(Change change) {
+  private static Deed done(FileNames.Change change) {
     return () -> {
       change.run();
       return 0;
@@ -417,10 +413,7 @@ final class FaultyDisk implements FuseOperations {
     int read(ByteBuffer to, long size, long offset) throws IOException {
       long most = Math.clamp(shown() - offset, 0, Math.min(size, to.remaining()));
       ByteBuffer part = to.slice(to.position(), (int) most);
-      int read = 0;
-      while (read >= 0 && part.hasRemaining()) {
-        read = channel.read(part, offset + part.position());
-      }
+      UnsyncedBlocks.fill(channel, part, offset);
       file.damages().show(part, offset);
       return part.position();
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -22,7 +23,7 @@ final class FileNames {
   private final Path root;
   private final Path removed;
   private final Map<String, UnsyncedBlocks> files = new TreeMap<>();
-  private final Deque<Undo> undos = new ArrayDeque<>();
+  private final Deque<Change> undos = new ArrayDeque<>();
 
   /** Files that were removed or replaced, and that may come back. */
   private final Map<Path, UnsyncedBlocks> held = new TreeMap<>();
@@ -31,7 +32,8 @@ final class FileNames {
 
   private long number;
 
-  private interface Undo {
+  /** A change to the files that may fail. */
+  interface Change {
     void run() throws IOException;
   }
 
@@ -97,7 +99,7 @@ final class FileNames {
   }
 
   void remove(String name) throws IOException {
-    Path away = away();
+    Path away = removed.resolve(Long.toString(++number));
     Files.move(path(name), away);
     gone.add(away);
     UnsyncedBlocks file = files.remove(name);
@@ -129,22 +131,12 @@ final class FileNames {
 
   private void move(String from, String to) {
     Map<String, UnsyncedBlocks> moved = new TreeMap<>();
-    files
-        .entrySet()
-        .removeIf(entry -> {
-          String name = entry.getKey();
-          boolean it = name.equals(from) || name.startsWith(from + "/");
-          if (it) {
-            moved.put(to + name.substring(from.length()), entry.getValue());
-          }
-          return it;
-        });
+    for (String name : List.copyOf(files.keySet())) {
+      if (name.equals(from) || name.startsWith(from + "/")) {
+        moved.put(to + name.substring(from.length()), Objects.requireNonNull(files.remove(name)));
+      }
+    }
     files.putAll(moved);
-  }
-
-  private Path away() {
-    number++;
-    return removed.resolve(Long.toString(number));
   }
 
   /** All names are durable as they are. */

@@ -222,10 +222,7 @@ public final class NodeDisk implements AutoCloseable {
     public byte[] read(String name, long offset, int length) throws IOException {
       ByteBuffer bytes = ByteBuffer.allocate(length);
       try (FileChannel file = FileChannel.open(mount.resolve(name), StandardOpenOption.READ)) {
-        int read = 0;
-        while (read >= 0 && bytes.hasRemaining()) {
-          read = file.read(bytes, offset + bytes.position());
-        }
+        UnsyncedBlocks.fill(file, bytes, offset);
       }
       return Arrays.copyOf(bytes.array(), bytes.position());
     }

@@ -1,5 +1,7 @@
 package dev.assay.cluster.disk;
 
+import static dev.assay.cluster.fault.EvidenceText.millis;
+
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.FaultFamily;
@@ -16,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,12 +79,9 @@ public final class NodeDisks implements AutoCloseable {
 
   /** The faults of these disks. */
   public List<FaultFamily> faults(SystemUnderTest system, NodeFaults processes) {
-    List<FaultFamily> families = new ArrayList<>();
-    if (!disks.isEmpty()) {
-      families.add(new DiskFaults(disks, processes));
-      families.add(new DamageFaults(disks, processes, system));
-    }
-    return families;
+    return disks.isEmpty()
+        ? List.of()
+        : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes, system));
   }
 
   /** The nodes have ended. */
@@ -199,16 +197,12 @@ public final class NodeDisks implements AutoCloseable {
               .toList();
       // Before they are started: another fault may end what was started, and has to start the next.
       action.nodes().forEach(name -> processes.allow(name, action.id()));
-      Evidence again = processes.replace(on(action, told));
+      Evidence again = processes.replace(action.on(told));
       action.nodes().forEach(name -> processes.node(name).endExcuse(action.id()));
       return new Evidence(
           works.proven() && again.proven(),
           again.proof().isEmpty() ? works.proof() : works.proof() + "; " + again.proof(),
           again.details());
-    }
-
-    private static FaultAction on(FaultAction action, List<String> nodes) {
-      return new FaultAction(action.id(), action.kind(), nodes, List.of(), action.parameters());
     }
 
     /**
@@ -273,10 +267,6 @@ public final class NodeDisks implements AutoCloseable {
                 .formatted(name, millis(usual), millis(now)));
       }
       return new Evidence(proven, String.join(", ", seen), details);
-    }
-
-    private static String millis(long nanos) {
-      return String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
     }
 
     private void excuse(FaultAction action) {

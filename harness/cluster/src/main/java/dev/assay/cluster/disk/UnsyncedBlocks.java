@@ -74,12 +74,17 @@ final class UnsyncedBlocks {
       if (!blocks.containsKey(block)) {
         long start = block * BLOCK;
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(BLOCK, durable - start));
-        int read = 0;
-        while (read >= 0 && bytes.hasRemaining()) {
-          read = file.read(bytes, start + bytes.position());
-        }
+        fill(file, bytes, start);
         blocks.put(block, bytes.array());
       }
+    }
+  }
+
+  /** Reads from an offset until the buffer is full or the file ends. */
+  static void fill(FileChannel file, ByteBuffer bytes, long offset) throws IOException {
+    int read = 0;
+    while (read >= 0 && bytes.hasRemaining()) {
+      read = file.read(bytes, offset + bytes.position());
     }
   }
 

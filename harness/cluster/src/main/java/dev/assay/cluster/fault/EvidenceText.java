@@ -39,13 +39,9 @@ public final class EvidenceText {
 
   /** {@code n1 to n2, n3; n2 to n1}. */
   public static String links(Collection<Link> links) {
-    Map<String, TreeSet<String>> targets =
-        links.stream()
-            .collect(
-                Collectors.groupingBy(
-                    Link::from,
-                    TreeMap::new,
-                    Collectors.mapping(Link::to, Collectors.toCollection(TreeSet::new))));
+    Map<String, TreeSet<String>> targets = new TreeMap<>();
+    links.forEach(
+        link -> targets.computeIfAbsent(link.from(), _ -> new TreeSet<>()).add(link.to()));
     return targets.entrySet().stream()
         .map(e -> e.getKey() + " to " + String.join(", ", e.getValue()))
         .collect(Collectors.joining("; "));

@@ -45,7 +45,6 @@ public final class FaultDispatcher implements AutoCloseable {
     Evidence apply(FaultAction action) throws IOException, InterruptedException;
   }
 
-  /** All kinds of all families. */
   public Set<ActionKind> kinds() {
     Set<ActionKind> kinds = new TreeSet<>();
     families.forEach(family -> kinds.addAll(family.kinds()));

@@ -45,13 +45,16 @@ public final class LinkFaults implements FaultFamily {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
+  /** The limit for measuring a link before a fault; a busy machine may need this long. */
+  private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
+
   /** Of so many measured times the shortest counts. */
   private static final int ROUNDS = 3;
 
   private final LinkProxy proxy;
   private final LinkProbes trials;
-  private final LossyLinks lossy;
-  private final NarrowLinks narrow;
+  private final LossyLinks lossy = new LossyLinks();
+  private final NarrowLinks narrow = new NarrowLinks();
   private final @Nullable ProxyBypass bypass;
 
   /** For a proxy that carries only the links of clients. */
@@ -63,8 +66,6 @@ public final class LinkFaults implements FaultFamily {
   public LinkFaults(LinkProxy proxy, @Nullable ProxyBypass bypass) {
     this.proxy = proxy;
     this.trials = new LinkProbes(proxy);
-    this.lossy = new LossyLinks(proxy, trials);
-    this.narrow = new NarrowLinks(proxy, trials);
     this.bypass = bypass;
   }
 
@@ -115,7 +116,6 @@ public final class LinkFaults implements FaultFamily {
     }
     Evidence healed =
         switch (action.kind()) {
-          case CUT -> joined(action);
           case DELAY -> prompt(action);
           case LOSS -> prove(() -> lossy.calm(lost, open(action)));
           case BANDWIDTH -> prove(() -> narrow.wide(action, open(action)));
@@ -127,7 +127,7 @@ public final class LinkFaults implements FaultFamily {
   private Evidence cut(FaultAction action) throws IOException, InterruptedException {
     proxy.cut(action.id(), action.links());
     long[] before = action.links().stream().mapToLong(link -> proxy.gate(link).bytes()).toArray();
-    return prove(() -> {
+    synchronized (this) {
       List<LinkProbes.Trial> tried = new ArrayList<>(trials.of(action.links(), SILENCE));
       int count = tried.size();
       tried.addAll(trials.controls(action.links(), LIMIT));
@@ -153,93 +153,84 @@ public final class LinkFaults implements FaultFamily {
       details.put("bytes", moved);
       boolean proven = !dead.isEmpty() && silent && moved == 0 && alive;
       return new Evidence(proven, proof, details);
-    });
+    }
   }
 
   /** After a cut or a reset: whether new connections get through. */
-  private Evidence joined(FaultAction action) throws IOException, InterruptedException {
-    return prove(() -> {
-      List<Link> open = open(action);
-      Deadline deadline = Deadline.in(LIMIT);
-      List<LinkProbes.Result> results = trials.tryAll(trials.of(open, LIMIT), 1);
-      while (!results.stream().allMatch(LinkProbes.Result::arrived) && !deadline.passed()) {
-        results = trials.tryAll(trials.of(open, LIMIT), 1);
-      }
-      boolean alive = results.stream().allMatch(LinkProbes.Result::arrived);
-      String proof =
-          open.isEmpty()
-              ? "every one of these links is still cut by another fault"
-              : "%s %s%s"
-                  .formatted(
-                      EvidenceText.links(open),
-                      alive ? "answers again" : "does not answer",
-                      EvidenceText.slowest(results));
-      return new Evidence(alive, proof, EvidenceText.matrix(results));
-    });
+  private synchronized Evidence joined(FaultAction action)
+      throws IOException, InterruptedException {
+    List<Link> open = open(action);
+    Deadline deadline = Deadline.in(LIMIT);
+    List<LinkProbes.Result> results = trials.tryAll(trials.of(open, LIMIT), 1);
+    while (!results.stream().allMatch(LinkProbes.Result::arrived) && !deadline.passed()) {
+      results = trials.tryAll(trials.of(open, LIMIT), 1);
+    }
+    boolean alive = results.stream().allMatch(LinkProbes.Result::arrived);
+    String proof =
+        open.isEmpty()
+            ? "every one of these links is still cut by another fault"
+            : "%s %s%s"
+                .formatted(
+                    EvidenceText.links(open),
+                    alive ? "answers again" : "does not answer",
+                    EvidenceText.slowest(results));
+    return new Evidence(alive, proof, EvidenceText.matrix(results));
   }
 
-  private Evidence delay(FaultAction action) throws IOException, InterruptedException {
+  private synchronized Evidence delay(FaultAction action) throws IOException, InterruptedException {
     LinkDelay delay = delayOf(action);
-    return prove(() -> {
-      List<LinkProbes.Trial> tried = trials.of(open(action), LIMIT);
-      List<LinkProbes.Result> before = trials.tryAll(tried, ROUNDS);
-      proxy.delay(action.id(), action.links(), delay);
-      List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
-      OptionalLong fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min();
-      boolean proven =
-          fastest.isPresent()
-              && fastest.getAsLong() >= delay.leastNanos()
-              && delay.leastNanos() > 0;
-      return new Evidence(
-          proven,
-          EvidenceText.times(open(action), before, after, "with the delay"),
-          EvidenceText.matrix(after));
-    });
+    List<LinkProbes.Trial> tried = trials.of(open(action), LIMIT);
+    List<LinkProbes.Result> before = trials.tryAll(tried, ROUNDS);
+    proxy.delay(action.id(), action.links(), delay);
+    List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
+    OptionalLong fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min();
+    boolean proven =
+        fastest.isPresent() && fastest.getAsLong() >= delay.leastNanos() && delay.leastNanos() > 0;
+    return new Evidence(
+        proven,
+        EvidenceText.times(open(action), before, after, "with the delay"),
+        EvidenceText.matrix(after));
   }
 
   /** After a delay: whether measured times are below it again. */
-  private Evidence prompt(FaultAction action) throws IOException, InterruptedException {
+  private synchronized Evidence prompt(FaultAction action)
+      throws IOException, InterruptedException {
     LinkDelay delay = delayOf(action);
-    return prove(() -> {
-      List<Link> open = open(action);
-      long own = Math.max(delay.leastNanos(), TimeUnit.MILLISECONDS.toNanos(2));
-      ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
-      List<LinkProbes.Result> results =
-          trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, LIMIT);
-      String proof =
-          EvidenceText.links(open) + " is no longer late" + EvidenceText.slowest(results);
-      return new Evidence(
-          LinkProbes.below(results, bound),
-          open.isEmpty() ? "cut" : proof,
-          EvidenceText.matrix(results));
-    });
+    List<Link> open = open(action);
+    long own = Math.max(delay.leastNanos(), TimeUnit.MILLISECONDS.toNanos(2));
+    ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
+    List<LinkProbes.Result> results =
+        trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, LIMIT);
+    String proof = EvidenceText.links(open) + " is no longer late" + EvidenceText.slowest(results);
+    return new Evidence(
+        LinkProbes.below(results, bound),
+        open.isEmpty() ? "cut" : proof,
+        EvidenceText.matrix(results));
   }
 
-  private Evidence reset(FaultAction action) throws IOException, InterruptedException {
-    return prove(() -> {
-      List<Probe> probes = trials.connect(trials.of(open(action), LIMIT));
-      try {
-        List<LinkProxy.Ends> ends = proxy.reset(action.links());
-        proxy.resetProbes(action.links());
-        int seen = 0;
-        for (Probe probe : probes) {
-          seen += probe.wasReset(LIMIT) ? 1 : 0;
-        }
-        boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
-        return new Evidence(
-            gone && !ends.isEmpty() && seen == probes.size(),
-            "%d connections of %s reset: this kernel holds %d of their ends; %d of %d probes saw it"
-                .formatted(
-                    ends.size(),
-                    EvidenceText.links(action.links()),
-                    established(ends),
-                    seen,
-                    probes.size()),
-            Map.of("reset", (long) ends.size(), "probes", (long) seen));
-      } finally {
-        probes.forEach(Probe::close);
+  private synchronized Evidence reset(FaultAction action) throws IOException, InterruptedException {
+    List<Probe> probes = trials.connect(trials.of(open(action), LIMIT));
+    try {
+      List<LinkProxy.Ends> ends = proxy.reset(action.links());
+      proxy.resetProbes(action.links());
+      int seen = 0;
+      for (Probe probe : probes) {
+        seen += probe.wasReset(LIMIT) ? 1 : 0;
       }
-    });
+      boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
+      return new Evidence(
+          gone && !ends.isEmpty() && seen == probes.size(),
+          "%d connections of %s reset: this kernel holds %d of their ends; %d of %d probes saw it"
+              .formatted(
+                  ends.size(),
+                  EvidenceText.links(action.links()),
+                  established(ends),
+                  seen,
+                  probes.size()),
+          Map.of("reset", (long) ends.size(), "probes", (long) seen));
+    } finally {
+      probes.forEach(Probe::close);
+    }
   }
 
   /** The ends that are left on this machine: of a node that is elsewhere only the proxy's own. */
@@ -280,21 +271,9 @@ public final class LinkFaults implements FaultFamily {
    * again, or the connection is reset; afterwards so many tokens come in time that a lossy link
    * would not do that.
    */
-  static final class LossyLinks {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
-    private static final int ROUNDS = 3;
-
+  private final class LossyLinks {
     /** Of these at least one is lost even at 5 %, 95 times in 100, on each of several links. */
     private static final int CALM = 60;
-
-    private final LinkProxy proxy;
-    private final LinkProbes trials;
-
-    LossyLinks(LinkProxy proxy, LinkProbes trials) {
-      this.proxy = proxy;
-      this.trials = trials;
-    }
 
     Evidence inject(FaultAction action, List<Link> open) throws IOException, InterruptedException {
       PacketLoss loss =
@@ -367,22 +346,9 @@ public final class LinkFaults implements FaultFamily {
    * {@code bandwidth} ({@code bytesPerSecond}) of links through the proxy: measured by how long a
    * twentieth of a second's worth of bytes takes, beside all else that is under way.
    */
-  static final class NarrowLinks {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    /** A machine that has too much to do may take its time. */
-    private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
-
+  private final class NarrowLinks {
     private static final int ROUNDS = 2;
     private static final int SIZES_PER_SECOND = 20;
-
-    private final LinkProxy proxy;
-    private final LinkProbes trials;
-
-    NarrowLinks(LinkProxy proxy, LinkProbes trials) {
-      this.proxy = proxy;
-      this.trials = trials;
-    }
 
     private static long rate(FaultAction action) {
       return action.figure("bytesPerSecond", 16_000);

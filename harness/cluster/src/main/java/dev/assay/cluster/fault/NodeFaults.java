@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,9 +47,12 @@ public final class NodeFaults implements FaultFamily {
   private final NodeHealth health;
   private final ProcessControl control;
   private final Duration patience;
-  private final HeldNodes killed;
-  private final HeldNodes forbidden;
-  private final HeldNodes paused;
+
+  // By node, the faults that hold it down or pause it. Guarded by this.
+  private final Map<String, Set<Integer>> killed = new HashMap<>();
+  private final Map<String, Set<Integer>> forbidden = new HashMap<>();
+  private final Map<String, Set<Integer>> paused = new HashMap<>();
+
   private final List<Consumer<String>> killListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
 
@@ -67,9 +71,6 @@ public final class NodeFaults implements FaultFamily {
     this.nodes = new LinkedHashMap<>(nodes);
     this.health = health;
     this.control = control;
-    this.killed = new HeldNodes(nodes.keySet());
-    this.forbidden = new HeldNodes(nodes.keySet());
-    this.paused = new HeldNodes(nodes.keySet());
   }
 
   @Override
@@ -142,7 +143,7 @@ public final class NodeFaults implements FaultFamily {
       if (!stops) {
         victims.keySet().forEach(node -> killListeners.forEach(each -> each.accept(node.name())));
       }
-      victims.keySet().forEach(node -> killed.of(node.name()).add(action.id()));
+      victims.keySet().forEach(node -> faults(killed, node.name()).add(action.id()));
     }
     List<String> seen = new ArrayList<>();
     Map<String, Object> details = new TreeMap<>();
@@ -177,11 +178,11 @@ public final class NodeFaults implements FaultFamily {
 
   /** Until {@link #allow} a node is not started, but by the healing of this very fault. */
   public synchronized void forbid(String node, int fault) {
-    forbidden.of(node).add(fault);
+    faults(forbidden, node).add(fault);
   }
 
   public synchronized void allow(String node, int fault) {
-    forbidden.of(node).remove(fault);
+    faults(forbidden, node).remove(fault);
   }
 
   /** Gives each of these nodes a new process, whether it has one or ended for this very fault. */
@@ -230,8 +231,8 @@ public final class NodeFaults implements FaultFamily {
 
   /** The other faults that hold a node down. */
   public synchronized Set<Integer> holders(String name, int fault) {
-    Set<Integer> others = new TreeSet<>(killed.of(name));
-    others.addAll(forbidden.of(name));
+    Set<Integer> others = new TreeSet<>(faults(killed, name));
+    others.addAll(faults(forbidden, name));
     others.remove(fault);
     return others;
   }
@@ -300,7 +301,7 @@ public final class NodeFaults implements FaultFamily {
     Map<FaultyNode, FaultyNode.Life> started = new LinkedHashMap<>();
     for (FaultyNode node : named(action)) {
       Set<Integer> others = holders(node.name(), action.id());
-      if (!killed.of(node.name()).remove(action.id())) {
+      if (!faults(killed, node.name()).remove(action.id())) {
         seen.add(node.name() + " was not killed by this fault");
       } else if (!others.isEmpty()) {
         seen.add(node.name() + " stays down for fault " + others);
@@ -310,7 +311,7 @@ public final class NodeFaults implements FaultFamily {
             throw new IOException("its last process does not end");
           }
           if (node.running().isEmpty()) {
-            paused.of(node.name()).clear();
+            faults(paused, node.name()).clear();
             started.put(node, begin(node));
           }
         } catch (IOException e) {
@@ -348,7 +349,7 @@ public final class NodeFaults implements FaultFamily {
     Map<FaultyNode, FaultyNode.Life> victims;
     synchronized (this) {
       victims = running(action);
-      victims.keySet().forEach(node -> paused.of(node.name()).add(action.id()));
+      victims.keySet().forEach(node -> faults(paused, node.name()).add(action.id()));
       control.signal(Signal.STOP, victims.values());
     }
     return HeldThreads.of(control, victims, named(action), true);
@@ -358,8 +359,8 @@ public final class NodeFaults implements FaultFamily {
     Map<FaultyNode, FaultyNode.Life> resumed;
     synchronized (this) {
       resumed = running(action);
-      action.nodes().forEach(name -> paused.of(name).remove(action.id()));
-      resumed.keySet().removeIf(node -> !paused.of(node.name()).isEmpty());
+      action.nodes().forEach(name -> faults(paused, name).remove(action.id()));
+      resumed.keySet().removeIf(node -> !faults(paused, node.name()).isEmpty());
       control.signal(Signal.CONT, resumed.values());
     }
     return HeldThreads.of(control, resumed, named(action), false);
@@ -386,7 +387,7 @@ public final class NodeFaults implements FaultFamily {
     Map<FaultyNode, Boolean> joined = new LinkedHashMap<>();
     for (FaultyNode node : named(action)) {
       if (!running.contains(node)) {
-        Set<Integer> holders = killed.of(node.name());
+        Set<Integer> holders = faults(killed, node.name());
         boolean byFault = !holders.isEmpty() || !node.excuses().isEmpty();
         if (byFault) {
           holders.add(action.id());
@@ -410,22 +411,10 @@ public final class NodeFaults implements FaultFamily {
     return nodes.values();
   }
 
-  /** Keeps which faults hold down or pause which node. For one thread at a time. */
-  static final class HeldNodes {
-    private final Map<String, Set<Integer>> faults = new LinkedHashMap<>();
-
-    HeldNodes(Collection<String> nodes) {
-      nodes.forEach(node -> faults.put(node, new HashSet<>()));
-    }
-
-    /** The faults that hold a node; to be changed. */
-    Set<Integer> of(String node) {
-      Set<Integer> own = faults.get(node);
-      if (own == null) {
-        throw new IllegalArgumentException("no such node: " + node);
-      }
-      return own;
-    }
+  /** The modifiable set of a node's faults in one of the tables. */
+  private Set<Integer> faults(Map<String, Set<Integer>> table, String name) {
+    var _ = node(name);
+    return table.computeIfAbsent(name, _ -> new HashSet<>());
   }
 
   /** Whether servers stand still, or go on: what the kernel says of each of their threads. */

@@ -136,13 +136,9 @@ public final class ProxyBypass {
     }
   }
 
-  private interface Enough {
-    boolean reached() throws IOException;
-  }
-
-  private void sample(NodeSockets seen, int most, boolean withHarness, Enough enough)
+  private void sample(NodeSockets seen, int most, boolean withHarness, Deadline.Condition enough)
       throws IOException, InterruptedException {
-    for (int taken = 0; taken < most && !deadline.passed() && !enough.reached(); taken += BATCH) {
+    for (int taken = 0; taken < most && !deadline.passed() && !enough.holds(); taken += BATCH) {
       Map<String, List<Long>> nodes = processes.get();
       Map<String, List<Long>> pids = withHarness ? withHarness(nodes) : nodes;
       for (int i = 0; i < Math.min(BATCH, most); i++) {

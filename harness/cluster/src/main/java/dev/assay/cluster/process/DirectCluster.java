@@ -37,7 +37,7 @@ public final class DirectCluster implements AutoCloseable {
     NodeDisks disks = NodeDisks.open(Set.of(), Set.of(), run.mark(), false);
     Placement free = plan -> ProxyWiring.release(ports, plan);
     Path parent = folder.toAbsolutePath().resolve("nodes");
-    for (NodePlan plan : ProcessLayout.of(system, count, parent, settings, ports).directPlans()) {
+    for (NodePlan plan : ProcessLayout.of(system, count, parent, settings, ports).plans(null)) {
       nodes.put(
           plan.name(),
           new NodeProcess(system, plan, plan, Map.of(), none, disks, free, run, _ -> {}));

@@ -159,8 +159,7 @@ final class NodeProcess implements FaultyNode {
   }
 
   private Process launch(SystemUnderTest.Command command) throws IOException {
-    List<String> words = new ArrayList<>();
-    words.add(LAUNCHER);
+    List<String> words = new ArrayList<>(List.of(LAUNCHER));
     List<String> wired = new ArrayList<>(placement.starting(plan));
     wired.addAll(command.words());
     words.addAll(groups.inside(name(), wired));

@@ -9,6 +9,7 @@ import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
+import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Cgroup;
@@ -48,11 +49,6 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessCluster.class);
   private static final Set<ActionKind> ALWAYS =
       Set.of(
-          ActionKind.CUT,
-          ActionKind.DELAY,
-          ActionKind.LOSS,
-          ActionKind.BANDWIDTH,
-          ActionKind.RESET,
           ActionKind.KILL,
           ActionKind.STOP,
           ActionKind.PAUSE,
@@ -183,7 +179,10 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     if (!missing.isEmpty()) {
       throw new EnvironmentException(missing);
     }
-    requireProgram("setsid", "util-linux");
+    if (!Program.isThere("setsid")) {
+      throw new EnvironmentException(
+          "the program setsid is missing (install the package util-linux)");
+    }
     NodeVersions versions = NodeVersions.of(settings, system);
     try {
       Wiring wiring = factory.open(folder.resolve("nodes"), versions.present());
@@ -196,13 +195,6 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while the cluster was laid out");
-    }
-  }
-
-  private static void requireProgram(String program, String from) throws EnvironmentException {
-    if (!Program.isThere(program)) {
-      throw new EnvironmentException(
-          "the program " + program + " is missing (install the package " + from + ")");
     }
   }
 
@@ -221,6 +213,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   /** The kinds of action that work here, and why others do not. */
   public static Capabilities capabilities() {
     return Capabilities.of(ALWAYS, "")
+        .and(Capabilities.of(LinkFaults.KINDS, ""))
         .and(Capabilities.of(NodeDisks.actions(), NodeDisk.lack(false)))
         .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
         .and(Capabilities.of(ResourceFaults.KINDS, groupsLack()));

@@ -1,7 +1,5 @@
 package dev.assay.cluster.process;
 
-import static java.util.stream.Collectors.toMap;
-
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The ports of all nodes, and the routes of the proxy between them. */
 record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings) {
@@ -123,13 +122,14 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     return proxy.openGateway(routes);
   }
 
-  List<NodePlan> plans(LinkProxy proxy) throws IOException {
+  /** Without a proxy, nodes reach each other's own ports on 127.0.0.1. */
+  List<NodePlan> plans(@Nullable LinkProxy proxy) throws IOException {
     Map<String, Integer> numbers = new TreeMap<>();
     Map<String, String> hosts = new TreeMap<>();
     for (Node node : nodes) {
       numbers.put(node.name(), node.number());
-      hosts.put(node.name(), host(node));
-      if (reach == Reach.BY_SOURCE) {
+      hosts.put(node.name(), proxy == null ? "127.0.0.1" : host(node));
+      if (proxy != null && reach == Reach.BY_SOURCE) {
         announce(node, proxy);
       }
     }
@@ -145,47 +145,21 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
               peers(node, proxy),
               numbers,
               hosts,
-              gateway(node, proxy),
+              proxy == null ? 0 : gateway(node, proxy),
               settings));
     }
     return plans;
   }
 
-  /** Plans in which nodes reach each other's own ports. */
-  List<NodePlan> directPlans() {
-    Map<String, Integer> numbers = nodes.stream().collect(toMap(Node::name, Node::number));
-    Map<String, String> hosts = nodes.stream().collect(toMap(Node::name, _ -> "127.0.0.1"));
-    List<NodePlan> plans = new ArrayList<>();
-    for (Node node : nodes) {
-      Map<String, Map<String, Integer>> peers =
-          nodes.stream()
-              .filter(peer -> !peer.equals(node))
-              .collect(toMap(Node::name, Node::listen));
-      plans.add(
-          new NodePlan(
-              node.name(),
-              node.number(),
-              node.folder(),
-              node.clientPort(),
-              node.listen(),
-              peers,
-              numbers,
-              hosts,
-              0,
-              settings));
-    }
-    return plans;
-  }
-
-  private Map<String, Map<String, Integer>> peers(Node node, LinkProxy proxy) {
+  private Map<String, Map<String, Integer>> peers(Node node, @Nullable LinkProxy proxy) {
     Map<String, Map<String, Integer>> peers = new TreeMap<>();
     for (Node peer : nodes) {
       if (!peer.equals(node)) {
-        Map<String, Integer> byPort = new TreeMap<>();
+        Map<String, Integer> byPort = new TreeMap<>(peer.listen());
         Link link = new Link(node.name(), peer.name());
-        peer.listen()
-            .forEach((port, own) ->
-                byPort.put(port, reach == Reach.BY_PORT ? proxy.port(link, port) : own));
+        if (proxy != null && reach == Reach.BY_PORT) {
+          byPort.replaceAll((port, _) -> proxy.port(link, port));
+        }
         peers.put(peer.name(), byPort);
       }
     }

@@ -1,6 +1,7 @@
 package dev.assay.core.fault;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -9,77 +10,73 @@ import java.util.Optional;
  */
 public enum ActionKind {
   /** A link lets through {@code bytesPerSecond}. */
-  BANDWIDTH("bandwidth"),
+  BANDWIDTH,
 
   /** One {@code bit} of a {@code file} of the node is flipped, {@code millionths} of it behind. */
-  BIT_FLIP("bit-flip"),
+  BIT_FLIP,
 
   /** The monotonic clock runs at {@code ratePermille}. */
-  CLOCK_DRIFT("clock-drift"),
+  CLOCK_DRIFT,
 
   /** The wall clock is set by {@code offsetMillis}, far. */
-  CLOCK_JUMP("clock-jump"),
+  CLOCK_JUMP,
 
   /** The wall clock is set by {@code offsetMillis}, a little. */
-  CLOCK_SKEW("clock-skew"),
+  CLOCK_SKEW,
 
   /** {@code cpuPercent} of one core is left to the node. */
-  CPU("cpu"),
+  CPU,
 
   /** Nothing gets over a link. */
-  CUT("cut"),
+  CUT,
 
   /** A link takes {@code delayMillis} more, give or take {@code jitterMillis}. */
-  DELAY("delay"),
+  DELAY,
 
   /** The next {@code write} or {@code sync} fails, as {@code failing} says. */
-  DISK_ERROR("disk-error"),
+  DISK_ERROR,
 
-  DISK_FULL("disk-full"),
-  DISK_READONLY("disk-readonly"),
+  DISK_FULL,
+  DISK_READONLY,
 
   /** Each sync takes {@code syncMillis} more. */
-  DISK_SLOW("disk-slow"),
+  DISK_SLOW,
 
   /** Ends the process at once, by SIGKILL. */
-  KILL("kill"),
+  KILL,
 
   /**
    * {@code lossPercent} of the datagrams are lost, and connections end after {@code lifeMillis} on
    * average.
    */
-  LOSS("loss"),
+  LOSS,
 
   /** A member leaves the cluster and joins it again. */
-  MEMBERSHIP("membership"),
+  MEMBERSHIP,
 
   /** Memory is limited to {@code memoryPercent} of what the node uses. */
-  MEMORY("memory"),
+  MEMORY,
 
-  PAUSE("pause"),
+  PAUSE,
 
   /** The node is killed, and what was not synced may be gone. */
-  POWER_LOSS("power-loss"),
+  POWER_LOSS,
 
   /** Connections over a link are ended. */
-  RESET("reset"),
+  RESET,
 
   /** An ensemble leaves a ring; healing lets it join again. */
-  RING_CHANGE("ring-change"),
+  RING_CHANGE,
   /** Asks the process to end, by SIGTERM. */
-  STOP("stop"),
+  STOP,
 
   /** A {@code file} of the node ends {@code millionths} of it behind its beginning. */
-  TRUNCATE("truncate"),
+  TRUNCATE,
 
   /** The next version of the server takes the node's place. */
-  UPGRADE("upgrade");
+  UPGRADE;
 
-  private final String word;
-
-  ActionKind(String word) {
-    this.word = word;
-  }
+  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   /** The kind of this word, if there is one. */
   public static Optional<ActionKind> of(String word) {

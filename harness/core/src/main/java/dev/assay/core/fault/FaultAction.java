@@ -24,6 +24,11 @@ public record FaultAction(
   /** A directed link; {@link #CLIENTS} stands for all clients. */
   public record Link(String from, String to) {}
 
+  /** The same action on these nodes, and on no links. */
+  public FaultAction on(List<String> others) {
+    return new FaultAction(id, kind, others, List.of(), parameters);
+  }
+
   /** A figure; throws {@link IllegalArgumentException} when it is missing. */
   public long figure(String name) {
     if (parameters.get(name) instanceof Number number) {

@@ -49,7 +49,7 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
 
   /** Whether a plan has faults, and this parameter is true for all of them. */
   public static boolean all(List<PlannedFault> plan, String parameter) {
-    return !plan.isEmpty() && plan.stream().allMatch(fault -> has(fault, parameter));
+    return !plan.isEmpty() && plan.stream().allMatch(fault -> fault.has(parameter));
   }
 
   /** Whether a plan is worked off in steps. */
@@ -70,10 +70,6 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
 
   /** Whether the next step follows without this one's answer. */
   public boolean withNext() {
-    return begins && has(fault, WITH_NEXT);
-  }
-
-  private static boolean has(PlannedFault fault, String parameter) {
-    return Boolean.TRUE.equals(fault.parameters().get(parameter));
+    return begins && fault.has(WITH_NEXT);
   }
 }

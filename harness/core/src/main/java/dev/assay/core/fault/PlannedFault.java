@@ -35,7 +35,23 @@ public record PlannedFault(
         : List.of(String.valueOf(value));
   }
 
-  /** The same fault with other parameters. */
+  /** Whether this parameter is true. */
+  public boolean has(String parameter) {
+    return Boolean.TRUE.equals(parameters.get(parameter));
+  }
+
+  /** A numeric parameter; {@code otherwise} if it is missing or not a number. */
+  public long figure(String name, long otherwise) {
+    return parameters.get(name) instanceof Number number ? number.longValue() : otherwise;
+  }
+
+  /** The same fault with one parameter added or replaced. */
+  public PlannedFault with(String name, Object value) {
+    Map<String, Object> changed = new TreeMap<>(parameters);
+    changed.put(name, value);
+    return with(changed);
+  }
+
   public PlannedFault with(Map<String, Object> others) {
     return new PlannedFault(id, kind, atNanos, durationNanos, others);
   }

@@ -1,7 +1,6 @@
 package dev.assay.core.generator;
 
 import dev.assay.core.run.Seed;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -24,10 +23,5 @@ public record Dice(Seed seed, long rolls) {
   /** The dice after this roll. */
   public Dice next() {
     return new Dice(seed, rolls + 1);
-  }
-
-  /** One of them, as this roll has it. */
-  public <T> T pick(List<T> choices) {
-    return choices.get(random().nextInt(choices.size()));
   }
 }

@@ -39,7 +39,6 @@ public record RunDescription(
     this(spec, faultWords, started, versions, plan, Map.of());
   }
 
-  /** The same run with another plan. */
   public RunDescription withPlan(List<PlannedFault> other) {
     return new RunDescription(spec, faultWords, started, versions, other, unavailable);
   }

@@ -216,22 +216,18 @@ public record RunSpec(
     }
   }
 
-  /** The same run of another system. */
   public RunSpec withSystem(String other) {
     return with("system", other);
   }
 
-  /** The same run on another backend. */
   public RunSpec withCluster(String other) {
     return with("cluster", other);
   }
 
-  /** The same run with another seed. */
   public RunSpec withSeed(long other) {
     return with("seed", other);
   }
 
-  /** The same run with other parts of the user's. */
   public RunSpec withOwn(Own other) {
     return with("own", other);
   }
@@ -241,27 +237,22 @@ public record RunSpec(
     return withConcurrency(clients).withRate(perSecond).withTimeLimitMillis(millis);
   }
 
-  /** The same run with so many nodes. */
   public RunSpec withNodes(int other) {
     return with("nodes", other);
   }
 
-  /** The same run of another workload. */
   public RunSpec withWorkload(String other) {
     return with("workload", other);
   }
 
-  /** The same run with other kinds of fault. */
   public RunSpec withFaults(List<String> other) {
     return with("faults", other);
   }
 
-  /** The same run with another policy of faults. */
   public RunSpec withFaultPolicy(FaultPolicy other) {
     return with("faultPolicy", other);
   }
 
-  /** The same run with so many clients. */
   public RunSpec withConcurrency(int other) {
     return with("concurrency", other);
   }
@@ -281,7 +272,6 @@ public record RunSpec(
     return with("bug", other);
   }
 
-  /** The same run with other settings of the server. */
   public RunSpec withSettings(Map<String, String> other) {
     return with("settings", other);
   }

@@ -164,7 +164,6 @@ public final class RunSpecJson {
     return ends.isEmpty() ? TimeRange.NONE : new TimeRange(ends.getFirst(), ends.getLast());
   }
 
-  /** The text of the file. */
   public static String toText(RunDescription run) {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(RunFile.of(run)) + "\n";
   }

@@ -95,14 +95,16 @@ final class ClientStage {
     if (!over) {
       over = true;
       scheduler.abandon(turns.now(), why);
-      closeClients();
+      closeQuietly();
     }
   }
 
   /** Closes the clients and writes nothing more. */
   void closeQuietly() {
     over = true;
-    closeClients();
+    for (int slot = 0; slot < clients.length; slot++) {
+      closeClient(slot);
+    }
   }
 
   /** A number above those of all processes so far. */
@@ -125,8 +127,7 @@ final class ClientStage {
           return;
         }
         case SchedulerStep.Finished _ -> {
-          over = true;
-          closeClients();
+          closeQuietly();
           done.run();
         }
       }
@@ -213,12 +214,6 @@ final class ClientStage {
     clients[slot] = null;
     if (client != null) {
       client.close();
-    }
-  }
-
-  private void closeClients() {
-    for (int slot = 0; slot < clients.length; slot++) {
-      closeClient(slot);
     }
   }
 }

@@ -67,7 +67,7 @@ final class FailoverSteering {
   }
 
   static boolean isAdded(PlannedFault fault) {
-    return Boolean.TRUE.equals(fault.parameters().get(FailoverFaults.ADDED));
+    return fault.has(FailoverFaults.ADDED);
   }
 
   /** Adds to the run's first event that the checker must insist on a tested failover. */

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -263,14 +264,43 @@ final class FaultTrack {
     asked.put("durationMillis", fault.durationNanos() / 1_000_000);
     asked.putAll(fault.parameters());
     journal.nemesis(EntryType.INVOKE, fault.kind(), op, asked, "");
-    Answer answer = new Answer(fault, phase, op, after);
-    turns.after(deadlineNanos, () -> answer.failed("timeout"));
+    AtomicBoolean given = new AtomicBoolean();
+    BiConsumer<Map<String, Object>, String> write =
+        (value, error) -> {
+          if (!given.getAndSet(true)) {
+            journal.nemesis(EntryType.INFO, fault.kind(), op, value, error);
+            after.accept(value);
+          }
+        };
+    Consumer<String> failed = error -> write.accept(failure(fault, phase, error), error);
+    turns.after(deadlineNanos, () -> failed.accept("timeout"));
     try {
-      target.accept(fault, value -> turns.soon(() -> answer.came(value)));
+      target.accept(
+          fault, answer -> turns.soon(() -> write.accept(received(fault, phase, answer), "")));
     } catch (RuntimeException | Error e) {
       // The nemesis may be a plugin, and may have done something before it threw.
-      answer.failed("the nemesis threw " + e);
+      failed.accept("the nemesis threw " + e);
     }
+  }
+
+  /** The value to record for an answer. A failed heal counts even after the deadline. */
+  private Map<String, Object> received(
+      PlannedFault fault, String phase, Map<String, Object> answer) {
+    Map<String, Object> value = value(fault, phase);
+    answer.forEach(value::putIfAbsent);
+    if (Boolean.TRUE.equals(answer.get(Events.HEAL_FAILED))) {
+      closed = true;
+      healFailed.run();
+    }
+    return value;
+  }
+
+  private static Map<String, Object> failure(PlannedFault fault, String phase, String error) {
+    Map<String, Object> value = value(fault, phase);
+    value.put("applied", false);
+    value.put("proven", false);
+    value.put("proof", "nothing was proven: " + error);
+    return value;
   }
 
   private static Map<String, Object> value(PlannedFault fault, String phase) {
@@ -329,48 +359,6 @@ final class FaultTrack {
       if (unanswered == 0 && waiting) {
         waiting = false;
         next();
-      }
-    }
-  }
-
-  private final class Answer {
-    private final PlannedFault fault;
-    private final String phase;
-    private final long op;
-    private final Consumer<Map<String, Object>> after;
-    private boolean given;
-
-    private Answer(PlannedFault fault, String phase, long op, Consumer<Map<String, Object>> after) {
-      this.fault = fault;
-      this.phase = phase;
-      this.op = op;
-      this.after = after;
-    }
-
-    private void came(Map<String, Object> answer) {
-      Map<String, Object> value = value(fault, phase);
-      answer.forEach(value::putIfAbsent);
-      // Also when the answer came after the deadline.
-      if (Boolean.TRUE.equals(answer.get(Events.HEAL_FAILED))) {
-        closed = true;
-        healFailed.run();
-      }
-      write(value, "");
-    }
-
-    private void failed(String error) {
-      Map<String, Object> value = value(fault, phase);
-      value.put("applied", false);
-      value.put("proven", false);
-      value.put("proof", "nothing was proven: " + error);
-      write(value, error);
-    }
-
-    private void write(Map<String, Object> value, String error) {
-      if (!given) {
-        given = true;
-        journal.nemesis(EntryType.INFO, fault.kind(), op, value, error);
-        after.accept(value);
       }
     }
   }

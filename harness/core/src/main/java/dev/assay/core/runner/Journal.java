@@ -128,14 +128,9 @@ final class Journal {
     static Object of(@Nullable Object value) {
       return switch (value) {
         case null -> Nil.NIL;
-        case Boolean flag -> flag;
-        case Long number -> number;
-        case Integer number -> number.longValue();
-        case Short number -> number.longValue();
-        case Byte number -> number.longValue();
-        case Float number -> finite(number.doubleValue());
-        case Double number -> finite(number);
-        case Nil nil -> nil;
+        case Boolean _, Long _, Nil _ -> value;
+        case Integer _, Short _, Byte _ -> ((Number) value).longValue();
+        case Float _, Double _ -> finite(((Number) value).doubleValue());
         case Map<?, ?> map -> {
           Map<String, Object> fields = new LinkedHashMap<>();
           map.forEach((name, field) -> fields.put(String.valueOf(name), of(field)));

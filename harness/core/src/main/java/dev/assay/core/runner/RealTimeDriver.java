@@ -1,13 +1,11 @@
 package dev.assay.core.runner;
 
 import dev.assay.core.spi.Driver;
-import java.util.Comparator;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.DelayQueue;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Time as it passes: one thread takes the tasks in the order of their times. Time 0 is when the
@@ -16,17 +14,26 @@ import org.jspecify.annotations.Nullable;
 public final class RealTimeDriver implements Driver, AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final Queue<Task> tasks =
-      new PriorityQueue<>(Comparator.comparingLong(Task::nanos).thenComparingLong(Task::sequence));
+  private final DelayQueue<Task> tasks = new DelayQueue<>();
+  private final AtomicLong sequence = new AtomicLong();
   private final long origin;
   private final Consumer<Throwable> crashed;
   private final Thread thread;
-  private long nextSequence;
-  private boolean closed;
+  private volatile boolean closed;
 
-  private record Task(long nanos, long sequence, Runnable action) {}
+  private record Task(Driver clock, long nanos, long sequence, Runnable action) implements Delayed {
+    @Override
+    public long getDelay(TimeUnit unit) {
+      return unit.convert(nanos - clock.now(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public int compareTo(Delayed other) {
+      Task that = (Task) other;
+      int byTime = Long.compare(nanos, that.nanos);
+      return byTime != 0 ? byTime : Long.compare(sequence, that.sequence);
+    }
+  }
 
   /**
    * A running driver.
@@ -60,28 +67,17 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
 
   @Override
   public void at(long nanos, Runnable task) {
-    lock.lock();
-    try {
-      if (!closed) {
-        tasks.add(new Task(nanos, nextSequence++, task));
-        changed.signal();
-      }
-    } finally {
-      lock.unlock();
+    if (!closed) {
+      tasks.add(new Task(this, nanos, sequence.getAndIncrement(), task));
     }
   }
 
   /** Ends the thread after its current task; tasks that wait are dropped. */
   @Override
   public void close() {
-    lock.lock();
-    try {
-      closed = true;
-      tasks.clear();
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+    closed = true;
+    tasks.clear();
+    tasks.add(new Task(this, now(), 0, () -> {})); // Wakes the thread.
     if (!Thread.currentThread().equals(thread)) {
       try {
         thread.join(CLOSE_MILLIS);
@@ -92,37 +88,16 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
   }
 
   private void run() {
-    @Nullable Task task = take();
-    while (task != null) {
+    while (!closed) {
       try {
-        task.action().run();
+        Task task = tasks.take();
+        if (!closed) {
+          task.action().run();
+        }
       } catch (Throwable e) {
+        // Also an interrupt: only a task could send one, and no task may stop this thread.
         crashed.accept(e);
       }
-      task = take();
-    }
-  }
-
-  /** The next task when its time has come; null when the driver is closed. */
-  private @Nullable Task take() {
-    lock.lock();
-    try {
-      while (!closed) {
-        @Nullable Task first = tasks.peek();
-        long wait = first == null ? Long.MAX_VALUE : first.nanos() - now();
-        if (wait <= 0) {
-          return tasks.poll();
-        }
-        try {
-          long _ = changed.awaitNanos(wait);
-        } catch (InterruptedException e) {
-          // Only a task could interrupt this thread, and none has the right to stop it.
-          crashed.accept(e);
-        }
-      }
-      return null;
-    } finally {
-      lock.unlock();
     }
   }
 }

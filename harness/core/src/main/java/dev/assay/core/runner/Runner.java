@@ -97,15 +97,10 @@ public final class Runner {
     OVER
   }
 
-  /** A runner that keeps exactly to its plan. */
-  public Runner(RunParts parts, RunnerSettings settings) {
-    this(parts, settings, null);
-  }
-
   /**
    * A runner that tests failover with these faults (see {@link FailoverSteering}). It keeps to its
-   * plan if the system declares no failover, the cluster is not the harness's own, or there is only
-   * one client, which may be attached to the removed node.
+   * plan if they are null, the system declares no failover, the cluster is not the harness's own,
+   * or there is only one client, which may be attached to the removed node.
    */
   public Runner(RunParts parts, RunnerSettings settings, @Nullable FailoverFaults removals) {
     this.parts = parts;
@@ -426,8 +421,7 @@ public final class Runner {
 
   /** Above all processes of the main phase, and slot 0 again. */
   private int firstFinalProcess() {
-    @Nullable ClientStage main = clients;
-    int unused = main == null ? 0 : main.unusedProcess();
+    int unused = clients == null ? 0 : clients.unusedProcess();
     int slots = nodes().size();
     return Math.ceilDiv(unused, slots) * slots;
   }
@@ -481,9 +475,8 @@ public final class Runner {
     }
     stage = Stage.INTERRUPTED;
     watch.stop();
-    @Nullable ClientStage current = clients;
-    if (current != null) {
-      current.abandon("interrupted");
+    if (clients != null) {
+      clients.abandon("interrupted");
     }
     journal.event("interrupted", Map.of());
     turns.after(settings.interruptNanos(), () -> end(new RunCompletion.Interrupted()));
@@ -516,9 +509,8 @@ public final class Runner {
   }
 
   private void closeClients() {
-    @Nullable ClientStage current = clients;
-    if (current != null) {
-      current.closeQuietly();
+    if (clients != null) {
+      clients.closeQuietly();
     }
   }
 

@@ -273,7 +273,8 @@ final class World {
         };
     return new Runner(
         new RunParts(spec, plan, driver, cluster, nemesis, new RegisterWork(), factory, sink),
-        settings);
+        settings,
+        null);
   }
 
   /** Runs to the end, or fails after so much virtual time. */

@@ -23,7 +23,6 @@ public sealed interface Edn {
   /** A literal with a tag; what the tag means is left to the reader of the value. */
   record Tagged(String tag, Object value) implements Edn {}
 
-  /** A fraction. */
   record Ratio(BigInteger numerator, BigInteger denominator) implements Edn {
     @Override
     public String toString() {

@@ -2,7 +2,6 @@ package dev.assay.checker.edn;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,24 +19,6 @@ public final class EdnReader {
 
   public EdnReader(Reader in) {
     this.in = new EdnInput(in);
-  }
-
-  /**
-   * The one value of a text.
-   *
-   * @throws EdnException if there is none, or more than one, or it is broken
-   */
-  public static Object parse(String text) {
-    EdnReader reader = new EdnReader(new StringReader(text));
-    try {
-      Object value = reader.next();
-      if (value == null || reader.next() != null) {
-        throw new EdnException("expected one value: " + text);
-      }
-      return value;
-    } catch (IOException e) {
-      throw new EdnException("a text in memory cannot be read: " + e);
-    }
   }
 
   /**
@@ -123,75 +104,53 @@ public final class EdnReader {
   }
 
   private Object plain(int unit) throws IOException {
-    return switch (unit) {
-      case '(' -> {
-        in.next();
-        yield elements(')');
-      }
-      case '[' -> {
-        in.next();
-        yield elements(']');
-      }
-      case '{' -> {
-        in.next();
-        yield map("");
-      }
-      case '"' -> {
-        in.next();
-        yield EdnTokens.string(in);
-      }
-      case '\\' -> {
-        in.next();
-        yield EdnTokens.character(in);
-      }
-      case '^' -> {
-        in.next();
+    if ("([{\"\\^".indexOf(unit) < 0) {
+      return EdnTokens.atom(in, in.token());
+    }
+    return switch (in.next()) {
+      case '(' -> elements(')');
+      case '[' -> elements(']');
+      case '{' -> map("");
+      case '"' -> EdnTokens.quoted(in, false);
+      case '\\' -> EdnTokens.character(in);
+      default -> {
         required("metadata after ^");
         yield required("a value after its metadata");
       }
-      default -> EdnTokens.atom(in, in.token());
     };
   }
 
   /** What comes after a hash; Java's null if it was to be discarded. */
   private @Nullable Object dispatch() throws IOException {
-    return switch (in.peek()) {
-      case '{' -> {
-        in.next();
-        yield set();
-      }
-      case '_' -> {
-        in.next();
-        required("a value to discard");
-        yield null;
-      }
-      case '#' -> {
-        in.next();
-        yield EdnTokens.symbolic(in, in.token());
-      }
-      case ':' -> {
-        in.next();
-        yield namespaced(in.token());
-      }
-      case '"' -> {
-        in.next();
-        yield EdnTokens.pattern(in);
-      }
-      case '^' -> {
-        in.next();
-        required("metadata after #^");
-        yield null;
-      }
-      case '\'' -> new Edn.Symbol(in.token().substring(1)); // A var: #'name.space/name.
-      case '<' -> new Edn.Symbol(EdnTokens.unreadable(in));
-      default -> {
-        String tag = in.token();
-        if (tag.isEmpty()) {
-          throw in.broken("a # without a tag (comments begin with ;)");
-        }
-        yield new Edn.Tagged(tag, required("a value for the tag " + tag));
-      }
+    if ("{_#:\"^".indexOf(in.peek()) < 0) {
+      return symbolOrTagged();
+    }
+    return switch (in.next()) {
+      case '{' -> set();
+      case '#' -> EdnTokens.symbolic(in, in.token());
+      case ':' -> namespaced(in.token());
+      case '"' -> EdnTokens.quoted(in, true);
+      case '_' -> discard("a value to discard");
+      default -> discard("metadata after #^");
     };
+  }
+
+  private @Nullable Object discard(String what) throws IOException {
+    required(what);
+    return null;
+  }
+
+  private Object symbolOrTagged() throws IOException {
+    if (in.peek() == '<') {
+      return new Edn.Symbol(EdnTokens.unreadable(in));
+    }
+    String tag = in.token();
+    if (tag.isEmpty()) {
+      throw in.broken("a # without a tag (comments begin with ;)");
+    }
+    return tag.startsWith("'") // A var: #'name.space/name.
+        ? new Edn.Symbol(tag.substring(1))
+        : new Edn.Tagged(tag, required("a value for the tag " + tag));
   }
 
   private Object namespaced(String namespace) throws IOException {

@@ -98,13 +98,10 @@ final class EdnTokens {
     if ("M".equals(suffix)) {
       return new BigDecimal(digits);
     }
-    if (!whole) {
-      if (suffix != null) {
-        throw in.broken("not a number: " + token);
-      }
-      return Double.valueOf(digits);
+    if (!whole && suffix != null) {
+      throw in.broken("not a number: " + token);
     }
-    return whole(new BigInteger(digits));
+    return whole ? whole(new BigInteger(digits)) : Double.valueOf(digits);
   }
 
   private static Object whole(BigInteger integer) {
@@ -135,15 +132,20 @@ final class EdnTokens {
     };
   }
 
-  /** A string whose opening quote was read. */
-  static String string(EdnInput in) throws IOException {
+  /** A string whose opening quote was read. In a regular expression, escapes stay as written. */
+  static String quoted(EdnInput in, boolean pattern) throws IOException {
     long from = in.line();
     StringBuilder text = new StringBuilder();
     for (int unit = in.next(); unit != '"'; unit = in.next()) {
-      if (unit == EdnInput.END) {
-        throw in.broken("the string of line %d is not closed".formatted(from));
+      if (pattern && unit == '\\') {
+        text.append((char) unit);
+        unit = in.next();
       }
-      text.append(unit == '\\' ? escape(in) : (char) unit);
+      if (unit == EdnInput.END) {
+        throw in.broken(
+            "the %s of line %d is not closed".formatted(pattern ? "pattern" : "string", from));
+      }
+      text.append(!pattern && unit == '\\' ? escape(in) : (char) unit);
     }
     return text.toString();
   }
@@ -167,23 +169,6 @@ final class EdnTokens {
     return text.toString();
   }
 
-  /** The text of a regular expression whose opening quote was read; nothing in it is escaped. */
-  static String pattern(EdnInput in) throws IOException {
-    long from = in.line();
-    StringBuilder text = new StringBuilder();
-    for (int unit = in.next(); unit != '"'; unit = in.next()) {
-      if (unit == '\\') {
-        text.append((char) unit);
-        unit = in.next();
-      }
-      if (unit == EdnInput.END) {
-        throw in.broken("the pattern of line %d is not closed".formatted(from));
-      }
-      text.append((char) unit);
-    }
-    return text.toString();
-  }
-
   private static char escape(EdnInput in) throws IOException {
     int unit = in.next();
     return switch (unit) {
@@ -193,15 +178,15 @@ final class EdnTokens {
       case 'b' -> '\b';
       case 'f' -> '\f';
       case '\\', '"', '\'' -> (char) unit;
-      case 'u' -> hexadecimal(in, 4);
+      case 'u' -> hexadecimal(in);
       case '0', '1', '2', '3', '4', '5', '6', '7' -> octal(in, unit);
       default -> throw in.broken("unknown escape \\" + (char) unit);
     };
   }
 
-  private static char hexadecimal(EdnInput in, int digits) throws IOException {
+  private static char hexadecimal(EdnInput in) throws IOException {
     int code = 0;
-    for (int at = 0; at < digits; at++) {
+    for (int at = 0; at < 4; at++) {
       int digit = Character.digit(in.next(), 16);
       if (digit < 0) {
         throw in.broken("a \\u needs four hexadecimal digits");

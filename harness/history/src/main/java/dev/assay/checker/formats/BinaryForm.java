@@ -2,6 +2,8 @@ package dev.assay.checker.formats;
 
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32;
 
 /**
@@ -32,6 +34,10 @@ final class BinaryForm {
   static final int DEEPEST = 500;
 
   private static final byte[] MAGIC = {(byte) 0x89, 'A', 'S', 'S', 'A', 'Y', '\n', VERSION};
+
+  /** The types of entries, by their numbers in a file. */
+  private static final List<EntryType> TYPES =
+      List.of(EntryType.INVOKE, EntryType.OK, EntryType.FAIL, EntryType.INFO, EntryType.EVENT);
 
   private BinaryForm() {}
 
@@ -77,36 +83,19 @@ final class BinaryForm {
 
   /** Whether a file that starts with these bytes is of this form, in whatever version. */
   static boolean begins(byte[] start) {
-    if (start.length < MAGIC.length) {
-      return false;
-    }
-    for (int at = 0; at < MAGIC.length - 1; at++) {
-      if (start[at] != MAGIC[at]) {
-        return false;
-      }
-    }
-    return true;
+    int version = MAGIC.length - 1;
+    return start.length > version && Arrays.equals(start, 0, version, MAGIC, 0, version);
   }
 
   static int number(EntryType type) {
-    return switch (type) {
-      case INVOKE -> 0;
-      case OK -> 1;
-      case FAIL -> 2;
-      case INFO -> 3;
-      case EVENT -> 4;
-    };
+    return TYPES.indexOf(type);
   }
 
   static EntryType type(int number) {
-    return switch (number) {
-      case 0 -> EntryType.INVOKE;
-      case 1 -> EntryType.OK;
-      case 2 -> EntryType.FAIL;
-      case 3 -> EntryType.INFO;
-      case 4 -> EntryType.EVENT;
-      default -> throw new HistoryException("unknown type " + number);
-    };
+    if (number >= TYPES.size()) {
+      throw new HistoryException("unknown type " + number);
+    }
+    return TYPES.get(number);
   }
 
   static int checksum(byte[] bytes, int length) {

@@ -45,8 +45,16 @@ final class BinaryHistoryReader implements EntrySource {
 
   @Override
   public @Nullable Entry next() throws IOException {
+    try {
+      return nextEntry();
+    } catch (HistoryException e) {
+      throw new HistoryException("byte %d: %s".formatted(chunkOffset, e.getMessage()), e);
+    }
+  }
+
+  private @Nullable Entry nextEntry() throws IOException {
     while (true) {
-      Entry entry = chunk == null ? null : nextOf(chunk);
+      Entry entry = chunk == null ? null : chunk.next();
       if (entry != null) {
         entries++;
         return entry;
@@ -55,14 +63,6 @@ final class BinaryHistoryReader implements EntrySource {
       if (chunk == null) {
         return null;
       }
-    }
-  }
-
-  private @Nullable Entry nextOf(ChunkReader present) {
-    try {
-      return present.next();
-    } catch (HistoryException e) {
-      throw broken(String.valueOf(e.getMessage()), e);
     }
   }
 
@@ -79,17 +79,17 @@ final class BinaryHistoryReader implements EntrySource {
     int stored = fields.getInt();
     int checksum = fields.getInt();
     if (BinaryForm.checksum(head, fields.position()) != fields.getInt()) {
-      throw broken("the checksum of a chunk's head is wrong", null);
+      throw new HistoryException("the checksum of a chunk's head is wrong");
     }
     if (length < 0 || stored < 0 || stored > length || length > BinaryForm.LONGEST_CHUNK) {
-      throw broken("a chunk of %d bytes, stored as %d".formatted(length, stored), null);
+      throw new HistoryException("a chunk of %d bytes, stored as %d".formatted(length, stored));
     }
     byte[] bytes = read(stored);
     if (bytes.length < stored) {
       return cutShort();
     }
     if (BinaryForm.checksum(bytes, stored) != checksum) {
-      throw broken("the checksum of a chunk is wrong", null);
+      throw new HistoryException("the checksum of a chunk is wrong");
     }
     return content(kind, length == stored ? bytes : inflate(bytes, length));
   }
@@ -113,19 +113,17 @@ final class BinaryHistoryReader implements EntrySource {
   }
 
   private byte[] inflate(byte[] stored, int length) {
-    Inflater inflater = new Inflater(true);
-    try {
+    try (Inflater inflater = new Inflater(true)) {
       byte[] content = new byte[length];
       inflater.setInput(stored);
       int inflated = inflater.inflate(content);
       if (inflated != length) {
-        throw broken("a chunk has %d bytes instead of %d".formatted(inflated, length), null);
+        throw new HistoryException(
+            "a chunk has %d bytes instead of %d".formatted(inflated, length));
       }
       return content;
     } catch (DataFormatException e) {
-      throw broken("a chunk cannot be decompressed", e);
-    } finally {
-      inflater.end();
+      throw new HistoryException("a chunk cannot be decompressed", e);
     }
   }
 
@@ -135,38 +133,25 @@ final class BinaryHistoryReader implements EntrySource {
       return null;
     }
     if (kind != BinaryForm.ENTRIES) {
-      throw broken("unknown kind of chunk " + kind, null);
+      throw new HistoryException("unknown kind of chunk " + kind);
     }
-    ChunkReader read = chunk(content);
+    ChunkReader read = new ChunkReader(content);
     if (read.firstIndex() != entries) {
-      throw broken(
-          "the chunk begins with entry %d, expected %d".formatted(read.firstIndex(), entries),
-          null);
+      throw new HistoryException(
+          "the chunk begins with entry %d, expected %d".formatted(read.firstIndex(), entries));
     }
     return read;
   }
 
-  private ChunkReader chunk(byte[] content) {
-    try {
-      return new ChunkReader(content);
-    } catch (HistoryException e) {
-      throw broken(String.valueOf(e.getMessage()), e);
-    }
-  }
-
   private void end(byte[] content) throws IOException {
     if (content.length != BinaryForm.END_BYTES || ByteBuffer.wrap(content).getLong() != entries) {
-      throw broken("the end mark does not fit the %d entries before it".formatted(entries), null);
+      throw new HistoryException(
+          "the end mark does not fit the %d entries before it".formatted(entries));
     }
     ended = true;
     chunkOffset = offset;
     if (read(1).length > 0) {
-      throw broken("something comes after the end mark", null);
+      throw new HistoryException("something comes after the end mark");
     }
-  }
-
-  private HistoryException broken(String what, @Nullable Exception cause) {
-    String message = "byte %d: %s".formatted(chunkOffset, what);
-    return cause == null ? new HistoryException(message) : new HistoryException(message, cause);
   }
 }

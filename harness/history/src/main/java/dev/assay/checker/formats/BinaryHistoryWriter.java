@@ -61,12 +61,11 @@ final class BinaryHistoryWriter implements EntrySink {
 
   @Override
   public void close() throws IOException {
-    try (out) {
+    try (deflater;
+        out) {
       flush();
       byte[] total = ByteBuffer.allocate(BinaryForm.END_BYTES).putLong(entries).array();
       chunk(BinaryForm.END, total);
-    } finally {
-      deflater.end();
     }
   }
 }

@@ -7,13 +7,13 @@ import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the entries of a chunk apart. What is broken is an exception that names no place. */
@@ -69,11 +69,7 @@ final class ChunkReader {
   }
 
   private BinaryInput column(Column column) {
-    BinaryInput found = columns.get(column);
-    if (found == null) {
-      throw new IllegalStateException("no column " + column);
-    }
-    return found;
+    return Objects.requireNonNull(columns.get(column));
   }
 
   private Actor actor(int kind) {
@@ -114,19 +110,11 @@ final class ChunkReader {
 
   /** A text of the table. */
   private static String text(BinaryInput in) {
-    if (in.octet() == 0) {
-      return in.text(StandardCharsets.UTF_8);
-    }
-    byte[] halves = new byte[in.left()];
-    for (int at = 0; at < halves.length; at++) {
-      halves[at] = (byte) in.octet();
-    }
-    StringBuilder text = new StringBuilder();
-    ByteBuffer units = ByteBuffer.wrap(halves);
-    while (units.remaining() > 1) {
-      text.append(units.getChar());
-    }
-    return text.toString();
+    boolean utf8 = in.octet() == 0;
+    ByteBuffer bytes = ByteBuffer.wrap(in.bytes, in.at, in.left());
+    return utf8
+        ? new String(in.bytes, in.at, in.left(), StandardCharsets.UTF_8)
+        : bytes.asCharBuffer().toString();
   }
 
   private Object value(BinaryInput in, int depth) {
@@ -228,13 +216,6 @@ final class ChunkReader {
       BinaryInput part = new BinaryInput(bytes, at, length);
       at += length;
       return part;
-    }
-
-    /** What is left, as a text in this character set. */
-    String text(Charset characters) {
-      String text = new String(bytes, at, left(), characters);
-      at = end;
-      return text;
     }
   }
 }

@@ -5,12 +5,14 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.Nil;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of one chunk, by columns, with a table of its texts. */
@@ -67,7 +69,6 @@ final class ChunkWriter {
     entries++;
   }
 
-  /** All of it. */
   byte[] toBytes() {
     BinaryOutput out = new BinaryOutput();
     out.number(entries);
@@ -82,11 +83,7 @@ final class ChunkWriter {
   }
 
   private BinaryOutput column(Column column) {
-    BinaryOutput found = columns.get(column);
-    if (found == null) {
-      throw new IllegalStateException("no column " + column);
-    }
-    return found;
+    return Objects.requireNonNull(columns.get(column));
   }
 
   private int actor(Actor actor) {
@@ -139,12 +136,9 @@ final class ChunkWriter {
   }
 
   private static byte[] utf16(String text) {
-    BinaryOutput out = new BinaryOutput();
-    for (int at = 0; at < text.length(); at++) {
-      out.octet(text.charAt(at) >> 8);
-      out.octet(text.charAt(at));
-    }
-    return out.toBytes();
+    ByteBuffer out = ByteBuffer.allocate(2 * text.length());
+    out.asCharBuffer().put(text);
+    return out.array();
   }
 
   private void value(BinaryOutput out, Object value) {

@@ -1,9 +1,11 @@
 package dev.assay.checker.formats;
 
 import dev.assay.checker.history.Nil;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Writes the values of a history's entry as EDN, so that they come back as they were. */
@@ -33,14 +35,7 @@ final class EdnText {
       value(value);
       return;
     }
-    out.append('[');
-    String separator = "";
-    for (Object step : steps) {
-      out.append(separator);
-      step((List<?>) step);
-      separator = " ";
-    }
-    out.append(']');
+    vector(steps, step -> step((List<?>) step));
   }
 
   private static boolean isStep(Object value) {
@@ -52,13 +47,10 @@ final class EdnText {
 
   private void step(List<?> step) {
     out.append('[');
-    for (int at = 0; at < step.size(); at++) {
-      if (at == 0) {
-        word(String.valueOf(step.getFirst()));
-      } else {
-        out.append(' ');
-        value(step.get(at));
-      }
+    word(String.valueOf(step.getFirst()));
+    for (Object argument : step.subList(1, step.size())) {
+      out.append(' ');
+      value(argument);
     }
     out.append(']');
   }
@@ -70,18 +62,18 @@ final class EdnText {
       case Long number -> out.append(number.longValue());
       case Double number -> out.append(number.doubleValue());
       case String text -> quote(text);
-      case List<?> list -> list(list);
+      case List<?> list -> vector(list, this::value);
       case Map<?, ?> map -> map(map);
       default -> throw new IllegalArgumentException("a history cannot hold " + value);
     }
   }
 
-  private void list(List<?> list) {
+  private void vector(List<?> list, Consumer<Object> write) {
     out.append('[');
     String separator = "";
     for (Object element : list) {
       out.append(separator);
-      value(element);
+      write.accept(element);
       separator = " ";
     }
     out.append(']');
@@ -112,7 +104,7 @@ final class EdnText {
         case '\t' -> out.append("\\t");
         default -> {
           if (unit < ' ' || unit == 0x7f || Character.isSurrogate(unit)) {
-            escape(unit);
+            out.append("\\u").append(HexFormat.of().toHexDigits(unit));
           } else {
             out.append(unit);
           }
@@ -120,10 +112,5 @@ final class EdnText {
       }
     }
     out.append('"');
-  }
-
-  private void escape(char unit) {
-    String digits = Integer.toHexString(unit);
-    out.append("\\u").append("0".repeat(4 - digits.length())).append(digits);
   }
 }

@@ -39,16 +39,13 @@ final class EdnValues {
       return edn;
     }
     return switch (edn) {
-      case Edn.Keyword keyword -> keyword.toString();
-      case Edn.Symbol symbol -> symbol.toString();
-      case Edn.Ratio ratio -> ratio.toString();
+      case Edn.Keyword _, Edn.Symbol _, Edn.Ratio _, BigInteger _, BigDecimal _ -> edn.toString();
       case Edn.Tagged(String tag, Object value) -> tagged(tag, value);
       case List<?> list -> list.stream().map(element -> value((Object) element)).toList();
       case Set<?> set ->
           set.stream().map(element -> value((Object) element)).sorted(ORDER).toList();
       case Map<?, ?> map -> map(map);
-      case BigInteger number -> number.toString();
-      case BigDecimal number -> number.toString();
+
       case Double number when !Double.isFinite(number) -> number.toString();
       default -> edn;
     };

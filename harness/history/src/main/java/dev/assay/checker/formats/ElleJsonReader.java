@@ -15,21 +15,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * A history as elle-cli reads it: Jepsen's operations in JSON, as one array or as objects one after
  * the other. Words may have the colon of a keyword; indexes and times may be missing.
  */
 final class ElleJsonReader implements EntrySource {
-  /** People write comments into their files, and a comma behind the last line. */
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-          .enable(JsonReadFeature.ALLOW_YAML_COMMENTS)
-          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-          .build();
 
   private static final Pattern NUMBER = Pattern.compile("\\s*\\d{1,9}\\s*");
 
@@ -41,7 +32,7 @@ final class ElleJsonReader implements EntrySource {
   /** Begins to read; a format that was only guessed is told in a notice. */
   ElleJsonReader(InputStream in, boolean guessed) {
     this.guessed = guessed;
-    this.parser = FACTORY.createParser(ObjectReadContext.empty(), in);
+    this.parser = JsonValues.LENIENT.createParser(ObjectReadContext.empty(), in);
   }
 
   @Override
@@ -49,7 +40,9 @@ final class ElleJsonReader implements EntrySource {
     try {
       return read();
     } catch (JacksonException e) {
-      throw broken(String.valueOf(JsonValues.notJson(e).getMessage()), e);
+      throw located(JsonValues.notJson(e));
+    } catch (HistoryException e) {
+      throw located(e);
     }
   }
 
@@ -69,14 +62,10 @@ final class ElleJsonReader implements EntrySource {
     if (token == null) {
       return null;
     }
-    try {
-      if (JsonValues.read(parser) instanceof Map<?, ?> map) {
-        return entries.entry(LineFields.of(name -> field(map, name)));
-      }
-    } catch (HistoryException e) {
-      throw broken(String.valueOf(e.getMessage()), e);
+    if (JsonValues.read(parser) instanceof Map<?, ?> map) {
+      return entries.entry(LineFields.of(name -> field(map, name)));
     }
-    throw broken("expected an object", null);
+    throw new HistoryException("expected an object");
   }
 
   private static @Nullable Object field(Map<?, ?> map, String name) {
@@ -113,8 +102,8 @@ final class ElleJsonReader implements EntrySource {
     return value instanceof String word && word.startsWith(":") ? word.substring(1) : value;
   }
 
-  private HistoryException broken(String what, @Nullable Exception cause) {
-    String message = "line %d: %s".formatted(parser.currentLocation().getLineNr(), what);
-    return cause == null ? new HistoryException(message) : new HistoryException(message, cause);
+  private HistoryException located(HistoryException cause) {
+    int line = parser.currentLocation().getLineNr();
+    return new HistoryException("line %d: %s".formatted(line, cause.getMessage()), cause);
   }
 }

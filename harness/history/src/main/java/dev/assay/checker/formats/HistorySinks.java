@@ -27,9 +27,9 @@ public final class HistorySinks {
   public static EntrySink open(OutputStream out, HistoryFormat format, boolean independent)
       throws IOException {
     return switch (format) {
-      case JSONL -> JsonHistoryWriter.ofOurs(out);
+      case JSONL -> new JsonHistoryWriter(out, false, false);
       case EDN -> new EdnHistoryWriter(out, independent);
-      case ELLE_JSON -> JsonHistoryWriter.ofElle(out, independent);
+      case ELLE_JSON -> new JsonHistoryWriter(out, true, independent);
       case BINARY -> new BinaryHistoryWriter(out);
       case AUTO, JEPSEN_LOG, KV_EDN ->
           throw new IllegalArgumentException(format.word() + " is only read");

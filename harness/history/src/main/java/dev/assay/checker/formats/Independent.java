@@ -119,8 +119,7 @@ public final class Independent {
   }
 
   private static HistoryException notAPair(Entry entry) {
-    return new HistoryException(
-        "index %d: not a pair of key and value: %s".formatted(entry.index(), entry.value()));
+    return HistoryException.at(entry, "not a pair of key and value: %s", entry.value());
   }
 
   /** The pair of a tagged literal, as some versions of Jepsen print it. */

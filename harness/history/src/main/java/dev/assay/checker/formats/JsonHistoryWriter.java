@@ -8,7 +8,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +20,11 @@ final class JsonHistoryWriter implements EntrySink {
   private final JepsenLines lines = new JepsenLines();
   private boolean begun;
 
-  private JsonHistoryWriter(OutputStream out, boolean elle, boolean independent) {
+  /** With {@code independent}, a client's value is the pair of key and value. */
+  JsonHistoryWriter(OutputStream out, boolean elle, boolean independent) {
     this.out = new BufferedOutputStream(out, 1 << 16);
     this.elle = elle;
     this.independent = independent;
-  }
-
-  static JsonHistoryWriter ofOurs(OutputStream out) {
-    return new JsonHistoryWriter(out, false, false);
-  }
-
-  /** With {@code independent}, a client's value is the pair of key and value. */
-  static JsonHistoryWriter ofElle(OutputStream out, boolean independent) {
-    return new JsonHistoryWriter(out, true, independent);
   }
 
   @Override
@@ -72,11 +63,8 @@ final class JsonHistoryWriter implements EntrySink {
     String key = entry.key();
     if (independent && key != null && entry.actor() instanceof Actor.Client) {
       Object value = told.value();
-      List<Object> pair = new ArrayList<>();
-      pair.add(EdnHistoryWriter.number(key));
-      pair.add(value == null ? Nil.NIL : value);
       fields.remove("key");
-      fields.put("value", pair);
+      fields.put("value", List.of(EdnHistoryWriter.number(key), value == null ? Nil.NIL : value));
     }
     return fields;
   }

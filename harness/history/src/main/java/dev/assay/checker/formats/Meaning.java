@@ -12,27 +12,25 @@ import java.util.Map;
  */
 public enum Meaning {
   /** Ours: a failed compare-and-set says why, and a read of nil that there is nothing. */
-  ASSAY("assay"),
+  ASSAY("assay", "as Assay writes it"),
   /** Jepsen's, so Knossos' and Elle's: what failed is left out, and nil is not known. */
-  JEPSEN("jepsen"),
+  JEPSEN("jepsen", "as Jepsen's checkers take it"),
   /** Porcupine's, for the logs that it keeps: a compare-and-set fails for the value. */
-  PORCUPINE("porcupine");
+  PORCUPINE("porcupine", "as porcupine takes it");
 
   private static final String FIELD = "meaning";
 
   private final String word;
+  private final String whose;
 
-  Meaning(String word) {
+  Meaning(String word, String whose) {
+    this.whose = whose;
     this.word = word;
   }
 
   /** Whose it is, in words. */
   public String whose() {
-    return switch (this) {
-      case ASSAY -> "as Assay writes it";
-      case JEPSEN -> "as Jepsen's checkers take it";
-      case PORCUPINE -> "as porcupine takes it";
-    };
+    return whose;
   }
 
   /** Whether the value of a completion replaces that of the invocation. */

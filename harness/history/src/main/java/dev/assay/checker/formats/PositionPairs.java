@@ -4,6 +4,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,12 +76,7 @@ final class PositionPairs {
         || left.size() != right.size()) {
       return false;
     }
-    for (int at = 0; at < left.size(); at++) {
-      if (!sameStep(left.get(at), right.get(at))) {
-        return false;
-      }
-    }
-    return true;
+    return IntStream.range(0, left.size()).allMatch(at -> sameStep(left.get(at), right.get(at)));
   }
 
   private static boolean sameStep(@Nullable Object asked, @Nullable Object answered) {

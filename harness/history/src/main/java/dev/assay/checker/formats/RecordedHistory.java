@@ -12,7 +12,6 @@ import dev.assay.checker.history.TimeOrder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,18 +159,13 @@ public record RecordedHistory(History history, Meaning meaning) {
   }
 
   private static void tellWhatIsLeftOut(List<Entry> entries, List<String> notices) {
-    Set<String> whose = new HashSet<>();
-    long lines = 0;
-    for (Entry entry : Events.besideOperations(entries).toList()) {
-      whose.add(entry.actor().toString());
-      lines++;
-    }
-    if (lines > 0) {
+    List<String> whose =
+        Events.besideOperations(entries).map(entry -> entry.actor().toString()).toList();
+    if (!whose.isEmpty()) {
+      List<String> named = whose.stream().distinct().sorted().limit(MOST_NAMED).toList();
       notices.add(
           "lines that are not of clients' operations are not judged: %d (of %s)"
-              .formatted(
-                  lines,
-                  whose.stream().sorted().limit(MOST_NAMED).collect(Collectors.joining(", "))));
+              .formatted(whose.size(), String.join(", ", named)));
     }
   }
 }

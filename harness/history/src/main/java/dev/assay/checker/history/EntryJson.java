@@ -10,8 +10,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * One line of {@code history.jsonl} as text, and back. Numbers of more than 64 bits are refused;
@@ -19,16 +17,6 @@ import tools.jackson.core.json.JsonReadFeature;
  * ignored.
  */
 public final class EntryJson {
-  /** A class of its own, so that Jackson is loaded only when a line needs it. */
-  private static final class Lenient {
-    /** People write comments into their files, and commas behind what comes last. */
-    private static final JsonFactory FACTORY =
-        JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-            .enable(JsonReadFeature.ALLOW_YAML_COMMENTS)
-            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-            .build();
-  }
 
   private static final EntryType[] TYPES = EntryType.values();
 
@@ -102,7 +90,7 @@ public final class EntryJson {
 
   static Entry parse(byte[] bytes, int from, int length) {
     try (JsonParser parser =
-        Lenient.FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
+        JsonValues.LENIENT.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new HistoryException("not a JSON object");
       }
@@ -110,7 +98,7 @@ public final class EntryJson {
       if (parser.nextToken() != null) {
         throw new HistoryException("more than one JSON value on the line");
       }
-      return entry(LineFields.of(asMap(value)::get));
+      return entry(LineFields.of(((Map<?, ?>) value)::get));
     } catch (JacksonException e) {
       throw JsonValues.notJson(e);
     }
@@ -119,20 +107,13 @@ public final class EntryJson {
   /** Whether it is one whole JSON object, whatever stands in it. */
   static boolean isObject(byte[] bytes, int from, int length) {
     try (JsonParser parser =
-        Lenient.FACTORY.createParser(ObjectReadContext.empty(), bytes, from, length)) {
+        JsonValues.LENIENT.createParser(ObjectReadContext.empty(), bytes, from, length)) {
       return parser.nextToken() == JsonToken.START_OBJECT
           && parser.skipChildren().currentToken() == JsonToken.END_OBJECT
           && parser.nextToken() == null;
     } catch (JacksonException cut) {
       return false;
     }
-  }
-
-  private static Map<?, ?> asMap(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map;
-    }
-    throw new HistoryException("not a JSON object");
   }
 
   /** Makes an entry from the fields of a line, or says which field is wrong. */

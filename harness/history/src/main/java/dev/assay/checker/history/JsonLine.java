@@ -1,6 +1,7 @@
 package dev.assay.checker.history;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,9 @@ final class JsonLine {
     return out.toString();
   }
 
-  JsonLine value(Object value) {
+  JsonLine value(@Nullable Object value) {
     switch (value) {
+      case null -> throw new IllegalArgumentException("null inside a value is written as Nil.NIL");
       case String text -> quote(text);
       case Long number -> out.append(number.longValue());
       case Boolean truth -> out.append(truth.booleanValue());
@@ -38,7 +40,7 @@ final class JsonLine {
     String separator = "";
     for (Object element : list) {
       out.append(separator);
-      value(nonNull(element));
+      value(element);
       separator = ",";
     }
     out.append(']');
@@ -54,7 +56,7 @@ final class JsonLine {
       }
       quote(wellFormed(name));
       out.append(':');
-      value(nonNull(field.getValue()));
+      value(field.getValue());
       separator = ",";
     }
     out.append('}');
@@ -63,13 +65,6 @@ final class JsonLine {
   /** Readers refuse half a surrogate pair in a field's name, even escaped: it is replaced. */
   private static String wellFormed(String name) {
     return new String(name.getBytes(StandardCharsets.UTF_16), StandardCharsets.UTF_16);
-  }
-
-  private static Object nonNull(@Nullable Object value) {
-    if (value == null) {
-      throw new IllegalArgumentException("null inside a value is written as Nil.NIL");
-    }
-    return value;
   }
 
   private void quote(String text) {
@@ -84,7 +79,7 @@ final class JsonLine {
         case '\t' -> out.append("\\t");
         default -> {
           if (isControl(unit) || isHalfPair(text, at)) {
-            escape(unit);
+            out.append("\\u").append(HexFormat.of().toHexDigits(unit));
           } else {
             out.append(unit);
           }
@@ -101,11 +96,6 @@ final class JsonLine {
         || Character.getType(unit) == Character.FORMAT
         || unit == 0x2028
         || unit == 0x2029;
-  }
-
-  private void escape(char unit) {
-    String digits = Integer.toHexString(unit);
-    out.append("\\u").append("0".repeat(4 - digits.length())).append(digits);
   }
 
   private static boolean isHalfPair(String text, int at) {

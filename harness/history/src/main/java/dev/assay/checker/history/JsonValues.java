@@ -11,10 +11,19 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Reads values of JSON as a history holds them. */
 public final class JsonValues {
   private static final JsonFactory FACTORY = JsonFactory.builder().build();
+
+  /** For history files, in which people write comments and trailing commas. */
+  public static final JsonFactory LENIENT =
+      JsonFactory.builder()
+          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+          .enable(JsonReadFeature.ALLOW_YAML_COMMENTS)
+          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .build();
 
   /** What the library tells its programmers, and no user can do. */
   private static final Pattern ADVICE =

@@ -11,12 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class Values {
   private Values() {}
 
-  /** The value, as a number. */
   public static long number(Entry entry) {
     return number(entry, entry.value(), "the value");
   }
 
-  /** A field of the value, as a number. */
   public static long number(Entry entry, String field) {
     return number(entry, map(entry).get(field), "the field " + field);
   }
@@ -29,7 +27,6 @@ public final class Values {
     throw wrong(entry, what, "a number");
   }
 
-  /** The value, as a map. */
   public static Map<?, ?> map(Entry entry) {
     if (entry.value() instanceof Map<?, ?> map) {
       return map;
@@ -37,7 +34,6 @@ public final class Values {
     throw wrong(entry, "the value", "a map");
   }
 
-  /** The value, as a list. */
   public static List<?> list(Entry entry) {
     if (entry.value() instanceof List<?> list) {
       return list;
@@ -49,14 +45,12 @@ public final class Values {
   public static Entry completion(OperationRecord operation) {
     Entry completion = operation.completion();
     if (completion == null) {
-      throw new HistoryException(
-          "index %d: the operation was not completed".formatted(operation.invoke().index()));
+      throw HistoryException.at(operation.invoke(), "the operation was not completed");
     }
     return completion;
   }
 
   private static HistoryException wrong(Entry entry, String what, String expected) {
-    return new HistoryException(
-        "index %d: %s of %s is not %s".formatted(entry.index(), what, entry.f(), expected));
+    return HistoryException.at(entry, "%s of %s is not %s", what, entry.f(), expected);
   }
 }

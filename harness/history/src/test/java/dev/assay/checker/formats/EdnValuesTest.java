@@ -2,7 +2,7 @@ package dev.assay.checker.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.edn.EdnReader;
+import dev.assay.checker.edn.OneValue;
 import dev.assay.checker.history.Entry;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Values of EDN as those of a history: what is equal there is equal here. */
 class EdnValuesTest {
   private static Object value(String edn) {
-    return EdnValues.value(EdnReader.parse(edn));
+    return EdnValues.value(OneValue.parse(edn));
   }
 
   @ParameterizedTest
