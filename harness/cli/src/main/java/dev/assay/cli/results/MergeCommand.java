@@ -67,9 +67,10 @@ public final class MergeCommand extends Subcommand.WithJson {
         .filter(one -> !MergedParts.passed(one))
         .limit(MOST_PRINTED)
         .forEach(one -> {
-String line = one.status().word() + " " + one.name() + ": " + one.reason();
-text().println(TerminalText.line(line));
-text().println("  again: " + TerminalText.line(one.again())); });
+          String line = one.status().word() + " " + one.name() + ": " + one.reason();
+          text().println(TerminalText.line(line));
+          text().println("  again: " + TerminalText.line(one.again()));
+        });
     text().println(merged.verdict() + ": " + TerminalText.line(merged.reason()));
     text().println("report: " + page);
   }
