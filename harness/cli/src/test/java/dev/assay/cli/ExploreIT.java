@@ -26,7 +26,7 @@ final class ExploreIT {
           echo 'fatal: the boot counter is empty'; exit 1
         fi
         echo 1 > {{data}}/boots || exit 1
-        exec\s\
+        exec\
       """;
 
   @TempDir private Path folder;
@@ -52,7 +52,7 @@ final class ExploreIT {
     Files.writeString(
         file,
         Files.readString(file)
-            .replace("command: exec ", FRAGILE)
+            .replace("command: exec", FRAGILE)
             .replace("concurrency: 6", "concurrency: 1"));
   }
 
