@@ -3,6 +3,7 @@ package dev.assay.cluster.docker;
 import com.github.dockerjava.api.command.UpdateContainerCmd;
 import com.sun.security.auth.module.UnixSystem;
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.NodeClocks;
@@ -33,6 +34,7 @@ import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -264,6 +267,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   private record ContainerLimiter(ContainerEngine engine, Map<String, ContainerNode> nodes)
       implements ResourceLimiter {
     private static final long PERIOD_MICROS = 100_000;
+    private static final Duration DYING = Duration.ofSeconds(5);
+    private static final long PAUSE_NANOS = 100_000_000;
 
     @Override
     public void cpu(String node, long percent) throws IOException {
@@ -283,7 +288,19 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       if (id.isEmpty()) {
         throw new IOException(node + " has no container");
       }
-      engine.run(client -> limits.apply(client.updateContainerCmd(id)));
+      // The engine refuses an update between a container's death and the moment it learns of it.
+      Deadline deadline = Deadline.in(DYING);
+      while (true) {
+        try {
+          engine.run(client -> limits.apply(client.updateContainerCmd(id)));
+          return;
+        } catch (IOException refused) {
+          if (deadline.passed() || Thread.currentThread().isInterrupted()) {
+            throw refused;
+          }
+          LockSupport.parkNanos(PAUSE_NANOS);
+        }
+      }
     }
   }
 
