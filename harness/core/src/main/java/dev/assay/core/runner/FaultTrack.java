@@ -11,7 +11,8 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -38,6 +39,7 @@ final class FaultTrack {
   private final FaultGate gate;
   private final List<Running> running = new ArrayList<>();
   private final List<Runnable> whenHealed = new ArrayList<>();
+  private final Set<Long> openCalls = new TreeSet<>();
   private final Steps steps = new Steps();
   private final Deque<PlannedFault> postponed = new ArrayDeque<>();
   private Hold hold = (_, _) -> false;
@@ -264,10 +266,10 @@ final class FaultTrack {
     asked.put("durationMillis", fault.durationNanos() / 1_000_000);
     asked.putAll(fault.parameters());
     journal.nemesis(EntryType.INVOKE, fault.kind(), op, asked, "");
-    AtomicBoolean given = new AtomicBoolean();
+    openCalls.add(op);
     BiConsumer<Map<String, Object>, String> write =
         (value, error) -> {
-          if (!given.getAndSet(true)) {
+          if (openCalls.remove(op)) {
             journal.nemesis(EntryType.INFO, fault.kind(), op, value, error);
             after.accept(value);
           }
