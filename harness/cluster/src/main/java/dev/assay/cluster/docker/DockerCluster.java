@@ -32,6 +32,7 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -268,7 +268,6 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       implements ResourceLimiter {
     private static final long PERIOD_MICROS = 100_000;
     private static final Duration DYING = Duration.ofSeconds(5);
-    private static final long PAUSE_NANOS = 100_000_000;
 
     @Override
     public void cpu(String node, long percent) throws IOException {
@@ -290,16 +289,24 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       }
       // The engine refuses an update between a container's death and the moment it learns of it.
       Deadline deadline = Deadline.in(DYING);
-      while (true) {
-        try {
-          engine.run(client -> limits.apply(client.updateContainerCmd(id)));
-          return;
-        } catch (IOException refused) {
-          if (deadline.passed() || Thread.currentThread().isInterrupted()) {
-            throw refused;
-          }
-          LockSupport.parkNanos(PAUSE_NANOS);
+      try {
+        var _ = Deadline.in(DYING.multipliedBy(2)).poll(() -> updated(id, limits, deadline));
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted while " + node + " was limited");
+      }
+    }
+
+    private boolean updated(String id, UnaryOperator<UpdateContainerCmd> limits, Deadline deadline)
+        throws IOException {
+      try {
+        engine.run(client -> limits.apply(client.updateContainerCmd(id)));
+        return true;
+      } catch (IOException refused) {
+        if (deadline.passed()) {
+          throw refused;
         }
+        return false;
       }
     }
   }
