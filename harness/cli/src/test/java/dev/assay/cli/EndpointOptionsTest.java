@@ -24,7 +24,7 @@ class EndpointOptionsTest {
 
   private static RunSpec spec(String... arguments) throws IOException {
     RunCommand options = new RunCommand();
-    var _ = Main.WrongUsage.withConverters(new CommandLine(options)).parseArgs(arguments);
+    var _ = Commands.WrongUsage.withConverters(new CommandLine(options)).parseArgs(arguments);
     return options.chosen().getFirst().spec();
   }
 

@@ -2,7 +2,7 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.cli.Main.WrongUsage;
+import dev.assay.cli.Commands.WrongUsage;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 final class HelpTest {
   @Test
   void whatTheListsOfCommandsAndOptionsSayEndsWithItsSentence() {
-    List<CommandLine> all = withAllBelow(new CommandLine(new Main())).toList();
+    List<CommandLine> all = withAllBelow(new CommandLine(new Commands())).toList();
     assertThat(all).hasSizeGreaterThan(15);
     for (CommandLine command : all) {
       String name = command.getCommandSpec().qualifiedName();
@@ -33,7 +33,7 @@ final class HelpTest {
 
   @Test
   void theValueOfEveryOptionHasALabel() {
-    CommandLine assay = new CommandLine(new Main());
+    CommandLine assay = new CommandLine(new Commands());
     assertThat(withAllBelow(assay).flatMap(each -> each.getCommandSpec().options().stream()))
         .filteredOn(option -> option.arity().max() > 0)
         .allSatisfy(option -> assertThat(option.paramLabel()).matches("[A-Z].*"));
@@ -69,7 +69,7 @@ final class HelpTest {
   }
 
   private static String told(String... words) {
-    CommandLine command = WrongUsage.withConverters(new CommandLine(new Main()));
+    CommandLine command = WrongUsage.withConverters(new CommandLine(new Commands()));
     try {
       command.parseArgs(words);
     } catch (ParameterException wrong) {

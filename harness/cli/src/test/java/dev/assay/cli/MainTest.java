@@ -11,7 +11,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 final class MainTest {
@@ -38,6 +42,34 @@ final class MainTest {
     Path file = Path.of(line.replaceAll("(?s).*\\(more in (.*)\\).*", "$1"));
     assertThat(file).content().contains("as if", "tooDeep");
     Files.delete(file);
+  }
+
+  @Test
+  void aPlainCheckLoadsNoClassOfPicocli(@TempDir Path folder) throws Exception {
+    Path history =
+        Files.writeString(
+            folder.resolve("h.edn"),
+            """
+            {:type :invoke, :process 0, :f :write, :value 1}
+            {:type :ok, :process 0, :f :write, :value 1}
+            {:type :invoke, :process 0, :f :read}
+            {:type :ok, :process 0, :f :read, :value 7}
+            """);
+    Path output = folder.resolve("output");
+    List<String> command =
+        new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-verbose:class"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path", ""), Main.class.getName()));
+    command.addAll(List.of("check", "--model", "register", history.toString()));
+    Process check = new ProcessBuilder(command).redirectOutput(output.toFile()).start();
+    try {
+      assertThat(check.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      check.destroyForcibly();
+    }
+    assertThat(check.exitValue()).isEqualTo(ExitCode.INVALID);
+    assertThat(Files.readAllLines(output))
+        .anyMatch(line -> line.contains("h.edn: invalid"))
+        .noneMatch(line -> line.contains("] picocli."));
   }
 
   private static int outOfMemory() {

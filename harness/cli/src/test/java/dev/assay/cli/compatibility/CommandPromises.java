@@ -6,7 +6,7 @@ import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.txn.Consistency;
-import dev.assay.cli.Main;
+import dev.assay.cli.Commands;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.server.bug.SeededBug;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class CommandPromises {
 
   static List<Promise> all() {
     CommandPromises all = new CommandPromises();
-    all.add("assay", new CommandLine(new Main()));
+    all.add("assay", new CommandLine(new Commands()));
     all.words("--faults", FaultKinds.known());
     all.words("--workload", WorkloadCheckers.names());
     all.words("--model", ModelCheckers.names());

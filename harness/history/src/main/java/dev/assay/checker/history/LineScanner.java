@@ -53,6 +53,11 @@ public final class LineScanner {
   private final @Nullable Word[] cache = new @Nullable Word[CACHE_SLOTS];
   private final @Nullable Word[] shortWords = new @Nullable Word[CACHE_SLOTS];
   private final long[] shortKeys = new long[CACHE_SLOTS];
+
+  /** By position in the line. A line with more fields is declined before it gets that far. */
+  private final @Nullable Label[] labels =
+      new @Nullable Label[Field.values().length + MOST_UNKNOWN_FIELDS + 1];
+
   private byte[] bytes = {};
   private int at;
 
@@ -71,6 +76,12 @@ public final class LineScanner {
       this.text = new String(bytes, StandardCharsets.ISO_8859_1);
       this.field = bytes.length > LONGEST_CACHED ? null : LineFields.named(text);
     }
+  }
+
+  /** The bytes between two values of a line, such as {@code ,"time":}, as two masked longs. */
+  private record Label(
+      Word name, int length, long first, long firstMask, long second, long secondMask) {
+    private static final int LONGEST = 2 * Long.BYTES;
   }
 
   /** Reads EDN, or else JSON. */
@@ -101,15 +112,59 @@ public final class LineScanner {
     if (!take('{')) {
       return -1;
     }
-    while (!take('}')) {
-      Word name = name();
-      Object value = name == null ? null : value(0);
-      if (name == null || value == null || !keep(name, value) || !separated('}')) {
+    for (int position = 0; ; position++) {
+      Word name = usualName(position);
+      if (name == null) {
+        int before = at;
+        if (position > 0 && !separated('}')) {
+          return -1;
+        }
+        if (take('}')) {
+          break;
+        }
+        name = name();
+        if (name == null) {
+          return -1;
+        }
+        remember(position, before, name);
+      }
+      Object value = value(0);
+      if (value == null || !keep(name, value)) {
         return -1;
       }
     }
     at += peek() == '\r' ? 1 : 0;
     return bytes[at] == '\n' ? at + 1 : -1;
+  }
+
+  /** Most lines have their fields in the same order, so two comparisons find a field's name. */
+  private @Nullable Word usualName(int position) {
+    Label label = labels[position];
+    if (label == null
+        || at + Label.LONGEST > bytes.length
+        || (eight(at) & label.firstMask) != label.first
+        || (eight(at + Long.BYTES) & label.secondMask) != label.second) {
+      return null;
+    }
+    at += label.length;
+    return label.name;
+  }
+
+  private void remember(int position, int from, Word name) {
+    var _ = peek();
+    int length = at - from;
+    boolean closed = bytes[at - 1] == ' ' || bytes[at - 1] == ':';
+    if (closed && length < Label.LONGEST && from + Label.LONGEST <= bytes.length) {
+      long first = length < Long.BYTES ? (1L << Byte.SIZE * length) - 1 : -1;
+      long second = (1L << Byte.SIZE * Math.max(0, length - Long.BYTES)) - 1;
+      labels[position] =
+          new Label(
+              name, length, eight(from) & first, first, eight(from + Long.BYTES) & second, second);
+    }
+  }
+
+  private long eight(int from) {
+    return (long) LONGS.get(bytes, from);
   }
 
   /** False if the field stands twice. */
@@ -223,7 +278,7 @@ public final class LineScanner {
    * byte that usually ends them, and are found by that long without a loop.
    */
   private Word word(boolean[] allowed, char usualEnd, char otherEnd) {
-    long eight = at + Long.BYTES <= bytes.length ? (long) LONGS.get(bytes, at) : 0;
+    long eight = at + Long.BYTES <= bytes.length ? eight(at) : 0;
     long ends = zeroBytes(eight ^ usualEnd * ONES) | zeroBytes(eight ^ otherEnd * ONES);
     long key = eight & (ends ^ (ends - 1));
     int length = Long.numberOfTrailingZeros(ends) / Byte.SIZE;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.LineFields;
 import dev.assay.checker.history.LineScanner;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -95,8 +96,16 @@ class LineScannerTest {
     Random random = new Random(1);
     for (int round = 0; round < all; round++) {
       String line = line(random, edn);
-      if (scanner.scan((line + "\n").getBytes(UTF_8), 0) >= 0) {
+      // The padding lets a scanner that has seen other lines take its shortcuts up to the end.
+      byte[] padded = (line + "\n" + " ".repeat(20)).getBytes(UTF_8);
+      LineScanner fresh = new LineScanner(edn);
+      int next = scanner.scan(padded, 0);
+      assertThat(next).as(line).isEqualTo(fresh.scan(padded, 0));
+      if (next >= 0) {
         accepted++;
+        for (LineFields.Field field : LineFields.Field.values()) {
+          assertThat(scanner.fields().get(field)).as(line).isEqualTo(fresh.fields().get(field));
+        }
         String declined = (edn ? "#_ 0 " : "/**/") + line + "\n";
         assertThat(scanner.scan(declined.getBytes(UTF_8), 0)).isNegative();
         assertThat(read(line + "\n", edn)).as(line).isEqualTo(read(declined, edn));
