@@ -35,7 +35,7 @@ enum Crash {
   private static final long MOST_WAIT_MILLIS = 20_000;
   private static final long SPARE_MILLIS = 3_000;
 
-  /** How long a node works on after an error or with a damaged file. */
+  /** How long clients work after an error, or while a node falls behind. */
   private static final long AFFECTED_MILLIS = 1_200;
 
   /** Added to the cost of a crash that leaves the same files as one at a neighbouring call. */
@@ -43,9 +43,6 @@ enum Crash {
 
   /** Taken off where recovery code often fails: a file is still empty, or was never synced. */
   private static final double SUSPECT = 1;
-
-  /** Most bits of a file do not matter, so a trial flips several, one after the other. */
-  private static final int FLIPS = 4;
 
   private final FaultKind kind;
   final String word;
@@ -100,24 +97,19 @@ enum Crash {
    * The script that reaches a point of {@code base}, crashes there, and then exposes the damage.
    */
   Script at(CrashPoint point, Script base, Target target, RandomGenerator random) {
+    if (this == BIT_FLIP || this == TRUNCATION) {
+      return damage(point, healed(base.first(point.step() + 1), target, ""), target, random);
+    }
     List<String> node = this == BLACKOUT ? target.roles(false) : List.of(point.node());
     Script script = reach(point, base);
     if (point.event().isEmpty() || (point.atDiskCall() && kind != FaultKind.DISK_ERROR)) {
       script = script.begin(kind.word(), node);
-    }
-    if (this == BIT_FLIP || this == TRUNCATION) {
-      script = damaging(script, point, target, random);
     }
     for (Step hold : script.open()) {
       script = hold.kind().equals(FaultKind.DISK_SLOW.word()) ? script.end(hold.fault()) : script;
     }
     boolean down = this == KILL || kind == FaultKind.POWER_LOSS;
     script = down ? script : script.work(AFFECTED_MILLIS);
-    for (int flip = 1; this == BIT_FLIP && flip < FLIPS; flip++) {
-      script =
-          damaging(script.end().begin(kind.word(), node), point, target, random)
-              .work(AFFECTED_MILLIS);
-    }
     boolean othersDown = script.open().stream().filter(Crash::stops).count() > (down ? 1 : 0);
     boolean may = (down || this == ERROR) && !script.duringStart() && target.minority() > 0;
     String phase = "recovery from " + word;
@@ -127,15 +119,30 @@ enum Crash {
   }
 
   /**
-   * Completes the last step. Healing restores the file before the final reads, so the damage shows
-   * only to a workload that keeps comparing the nodes.
+   * Damages the file of a point while its node is the only one of a quorum that has the latest
+   * writes. A correct node refuses to serve; any other hands the damage on, so that it outlasts the
+   * healing of the file. An undamaged copy of every write is on the nodes that are away.
    */
-  private Script damaging(Script script, CrashPoint point, Target target, RandomGenerator random) {
-    return Mutations.withFigures(script, kind, random)
-        .set("named", point.file())
-        .set(PlanStep.SERVE, target.roles(false))
-        .set(PlanStep.WAIT_MILLIS, SPARE_MILLIS)
-        .withWorkload(target.prefer("replicas", script.workload()));
+  private Script damage(CrashPoint point, Script start, Target target, RandomGenerator random) {
+    List<String> others = new ArrayList<>(target.roles(false));
+    others.remove(point.node());
+    List<String> away = others.subList(0, target.minority());
+    List<String> behind = others.subList(others.size() - target.minority(), others.size());
+    Script lagging =
+        start.begin(Scenarios.KILL, behind).set(PlanStep.SERVE, target.without(behind));
+    Script alone = lagging.work(AFFECTED_MILLIS).begin(Scenarios.KILL, away);
+    // The latest writes are probably near the end of the file.
+    long millionths = (long) (999_999 * (1 - Math.pow(random.nextDouble(), 2)));
+    Script handedOn =
+        Mutations.withFigures(alone.begin(kind.word(), List.of(point.node())), kind, random)
+            .set("named", point.file())
+            .set("millionths", millionths)
+            .end(start.next())
+            .set(PlanStep.REJOIN, target.without(away))
+            .work(Scenarios.WORK_MILLIS)
+            .end(lagging.next())
+            .set(PlanStep.REJOIN, others);
+    return healed(handedOn.work(Scenarios.WORK_MILLIS), target, "recovery from " + word);
   }
 
   private static boolean stops(Step fault) {

@@ -72,8 +72,8 @@ final class Frontier {
   }
 
   /**
-   * Mixed faults get an eighth of the time while there are unfamiliar crashes. Afterwards they get
-   * two fifths, and variations one.
+   * Two mixes of faults come first. Then they get an eighth of the time while there are unfamiliar
+   * crashes. Afterwards they get two fifths, and variations one.
    */
   Job next(RandomGenerator random) {
     if (!unlearned.isEmpty()) {
@@ -87,7 +87,8 @@ final class Frontier {
     long all =
         spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
     boolean familiar = lastCost > FAMILIAR;
-    boolean mix = spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
+    boolean mix =
+        uses(Purpose.MIX.name()) < 2 || spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
     Job crash = mix || (familiar && spent(Purpose.VARY) < all / 5) ? null : crash(random);
     if (crash != null) {
       return crash;
@@ -106,11 +107,15 @@ final class Frontier {
     return uses.getOrDefault(feature, 0);
   }
 
-  /** Registers show the most kinds of anomaly, so they get every other mix. */
+  /**
+   * Registers show the most kinds of anomaly, so they get every other mix. Sessions are next, since
+   * only they show what clocks do to timeouts.
+   */
   private String workload(RandomGenerator random) {
     String register = target.prefer("register");
     List<String> all = new ArrayList<>(target.workloads());
     Collections.shuffle(all, random);
+    all.addFirst(target.prefer("ephemeral", all.getFirst()));
     return uses(register) <= uses(Purpose.MIX.name()) / 2
         ? register
         : Collections.min(all, Comparator.comparingInt(this::uses));

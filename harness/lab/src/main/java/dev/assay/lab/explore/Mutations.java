@@ -1,5 +1,10 @@
 package dev.assay.lab.explore;
 
+import static dev.assay.checker.fault.FaultKind.Track.CLOCK;
+import static dev.assay.checker.fault.FaultKind.Track.DISK;
+import static dev.assay.checker.fault.FaultKind.Track.NETWORK;
+import static dev.assay.checker.fault.FaultKind.Track.PROCESS;
+
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlanStep;
@@ -25,8 +30,13 @@ import java.util.stream.Stream;
  */
 record Mutations(
     Target target, long outageMillis, ToIntFunction<String> uses, RandomGenerator random) {
-  private static final List<Track> TRACKS =
-      List.of(Track.NETWORK, Track.CLOCK, Track.PROCESS, Track.DISK);
+  /** The faults of a mix. Those that restart no node are cheap, so there are more of them. */
+  private static final List<Track> MIX =
+      List.of(NETWORK, NETWORK, NETWORK, CLOCK, CLOCK, CLOCK, PROCESS, PROCESS, DISK);
+
+  /** These need steps around them, which {@link Scenarios} and {@link Crash} provide. */
+  private static final List<FaultKind> UNMIXED =
+      List.of(FaultKind.CORE, FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE);
 
   /** Longer scripts are not extended, nor searched for crash points. */
   static final int MOST_STEPS = 30;
@@ -44,16 +54,16 @@ record Mutations(
     return drawn;
   }
 
-  /** One fault of each track in turn, of the kinds that the workload has met least. */
+  /** Faults in turn, of the kinds that the workload has met least. */
   Script mixed(String workload) {
     Script script =
         new Script(workload, random.nextBoolean(), false, List.of())
             .work(2 * Scenarios.WORK_MILLIS);
-    for (Track track : shuffled(TRACKS)) {
-      for (FaultKind kind : leastUsed(workload, track).stream().toList()) {
+    for (Track track : shuffled(MIX)) {
+      for (FaultKind kind : leastUsed(script, track).stream().toList()) {
         script =
             begin(script, kind)
-                .work(outageMillis)
+                .work(track == CLOCK ? outageMillis / 2 : outageMillis)
                 .end()
                 .set(PlanStep.REJOIN, target.roles(false))
                 .work(Scenarios.WORK_MILLIS);
@@ -62,24 +72,28 @@ record Mutations(
     return script;
   }
 
-  private Optional<FaultKind> leastUsed(String workload, Track track) {
+  /** Not one that the script has. Of equally used kinds, one that hits the leader. */
+  private Optional<FaultKind> leastUsed(Script script, Track track) {
     return shuffled(List.of(FaultKind.values())).stream()
         .filter(kind -> kind.track() == track && target.can(kind) && !kind.rolls())
-        .filter(kind -> kind != FaultKind.CORE && kind != FaultKind.MEMBERSHIP)
+        .filter(kind -> !UNMIXED.contains(kind) && !script.kinds().contains(kind.word()))
         .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
-        .filter(kind ->
-            target.minority() > 0 || (kind != FaultKind.BIT_FLIP && kind != FaultKind.TRUNCATE))
-        .min(Comparator.comparingInt(kind -> uses.applyAsInt(pair(workload, kind.word()))));
+        .min(
+            Comparator.comparingInt(
+                    (FaultKind kind) -> uses.applyAsInt(pair(script.workload(), kind.word())))
+                .thenComparing(kind -> !kind.hitsLeader()));
   }
 
-  /** Aims at the first leader half of the time. Only a power loss or a kill hits all nodes. */
+  /**
+   * Aims at the first leader half of the time. A clock jump hits all nodes, so it finds any leader.
+   */
   private Script begin(Script script, FaultKind kind) {
     List<String> roles = target.roles(false);
     List<String> hit = List.of(random.nextBoolean() ? roles.getFirst() : any(roles));
     if (kind.hitsLeader() || kind == FaultKind.KILL_ALL) {
       hit = List.of();
-    } else if (kind == FaultKind.POWER_LOSS || kind.track() == Track.CLOCK) {
-      hit = random.nextBoolean() ? roles : hit;
+    } else if (kind == FaultKind.POWER_LOSS || kind.track() == CLOCK) {
+      hit = random.nextBoolean() || kind == FaultKind.CLOCK_JUMP ? roles : hit;
     }
     return withFigures(script.begin(kind.word(), hit), kind, random);
   }
@@ -93,8 +107,7 @@ record Mutations(
       return script.withWorkload(any(target.workloads()));
     }
     Scenarios scenarios = new Scenarios(target, shuffled(target.roles(false)));
-    Optional<FaultKind> kind =
-        leastUsed(script.workload(), random.nextBoolean() ? Track.NETWORK : Track.CLOCK);
+    Optional<FaultKind> kind = leastUsed(script, random.nextBoolean() ? NETWORK : CLOCK);
     return way == 1 || kind.isEmpty() || !target.keepsData()
         ? any(scenarios.after(script))
         : overlaid(script, kind.get());

@@ -120,6 +120,11 @@ public record Target(
         : IntStream.range(0, place.nodes()).mapToObj(at -> at == 0 ? "leader" : "f" + at).toList();
   }
 
+  /** The roles but these. */
+  List<String> without(List<String> some) {
+    return roles(false).stream().filter(role -> !some.contains(role)).toList();
+  }
+
   /** How many nodes may be down while the others serve. */
   int minority() {
     return (place.nodes() - 1) / 2;
