@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -163,6 +164,11 @@ public final class ExploreFiles {
             frontier.templates(),
             frontier.roleSequences(),
             trials);
+    // Shrinking can show that a finding is the same as an earlier one.
+    IntStream.rangeClosed(1, Findings.MOST)
+        .filter(number -> findings.stream().noneMatch(each -> each.number() == number))
+        .mapToObj(this::schedule)
+        .forEach(file -> OutputException.unlessWritten(file, () -> Files.deleteIfExists(file)));
     for (ExploreTable.Finding each : findings) {
       String comment =
           "# %s\n# %s\n".formatted(TerminalText.line(each.name()), TerminalText.line(each.again()));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Groups invalid trials by their signature, confirms each group by a replay, and shrinks it. */
 final class Findings {
   static final int MOST_REPLAYS = 3;
-  private static final int MOST = 100;
+  static final int MOST = 100;
 
   private final List<Finding> all = new ArrayList<>();
 

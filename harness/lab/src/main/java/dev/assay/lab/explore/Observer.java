@@ -66,7 +66,7 @@ final class Observer {
     this.script = script;
     this.run = run;
     this.history = History.read(run.files().history()).entries();
-    this.steps = nemesis(EntryType.INVOKE).toList();
+    this.steps = nemesis(history, EntryType.INVOKE).toList();
     this.originMillis = Instant.parse(RunSpecJson.read(run.files().run()).started()).toEpochMilli();
     for (String node : run.spec().nodeNames()) {
       Path folder = run.files().nodes().resolve(node);
@@ -82,7 +82,7 @@ final class Observer {
     }
   }
 
-  private Stream<Entry> nemesis(EntryType type) {
+  private static Stream<Entry> nemesis(List<Entry> history, EntryType type) {
     return history.stream()
         .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == type);
   }
@@ -95,7 +95,9 @@ final class Observer {
     Judgement judgement = run.judgement();
     boolean proven = judgement.faultsProven() == script.faults().size();
     List<Guarantee> broken =
-        RunFindings.violations(judgement).stream().filter(each -> !excused(each)).toList();
+        RunFindings.violations(judgement).stream()
+            .filter(each -> !excused(each, history, logs.keySet()))
+            .toList();
     if (broken.isEmpty()) {
       Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
       return new Outcome(
@@ -139,9 +141,9 @@ final class Observer {
    * A node may stop serving, or exit, after an I/O error until it is restarted. That is correct as
    * long as the other nodes serve.
    */
-  private boolean excused(Guarantee broken) {
+  static boolean excused(Guarantee broken, List<Entry> history, Set<String> nodes) {
     List<String> failed =
-        nemesis(EntryType.INFO)
+        nemesis(history, EntryType.INFO)
             .map(Events::fields)
             .filter(fields -> Boolean.FALSE.equals(fields.get("restart")))
             .flatMap(fields -> Events.texts(fields, "nodes").stream())
@@ -154,7 +156,7 @@ final class Observer {
     history.stream()
         .filter(entry -> entry.index() > finalPhase && entry.type() == EntryType.OK)
         .forEach(entry -> serving.add(String.valueOf(entry.node())));
-    return serving.containsAll(logs.keySet());
+    return serving.containsAll(nodes);
   }
 
   private Seen seen(boolean proven) {
@@ -202,7 +204,7 @@ final class Observer {
 
   private long electionMillis() {
     long longest = 0;
-    for (Entry answer : nemesis(EntryType.INFO).toList()) {
+    for (Entry answer : nemesis(history, EntryType.INFO).toList()) {
       for (Entry asked : steps) {
         Map<?, ?> fields = Events.fields(asked);
         if (asked.op() == answer.op()

@@ -135,9 +135,8 @@ public final class PublishedBug {
   }
 
   /**
-   * The release that has the bug, with the default settings and no drill. Behind the proxy each
-   * node has its own view of the members' addresses, with which 3.5 commits nothing after an
-   * election.
+   * The release that has the bug, with the default settings and no drill. 3.5 runs in namespaces:
+   * behind the proxy it commits nothing after an election, for a reason that is not known.
    */
   RunSpec unscripted(long seed, Function<String, Path> jars) {
     return RunRequest.DEFAULTS

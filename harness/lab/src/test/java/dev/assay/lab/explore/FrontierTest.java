@@ -99,6 +99,40 @@ class FrontierTest {
   }
 
   @Test
+  void aDamagedNodeMustServeALaggingOneWhileTheOtherCopyIsAway() {
+    Target target = Searches.target(3, true);
+    CrashPoint point =
+        new CrashPoint(Scenarios.NORMAL, "follower", "f1", "sync:x", "", "", false, -1, 500);
+    String lines =
+        Crash.BIT_FLIP.at(point, Script.of("set"), target, new SplittableRandom(SEED)).lines();
+    assertThat(lines.replaceAll(" (bit|file|millionths)=\\d+", ""))
+        .isEqualTo(
+            """
+            millis=2860
+            kill 400 1230 rejoin=f1+f2 roles=f2 serve=leader+f1
+            kill 1610 430 rejoin=leader+f2 roles=leader
+            bit-flip 1620 830 named=x rejoin=leader+f1+f2 roles=f1
+            """);
+  }
+
+  @Test
+  void registersAndSessionsMeetFaultsOfLinksAndClocksBeforeAnyCrash() {
+    Target usual = Searches.target(3, true);
+    List<String> workloads = List.of("set", "lock", "register", "ephemeral");
+    List<Script> first =
+        search(new Target(usual.place(), workloads, usual.kinds(), true), new Shard(1, 1), 20)
+            .stream()
+            .filter(job -> job.purpose() != Purpose.LEARN)
+            .limit(2)
+            .map(Job::script)
+            .toList();
+    assertThat(first).extracting(Script::workload).containsExactly("register", "ephemeral");
+    assertThat(first)
+        .allSatisfy(each ->
+            assertThat(each.kinds()).contains("partition-leader", "pause-leader", "clock-jump"));
+  }
+
+  @Test
   void aNodeThatCrashedWhileItRestoredTheQuorumMustServeWithoutTheUpToDateNode() {
     Target target = Searches.target(3, true);
     String phase = "catch-up that restores the quorum";

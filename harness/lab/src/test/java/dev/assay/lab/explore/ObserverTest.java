@@ -1,0 +1,50 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Guarantee;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ObserverTest {
+  private static final Set<String> NODES = Set.of("n1", "n2", "n3");
+
+  /** An I/O error on n1, and then final reads on these nodes. */
+  private static List<Entry> history(boolean restart, String... serving) {
+    Actor nemesis = new Actor.Nemesis();
+    Map<String, Object> error = Map.of("nodes", List.of("n1"), "restart", restart);
+    List<Entry> history = new ArrayList<>();
+    history.add(Entry.line(0, EntryType.INFO, nemesis, "disk-error", error));
+    history.add(Entry.line(1, EntryType.EVENT, nemesis, Events.PHASE, "final"));
+    for (String node : serving) {
+      Actor client = new Actor.Client(history.size());
+      history.add(Entry.line(history.size(), EntryType.INVOKE, client, "read", null));
+      history.add(Entry.line(history.size(), EntryType.OK, client, "read", 1).withNode(node));
+    }
+    return history;
+  }
+
+  private static boolean excused(String guarantee, List<Entry> history) {
+    return Observer.excused(
+        Guarantee.invalid(guarantee, "x", "Broken.", List.of(), List.of()), history, NODES);
+  }
+
+  @Test
+  void aNodeMayStopServingAfterAnErrorUntilItIsRestarted() {
+    assertThat(excused("recovers", history(false, "n2", "n3"))).isTrue();
+    assertThat(excused("recovers", history(true, "n2", "n3"))).isFalse();
+  }
+
+  @Test
+  void anErrorExcusesNeitherOtherNodesNorLostData() {
+    assertThat(excused("recovers", history(false, "n2"))).isFalse();
+    assertThat(excused("durable", history(false, "n2", "n3"))).isFalse();
+  }
+}
