@@ -220,6 +220,7 @@ final class Frontier {
         basic && seen.electionMillis() > 0
             ? Math.min(electionMillis, seen.electionMillis())
             : electionMillis;
+    uses.merge(Mutations.CLOCKS_IGNORED, seen.ignoresClocks() ? 1 : 0, Integer::sum);
     if (job.purpose() == Purpose.CRASH) {
       noteCrash(job.features(), outcome);
     }
@@ -241,7 +242,7 @@ final class Frontier {
       kept.add(job.script());
       kept.subList(0, Math.max(0, kept.size() - MOST_KEPT)).clear();
     }
-    return new Seen(newPoints, newLines, seen.roles(), seen.electionMillis());
+    return new Seen(newPoints, newLines, seen.roles(), seen.electionMillis(), seen.ignoresClocks());
   }
 
   private void noteCrash(List<String> features, Outcome outcome) {

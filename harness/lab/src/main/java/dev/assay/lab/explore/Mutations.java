@@ -32,7 +32,16 @@ record Mutations(
     Target target, long outageMillis, ToIntFunction<String> uses, RandomGenerator random) {
   /** The faults of a mix. Those that restart no node are cheap, so there are more of them. */
   private static final List<Track> MIX =
-      List.of(NETWORK, NETWORK, NETWORK, CLOCK, CLOCK, CLOCK, PROCESS, PROCESS, DISK);
+      List.of(NETWORK, NETWORK, NETWORK, CLOCK, PROCESS, PROCESS, DISK);
+
+  /** Where elections are slow, a mix has only as many outages as fit into this time. */
+  private static final long MOST_OUTAGE_MILLIS = 15_000;
+
+  /** The length of a fault that need not outlast an election. */
+  private static final long BRIEF_MILLIS = 1_200;
+
+  /** Counted as used once a clock fault was not proven: the server probably ignores them all. */
+  static final String CLOCKS_IGNORED = "clocks ignored";
 
   /** These need steps around them, which {@link Scenarios} and {@link Crash} provide. */
   private static final List<FaultKind> UNMIXED =
@@ -59,11 +68,15 @@ record Mutations(
     Script script =
         new Script(workload, random.nextBoolean(), false, List.of())
             .work(2 * Scenarios.WORK_MILLIS);
+    long outages = 0;
     for (Track track : shuffled(MIX)) {
-      for (FaultKind kind : leastUsed(script, track).stream().toList()) {
+      FaultKind kind = leastUsed(script, track).orElse(null);
+      boolean brief = kind != null && kind.effect() == FaultKind.Effect.WEAKENS;
+      if (kind != null && (brief || outages < MOST_OUTAGE_MILLIS)) {
+        outages += brief ? 0 : outageMillis;
         script =
             begin(script, kind)
-                .work(track == CLOCK ? outageMillis / 2 : outageMillis)
+                .work(brief ? BRIEF_MILLIS : outageMillis)
                 .end()
                 .set(PlanStep.REJOIN, target.roles(false))
                 .work(Scenarios.WORK_MILLIS);
@@ -72,16 +85,17 @@ record Mutations(
     return script;
   }
 
-  /** Not one that the script has. Of equally used kinds, one that hits the leader. */
+  /** Not one that the script has. Of equally used kinds, one that surely hits the leader. */
   private Optional<FaultKind> leastUsed(Script script, Track track) {
     return shuffled(List.of(FaultKind.values())).stream()
         .filter(kind -> kind.track() == track && target.can(kind) && !kind.rolls())
         .filter(kind -> !UNMIXED.contains(kind) && !script.kinds().contains(kind.word()))
+        .filter(_ -> track != CLOCK || uses.applyAsInt(CLOCKS_IGNORED) == 0)
         .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
         .min(
             Comparator.comparingInt(
                     (FaultKind kind) -> uses.applyAsInt(pair(script.workload(), kind.word())))
-                .thenComparing(kind -> !kind.hitsLeader()));
+                .thenComparing(kind -> !kind.hitsLeader() && kind != FaultKind.CLOCK_JUMP));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -182,7 +183,12 @@ final class Observer {
             .limit(MOST_LEADERS)
             .map(each -> "" + nodes.indexOf(each.actor().toString()))
             .collect(Collectors.joining());
-    return new Seen(points, templates, roles, electionMillis());
+    boolean ignoresClocks =
+        nemesis(history, EntryType.INFO)
+            .filter(each -> Boolean.FALSE.equals(Events.fields(each).get("proven")))
+            .flatMap(each -> FaultKind.of(each.f()).stream())
+            .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
+    return new Seen(points, templates, roles, electionMillis(), ignoresClocks);
   }
 
   /** The nodes in the order of {@link Target#roles}. */

@@ -49,9 +49,15 @@ record Outcome(
    * @param templates hashes of the templates of its log lines
    * @param roles the sequence of its leaders
    * @param electionMillis the longest wait for a new leader; 0 if there was none
+   * @param ignoresClocks whether it had a clock fault that was not proven
    */
-  record Seen(List<CrashPoint> points, List<Integer> templates, String roles, long electionMillis) {
-    static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0);
+  record Seen(
+      List<CrashPoint> points,
+      List<Integer> templates,
+      String roles,
+      long electionMillis,
+      boolean ignoresClocks) {
+    static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0, false);
   }
 
   Outcome with(Seen other, long end) {

@@ -133,6 +133,24 @@ class FrontierTest {
   }
 
   @Test
+  void aServerThatIgnoresAClockFaultGetsNoMore() {
+    Target target = Searches.target(3, true);
+    Frontier frontier = new Frontier(target, new Shard(1, 1));
+    RandomGenerator random = new SplittableRandom(SEED);
+    int withClocks = 0;
+    for (int trial = 0; trial < 200; trial++) {
+      Job job = frontier.next(random);
+      frontier.started(job);
+      boolean clock = job.script().kinds().stream().anyMatch(kind -> kind.startsWith("clock-"));
+      withClocks += clock ? 1 : 0;
+      Outcome valid = Searches.valid(job, target);
+      Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
+      var _ = frontier.ended(clock ? valid.with(ignored, 0) : valid);
+    }
+    assertThat(withClocks).isOne();
+  }
+
+  @Test
   void aNodeThatCrashedWhileItRestoredTheQuorumMustServeWithoutTheUpToDateNode() {
     Target target = Searches.target(3, true);
     String phase = "catch-up that restores the quorum";

@@ -47,7 +47,8 @@ final class Searches {
     }
     points.add(
         new CrashPoint(Scenarios.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
-    Seen seen = new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000);
+    Seen seen =
+        new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000, false);
     return new Outcome(job, Status.VALID, true, "", "", "", seen, "", 1_000, 0);
   }
 
