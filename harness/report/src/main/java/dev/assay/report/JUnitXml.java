@@ -12,15 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The test cases of a run: one for each guarantee, a failure if invalid, an error if unknown. */
+/** Writes a JUnit test case per guarantee: a failure if invalid, an error if unknown. */
 public final class JUnitXml {
   private JUnitXml() {}
 
-  /**
-   * Writes the file.
-   *
-   * @param began when the run did, as an ISO 8601 instant
-   */
+  /** Writes the file; {@code began} is the run's start as an ISO 8601 instant. */
   public static void write(ReportInput input, String began, Path junitXml) throws IOException {
     String faults = input.spec().faults().isEmpty() ? "no faults" : "with faults";
     String name = "assay." + input.spec().system() + "." + input.spec().workload() + " " + faults;

@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** A report of a recorded history that belongs to no run. */
+/** Builds the report input for a recorded history that belongs to no run. */
 public final class RecordedInput {
-  /** What stands for the cluster. */
+  /** The placeholder for the cluster name. */
   static final String CLUSTER = "recorded";
 
-  /** What is said of times when there are none. */
+  /** The heading of the remark on missing or shifted times. */
   public static final String TIMES = "Times";
 
   private static final long LINE_NANOS = 1_000_000;
 
-  /** What begins later than this was not counted from the begin of a run: a month. */
+  /** A history that starts later than this (a month) has wall-clock times. */
   private static final long LONGEST_RUN_NANOS = 30L * 86_400 * 1_000_000_000;
 
   private static final int MOST_ROWS = 100;
@@ -31,13 +31,12 @@ public final class RecordedInput {
   private RecordedInput() {}
 
   /**
-   * What the report is made of. Where an operation has no time, a line of the history stands for a
-   * millisecond; where the times are of a wall clock, they are counted from the first one.
+   * Builds the input. Without times, each line stands for a millisecond; wall-clock times are made
+   * relative to the first.
    *
-   * @param name the history's name
    * @param judgedAs the model or the workload
-   * @param command the command line that judges it again
-   * @param remarks what else is said of the history and of how it was taken, by their headings
+   * @param command the command line that repeats the check
+   * @param remarks notes on the history and how it was interpreted, by heading
    */
   public static ReportInput of(
       String name,
@@ -79,7 +78,7 @@ public final class RecordedInput {
         List.of());
   }
 
-  /** Not when the recorder gave no times, or all the same. */
+  /** False if a client's line has no time, or all have the same. */
   private static boolean timed(List<Entry> history) {
     long first = -1;
     boolean differ = false;
@@ -95,7 +94,7 @@ public final class RecordedInput {
     return differ;
   }
 
-  /** Where the history begins, when its times are of a clock and not of a run. */
+  /** The history's earliest time if it is a wall-clock time; otherwise 0. */
   private static long first(List<Entry> history) {
     long first = history.stream().mapToLong(Entry::time).filter(time -> time >= 0).min().orElse(0);
     return first > LONGEST_RUN_NANOS ? first : 0;
@@ -115,8 +114,8 @@ public final class RecordedInput {
   }
 
   /**
-   * So many clients that no two of them work at once of which one is the other's successor: Jepsen
-   * gives a process that crashed a new number, which is higher by the number of clients.
+   * Infers the number of clients: the fewest rows in which no two processes overlap. Jepsen
+   * renumbers a crashed process by adding the number of clients.
    */
   static int rows(List<Entry> history) {
     int highest = 0;

@@ -15,21 +15,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All that a report is made of.
+ * The input of a report.
  *
- * @param spec what was run
- * @param history the run's history, in the order in which it was recorded
- * @param verdict the merged verdict
- * @param reason one sentence: why the verdict is what it is
- * @param guarantees each promise that was judged
- * @param repeatCommand the command line that repeats the run
- * @param versions what ran, by name: {@code assay}, {@code java}, the system under test, ..., and
- *     {@link #JUDGE}, where another version of the harness has judged it
- * @param unavailable the kinds of fault that were asked for by a group and were not possible, and
- *     why not
- * @param logs what the nodes logged around a violation
- * @param messages what the nodes told each other around a violation
- * @param worth what a valid run is worth, where that is known
+ * @param history the run's history, in recorded order
+ * @param verdict the merged verdict, with its one-sentence {@code reason}
+ * @param guarantees each guarantee that was checked
+ * @param versions by name: {@code assay}, {@code java}, the system under test, ..., and {@link
+ *     #JUDGE} if another version of the harness checked the run
+ * @param unavailable the fault kinds that a group requested but were impossible, with the reasons
+ * @param logs the nodes' logs around a violation
+ * @param messages the messages between nodes around a violation
+ * @param worth the evidential strength of a valid run, if known
  * @param stillBroken the faults that the run left in a running cluster
  */
 public record ReportInput(
@@ -45,7 +41,7 @@ public record ReportInput(
     List<NodeMessage> messages,
     Optional<Worth> worth,
     List<StillBroken> stillBroken) {
-  /** The name of the version of the harness that has judged, in {@code versions}. */
+  /** The key in {@code versions} for the version of the harness that checked the run. */
   public static final String JUDGE = "judge";
 
   public ReportInput {
@@ -58,7 +54,7 @@ public record ReportInput(
     stillBroken = List.copyOf(stillBroken);
   }
 
-  /** Whether it is valid, and such a run finds little. */
+  /** Whether the run is valid but unlikely to have found a bug. */
   public boolean thin() {
     return worth.map(Worth::thin).orElse(false);
   }
@@ -70,7 +66,7 @@ public record ReportInput(
         : worth.flatMap(Worth::warning);
   }
 
-  /** The promises that were broken. */
+  /** The violated guarantees. */
   public List<Guarantee> broken() {
     return guarantees.stream().filter(guarantee -> guarantee.verdict() == Verdict.INVALID).toList();
   }

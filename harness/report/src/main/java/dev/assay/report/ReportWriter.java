@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Writes {@code report.html}: one file that opens from disk, loads nothing from anywhere, and shows
- * every text of the history as text only.
+ * Writes {@code report.html}: a self-contained file that opens from disk, loads no other resource,
+ * and never treats text from the history as markup.
  */
 public final class ReportWriter {
   private static final List<String> SCRIPTS =
@@ -36,7 +36,7 @@ public final class ReportWriter {
           "page");
   private static final List<String> STYLES = List.of("base", "sections", "print");
 
-  /** The files of a run that the page leads to, where they are. */
+  /** The files of a run that the page links to, if they exist. */
   private static final List<String> FILES =
       List.of(
           "run.json",
@@ -52,10 +52,7 @@ public final class ReportWriter {
 
   private ReportWriter() {}
 
-  /**
-   * Writes the page; the file appears whole or not at all. It leads to those files of the run that
-   * lie beside it by then.
-   */
+  /** Writes the page atomically. It links to the run's files that exist beside it by then. */
   public static void write(ReportInput input, Path reportHtml) throws IOException {
     PageModel picture = PageModel.of(input, beside(reportHtml));
     OperationPack pack = OperationPack.of(picture);
@@ -110,7 +107,7 @@ public final class ReportWriter {
     return html.finished();
   }
 
-  /** The line on top: what this is a report of, and the way to its sections. */
+  /** Writes the masthead: the report's subject and links to its sections. */
   private static void header(Html html, ReportInput input, List<Section> sections) {
     RunSpec spec = input.spec();
     String nodes = spec.nodes() > 0 ? ", " + Wording.count(spec.nodes(), "node") : "";

@@ -29,16 +29,15 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Writes {@code trace.json}: the run as Chrome trace events, which Perfetto opens. There is a group
- * for the clients, one for the faults, one for the nodes and one for what they told each other, if
- * that was heard, and a row for each member. Spans of one row must lie within each other or apart;
- * what would cross gets a further row of the same name.
+ * Writes {@code trace.json}: the run as Chrome trace events, for Perfetto. Clients, faults, nodes
+ * and any captured messages each form a group, with a row per member. Spans in a row must be nested
+ * or disjoint, so one that would cross gets another row of the same name.
  */
 public final class TraceWriter {
   private static final JsonFactory FACTORY = JsonFactory.builder().build();
   private static final int TEXT_LENGTH = 500;
 
-  /** An arrow leads from span to span: the sending and the arrival of a message get short ones. */
+  /** Arrows connect spans, so a message's send and arrival each get a span this long. */
   private static final long MESSAGE_NANOS = 1_000;
 
   private final PageModel picture;
@@ -49,7 +48,7 @@ public final class TraceWriter {
   private final class Rows {
     private final int group;
 
-    /** For each name its rows, and until when each of them is taken. */
+    /** For each name its rows, and until when each is occupied. */
     private final Map<String, Map<Integer, Long>> lanes = new LinkedHashMap<>();
 
     private int last;
@@ -64,7 +63,7 @@ public final class TraceWriter {
       json.writeEndObject().writeEndObject();
     }
 
-    /** A row that is free from the one moment to the other. */
+    /** Reserves a row that is free from {@code from} to {@code to}. */
     int row(String name, long from, long to) {
       Map<Integer, Long> ends = lanes.computeIfAbsent(name, _ -> new LinkedHashMap<>());
       for (Map.Entry<Integer, Long> lane : ends.entrySet()) {
@@ -93,7 +92,7 @@ public final class TraceWriter {
     this.runEnd = picture.history().end();
   }
 
-  /** Writes the file; it appears whole or not at all. */
+  /** Writes the file atomically. */
   public static void write(ReportInput input, Path traceJson) throws IOException {
     Path unfinished = traceJson.resolveSibling(traceJson.getFileName() + ".part");
     try {
@@ -199,7 +198,7 @@ public final class TraceWriter {
     }
   }
 
-  /** Each message is an arrow from the node that sent it to the one that had it. */
+  /** Writes each message as an arrow from its sender to its receiver. */
   private void messages() {
     List<End> ends = new ArrayList<>();
     for (NodeMessage message : picture.input().messages()) {
@@ -219,7 +218,7 @@ public final class TraceWriter {
     moments.values().forEach(moment -> moment(rows, moment));
   }
 
-  /** What one node sends and gets at one moment is one span. */
+  /** Writes one span for all that a node sends and receives at one instant. */
   private void moment(Rows rows, List<End> ends) {
     long at = ends.getFirst().at();
     int row = rows.row(ends.getFirst().node(), at, at + MESSAGE_NANOS);
@@ -235,7 +234,7 @@ public final class TraceWriter {
     }
   }
 
-  /** What happened at one moment: phases of the run, nodes that started or died. */
+  /** Writes instant events: phases of the run, and node starts and deaths. */
   private void events() {
     Rows rows = new Rows(5, "run");
     for (Entry event : picture.history().events()) {
@@ -258,7 +257,7 @@ public final class TraceWriter {
     json.writeEndObject().writeEndObject();
   }
 
-  /** What all events have; times are microseconds. */
+  /** Writes the fields common to all events; times are in microseconds. */
   private void begin(String phase, String name, Rows rows, int row, long nanos) {
     json.writeStartObject();
     json.writeStringProperty("ph", phase);

@@ -1,22 +1,22 @@
 /**
- * Writes what people and CI jobs read of a run: {@link dev.assay.report.ReportWriter} makes the
- * one-file {@code report.html}, {@link dev.assay.report.RunMarkdown} the {@code summary.md}, {@link
- * dev.assay.report.JUnitXml} the {@code junit.xml}, {@link dev.assay.report.TraceWriter} the {@code
- * trace.json}. All are made from a {@link dev.assay.report.ReportInput}, that is, from the files of
- * a run alone, so that a report can be written again at any time.
+ * Writes a run's reports: {@link dev.assay.report.ReportWriter} the single-file {@code
+ * report.html}, {@link dev.assay.report.RunMarkdown} {@code summary.md}, {@link
+ * dev.assay.report.JUnitXml} {@code junit.xml}, and {@link dev.assay.report.TraceWriter} {@code
+ * trace.json}. Their {@link dev.assay.report.ReportInput} comes from the run's files alone, so a
+ * report can be regenerated at any time.
  *
- * <p>The data flows from {@code history} (what happened) through {@code page} (its sections) and
- * {@code drawing} (its diagrams) to HTML, which is written by {@code text}. The page reads without
- * its script; what the script draws from is in {@code page.PageData} and {@code page.OperationPack}
- * (resources {@code css/*.css} and {@code js/*.js}).
+ * <p>Data flows from {@code history} through {@code page} (sections) and {@code drawing} (diagrams)
+ * to {@code text}, which writes the HTML. The page is readable without its script, which draws from
+ * {@code page.PageData} and {@code page.OperationPack} (resources {@code css/*.css} and {@code
+ * js/*.js}).
  *
- * <p>Glossary: a <em>row</em> is a line of the timeline, one for each client slot: a process that
- * is renamed after an unknown outcome stays in its row. A fault is <em>asked</em> for by the
- * nemesis, <em>applied</em> when the cluster said that it was done, and <em>proven</em> when a
- * probe saw it. A <em>flagged</em> operation is evidence of a broken guarantee: it is drawn last
- * and never left out; a <em>mark</em> is evidence that belongs to no operation, such as an event.
- * Text from a history is hostile: it goes through {@code Wording.visible} and is never markup, and
- * on a terminal through {@code TerminalText}.
+ * <p>The timeline has a <em>row</em> for each client slot; a process renumbered after an
+ * indeterminate operation stays in its row. A fault is <em>asked</em> for by the nemesis,
+ * <em>applied</em> once the cluster confirms it, and <em>proven</em> once a probe observes it. A
+ * <em>flagged</em> operation is evidence of a violation: it is drawn last and never omitted. A
+ * <em>mark</em> is evidence outside any operation, such as an event. Text from a history is
+ * untrusted: it passes through {@code Wording.visible} ({@code TerminalText} on a terminal) and is
+ * never markup.
  */
 @NullMarked
 package dev.assay.report;

@@ -8,9 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Private nodes: each process {@code enter}s one of its own, {@code write}s and {@code leave}s it,
- * {@code pries} into those of others, in vain, and is told of its own changes when it {@code
- * listen}s.
+ * Private nodes. Each process may {@code enter} its own, {@code write} and {@code leave} it, and
+ * {@code listen} for its own changes. A {@code pry} into another's node is refused.
  */
 final class AccessService extends Store.Randomized implements Service {
   private static final Map<String, String> TOLD =
@@ -117,7 +116,7 @@ final class AccessService extends Store.Randomized implements Service {
         Plant.of("twice", "who listens is told of a change again", this::twice));
   }
 
-  /** Someone listens, and has a node. */
+  /** Makes {@code owner} listen and enter a node; returns the enter request. */
   private Request entered(Script script, int owner) {
     script.did(owner, listen(owner));
     Request enter = enter(owner);

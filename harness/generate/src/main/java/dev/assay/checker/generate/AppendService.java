@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
- * Lists with {@code append} of unique elements at their end, and {@code read}, which every node
- * answers at the end. A list that is long makes place for a fresh one.
+ * Lists with {@code append} of unique elements and {@code read}. A long list is replaced by a fresh
+ * one. At the end every node reads every list.
  */
 final class AppendService extends Store.Randomized implements Service {
   private static final double READS = 0.3;
@@ -16,7 +16,7 @@ final class AppendService extends Store.Randomized implements Service {
 
   private final Map<String, List<Long>> lists = new HashMap<>();
 
-  /** The numbers of those that are worked on, and the next element of each. */
+  /** The numbers of the lists in use, and the next element of each. */
   private final long[] numbers;
 
   private final long[] elements;
@@ -98,7 +98,7 @@ final class AppendService extends Store.Randomized implements Service {
         });
   }
 
-  /** A list that no other process uses, with two elements. */
+  /** Appends two elements to a fresh list that no other process uses; returns its key. */
   private String appended(Script script) {
     String key = "a" + nextKey++;
     script.was(script.process(), append(key, 0));

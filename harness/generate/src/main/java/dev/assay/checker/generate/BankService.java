@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Banks with {@code open}, {@code transfer} from one account to another, of which every fourth one
- * is doomed, and {@code read} of all accounts at one moment, which every node answers at the end.
+ * Banks with {@code open}, {@code transfer} between accounts (a quarter are doomed to fail) and an
+ * atomic {@code read} of all accounts. At the end every node reads every bank.
  */
 final class BankService extends Service.OfSeveral {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
@@ -122,7 +122,7 @@ final class BankService extends Service.OfSeveral {
             }));
   }
 
-  /** Plants a read whose result is changed at an account that holds money. */
+  /** Plants a read whose result is altered for an account that holds money. */
   private Plant wrongRead(
       String name, String what, BiConsumer<Map<String, Object>, String> change) {
     return Plant.of(

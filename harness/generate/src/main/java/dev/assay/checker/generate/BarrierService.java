@@ -9,9 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rounds of a double barrier: parties {@code enter}, {@code pass} when all are there, {@code
- * leave}, and {@code exit} when none is. A round that lost a party before all were there is given
- * up.
+ * Rounds of a double barrier: parties {@code enter}, {@code pass} once all are inside, {@code
+ * leave}, and {@code exit} once none is. A round that loses a party before it is full is abandoned.
  */
 final class BarrierService extends Store.Randomized implements Service {
   private static final int MOST_PARTIES = 3;
@@ -41,7 +40,7 @@ final class BarrierService extends Store.Randomized implements Service {
     }
   }
 
-  /** A party of a round; its next stage. */
+  /** A party in a round, with its next stage. */
   private static final class Party {
     private final Round round;
     private final long number;
@@ -52,7 +51,6 @@ final class BarrierService extends Store.Randomized implements Service {
       this.number = round.joined++;
     }
 
-    /** What it asks for at a stage. */
     private Request request(String f) {
       Map<String, Object> value = Fields.of("party", number, "parties", round.parties);
       boolean changes = f.equals("enter") || f.equals("leave");
@@ -84,7 +82,7 @@ final class BarrierService extends Store.Randomized implements Service {
     return party.request(STAGES.get(party.stage));
   }
 
-  /** The next round that is not full. */
+  /** Joins the next round that is not full. */
   private Party join() {
     Round round = forming;
     if (round == null || round.givenUp) {

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few keys that are changed now and then, and that every client watches: it looks again when it
- * is told of a change, and after a sync now and then. At the end every node looks, each key is
- * changed once more, and every node looks again.
+ * A few keys that change occasionally and that every client watches. A client rereads a key when
+ * notified, and sometimes after a sync. At the end every node reads, each key is changed once more,
+ * and every node reads again.
  */
 final class ConfigService extends Watched {
   private static final double WRITES = 0.4;
@@ -65,7 +65,7 @@ final class ConfigService extends Watched {
     return plants;
   }
 
-  /** Writes values of their own; the value. */
+  /** Records a write of a fresh value at this version; returns the value. */
   private long wrote(Script script, String key, long version) {
     Request write = write(key, changes++);
     script.was(script.process(), write, written(write, version));

@@ -5,10 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Counters from 0 with {@code increase}, by one, and {@code read}, which every node answers at the
- * end.
- */
+/** Counters from 0 with {@code increase} by one and {@code read}; all nodes read at the end. */
 final class CounterService extends Service.OfSeveral {
   private static final double READS = 0.3;
   private static final Answer UNKNOWN = new Answer(EntryType.INFO, null, "timeout");
@@ -66,7 +63,7 @@ final class CounterService extends Service.OfSeveral {
             "a read shows less than one before it",
             script -> {
               String key = "c" + nextKey++;
-              // Of unknown outcome, so that nothing but the first read says that it took effect.
+              // Indeterminate, so only the first read shows that it took effect.
               script.was(script.process(), increase(key), UNKNOWN);
               script.was(script.process(), read(key), Answer.ok(1L));
               script.says(script.process(), read(key), Answer.ok(0L));

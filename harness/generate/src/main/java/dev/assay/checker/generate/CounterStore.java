@@ -51,7 +51,7 @@ final class CounterStore extends Store.Randomized {
             "phantom",
             "a read shows more than was ever added",
             script -> {
-              // What was lost may have counted.
+              // Indeterminate adds may have taken effect.
               script.says("read", null, Answer.ok(count + indeterminate + 1));
             }));
   }

@@ -8,9 +8,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Elections with {@code campaign}, {@code lead}, {@code publish} under an epoch, and {@code
- * resign}: of the candidates whose session lives the first one leads. What is published under an
- * epoch that is not the highest is refused.
+ * Elections with {@code campaign}, {@code lead}, {@code publish} and {@code resign}. The first
+ * candidate with a live session leads. A publish under less than the highest epoch is refused.
  */
 final class ElectionService extends Service.OfSeveral {
   private static final double RESIGNS = 0.2;
@@ -141,7 +140,7 @@ final class ElectionService extends Service.OfSeveral {
             "stale-leader", "what an earlier leader publishes is accepted", this::staleLeader));
   }
 
-  /** An election without candidates. */
+  /** Picks an election and makes all its candidates resign. */
   private String free(Script script) {
     String election = any();
     for (Candidate candidate : List.copyOf(standing(election).values())) {
@@ -185,7 +184,7 @@ final class ElectionService extends Service.OfSeveral {
     leadsUntrue(script, leader.election(), leader.epoch());
   }
 
-  /** A candidate leads in an epoch that it cannot have. */
+  /** Records a candidate that leads in an impossible epoch. */
   private void leadsUntrue(Script script, String election, long epoch) {
     int process = script.process();
     Request campaign = campaign(election);

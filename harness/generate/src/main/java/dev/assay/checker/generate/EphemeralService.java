@@ -11,15 +11,15 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that are there as long as the session that made them, or members of groups, which are the
- * same in other words. What belonged to a client that fell silent is there for some time. At the
- * end every node lists what is left, and again when all sessions must be over.
+ * Ephemeral nodes or, equivalently, group members: each lives as long as its session. Those of a
+ * silent client linger for a while. At the end every node lists the survivors, and does so again
+ * once all sessions must have expired.
  */
 final class EphemeralService extends Store.Randomized implements Service {
   private static final int MOST_OWNED = 3;
   private static final double VANISHES = 0.05;
 
-  /** More than twice a session's timeout, and three seconds. */
+  /** More than twice the session timeout plus three seconds. */
   private static final long END_MILLIS = 2 * Sessions.TIMEOUT_MILLIS + 4_000;
 
   private final String ownName;
@@ -30,7 +30,7 @@ final class EphemeralService extends Store.Randomized implements Service {
   private final ArrayDeque<List<Owned>> silent = new ArrayDeque<>();
   private long next;
 
-  /** Takes the operations' names: {@code own} and {@code list}, or those of groups. */
+  /** Takes the operation names: {@code own} and {@code list}, or their group equivalents. */
   EphemeralService(How how, String ownName, String listName) {
     super(how);
     this.ownName = ownName;
@@ -64,7 +64,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     return Request.change("leave", null);
   }
 
-  /** The client only falls silent: that is always done. */
+  /** The client merely goes silent, which always succeeds. */
   private static Request die() {
     return Request.read("die");
   }
@@ -176,7 +176,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     }
   }
 
-  /** What it owned goes when its session has timed out. */
+  /** The process's nodes linger until its session times out. */
   @Override
   public void lost(int process) {
     List<Owned> own = byProcess.remove(process);
@@ -243,7 +243,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     script.did(owner, leave());
   }
 
-  /** Its nodes go with it, as if its time were over. */
+  /** The session's nodes disappear with it, as if it had timed out. */
   private void expiredEarly(Script script) {
     int owner = script.process();
     owns(script, owner, any());

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Values that are maps, whose fields stay in their order, so that a seed repeats the lines. */
+/** Map values that keep their field order, so that a seed reproduces the same lines. */
 final class Fields {
   private Fields() {}
 
@@ -26,12 +26,11 @@ final class Fields {
     return all;
   }
 
-  /** A field of a request's value as text; empty if the value is no map. */
+  /** A field of a request's value as text; empty if the value is not a map. */
   static String text(Request request, String name) {
     return request.value() instanceof Map<?, ?> fields ? String.valueOf(fields.get(name)) : "";
   }
 
-  /** A numeric field of a request's value. */
   static long number(Request request, String name) {
     return Long.parseLong(text(request, name));
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** The models of which histories can be made, those that {@code assay check --model} knows. */
+/** The models of {@code assay check --model} for which histories can be generated. */
 @SuppressWarnings("ImmutableEnumChecker") // The factories have no state.
 public enum GeneratedModel implements Subject {
   REGISTER(how -> new RegisterStore(how, false)),
@@ -41,7 +41,7 @@ public enum GeneratedModel implements Subject {
     this(1, false, store);
   }
 
-  /** With a default number of keys, which are {@code inside} one object or objects of their own. */
+  /** Takes the default key count; the keys are {@code inside} one object or are one each. */
   GeneratedModel(int keys, boolean inside, Function<Store.How, Store> store) {
     this.store = store;
     this.keys = keys;
@@ -53,7 +53,6 @@ public enum GeneratedModel implements Subject {
     return word;
   }
 
-  /** The model of this name; empty if there is none. */
   public static Optional<GeneratedModel> of(String word) {
     return Arrays.stream(values()).filter(model -> model.word.equals(word)).findFirst();
   }
@@ -80,7 +79,7 @@ public enum GeneratedModel implements Subject {
   List<Schedule.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
     Sessions none = new Sessions(List.of());
-    // A server says the zxid of every answer.
+    // A server reports the zxid with every response.
     boolean hints = settings.hints() || this == ZNODES;
     List<Schedule.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /**
- * The workloads of which histories can be made, those that {@code assay check --workload} knows:
- * what a run on a cluster would have recorded, with sessions and the final phase.
+ * The workloads of {@code assay check --workload} for which histories can be generated. Such a
+ * history looks like that of a cluster run, with sessions and a final phase.
  */
 @SuppressWarnings(
     "ImmutableEnumChecker") // The lists are never changed, and the factories have no state.
@@ -40,10 +40,8 @@ public enum GeneratedWorkload implements Subject {
   final List<String> kinds;
 
   /**
-   * A workload.
-   *
-   * @param keys how many objects are worked on at a time, by default; 0 if that is not to be chosen
-   * @param kinds the operations, as the first line of a run names them
+   * Takes the default number of objects in use at a time (0 if not configurable) and the operation
+   * names as a run's first line lists them.
    */
   GeneratedWorkload(int keys, String kinds, Function<Store.How, Service> service) {
     this.keys = keys;
@@ -66,7 +64,6 @@ public enum GeneratedWorkload implements Subject {
     return word;
   }
 
-  /** The workload of this name; empty if there is none. */
   public static Optional<GeneratedWorkload> of(String word) {
     return Arrays.stream(values()).filter(workload -> workload.word.equals(word)).findFirst();
   }

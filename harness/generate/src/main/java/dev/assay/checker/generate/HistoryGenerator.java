@@ -13,20 +13,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Makes a history of a model, or of a workload. */
+/** Generates a history of a model or a workload. */
 public final class HistoryGenerator {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   static final long DEADLINE_MILLIS = 20_000;
 
   private HistoryGenerator() {}
 
-  /**
-   * What was made.
-   *
-   * @param lines how many lines
-   * @param indeterminate how many operations are of unknown outcome
-   * @param planted the plants, in the order in which they stand in the history
-   */
+  /** A history's line count, indeterminate operation count, and plants in history order. */
   public record Generated(long lines, int indeterminate, List<Planted> planted) {
     public Generated {
       planted = List.copyOf(planted);
@@ -34,13 +28,10 @@ public final class HistoryGenerator {
   }
 
   /**
-   * A violation that was planted.
+   * A planted violation, with the indexes of its first and last lines.
    *
-   * @param name the plant
-   * @param firstIndex its first line
-   * @param lastIndex its last line
-   * @param untrue the ids of those of its operations that did not happen as they say
-   * @param untrueEvents the indexes of those of its events that did not happen
+   * @param untrue the ids of its operations that did not happen as recorded
+   * @param untrueEvents the indexes of its events that did not happen
    */
   public record Planted(
       String name, long firstIndex, long lastIndex, List<Long> untrue, List<Long> untrueEvents) {
@@ -58,12 +49,9 @@ public final class HistoryGenerator {
   }
 
   /**
-   * Makes one.
+   * Passes a history to {@code sink} in order, with each named plant at a random position.
    *
-   * @param plants which violations to show, by their names; each stands at a random place
-   * @param sink takes the lines, in order
-   * @throws IllegalArgumentException if the subject does not know a plant; the message names those
-   *     that it knows
+   * @throws IllegalArgumentException if a plant is unknown; the message lists the known ones
    */
   public static Generated generate(
       Subject subject, HistorySettings settings, List<String> plants, Consumer<Entry> sink) {
@@ -102,7 +90,7 @@ public final class HistoryGenerator {
     return plantings;
   }
 
-  /** A run of a workload, from its first line to its last: no fault is injected. */
+  /** Generates a whole run of a workload, with no faults injected. */
   private static Generated ofWorkload(
       GeneratedWorkload workload,
       HistorySettings settings,

@@ -1,16 +1,15 @@
 package dev.assay.checker.generate;
 
 /**
- * What a history shall be like.
+ * The parameters of a generated history.
  *
- * @param seed where all random choices come from
- * @param operations how many, without those of plants
- * @param clients how many work at a time; one whose operation stays unknown is replaced
- * @param indeterminate how many changes stay unknown, at most and about; half of them took effect
- * @param keys on how many objects; 0 for as many as the model has by default
- * @param values how many different values are written to registers, again and again; 0 if each is
- *     written once
- * @param hints whether completions say in which order the operations took effect
+ * @param seed the source of all random choices
+ * @param operations the number of operations, excluding those of plants
+ * @param clients the concurrency; a client is replaced after an indeterminate operation
+ * @param indeterminate the target and maximum count of indeterminate changes; half take effect
+ * @param keys the number of objects; 0 for the model's default
+ * @param values the number of distinct values reused in register writes; 0 for unique values
+ * @param hints whether completions carry the order in which operations took effect
  */
 public record HistorySettings(
     long seed,
@@ -20,11 +19,7 @@ public record HistorySettings(
     int keys,
     int values,
     boolean hints) {
-  /**
-   * Checks them.
-   *
-   * @throws IllegalArgumentException if no history is like that; the message says why
-   */
+  /** Throws {@code IllegalArgumentException}, with the reason, if the settings are invalid. */
   public HistorySettings {
     atLeast("operations", operations, 1);
     atLeast("clients", clients, 1);
@@ -45,12 +40,11 @@ public record HistorySettings(
     }
   }
 
-  /** One object whose values are written once, without hints. */
+  /** Settings with the default key count, unique values and no hints. */
   public static HistorySettings of(long seed, int operations, int clients, int indeterminate) {
     return new HistorySettings(seed, operations, clients, indeterminate, 0, 0, false);
   }
 
-  /** The same on so many objects. */
   public HistorySettings withKeys(int other) {
     return new HistorySettings(seed, operations, clients, indeterminate, other, values, hints);
   }

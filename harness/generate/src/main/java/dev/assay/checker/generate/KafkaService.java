@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
-/** Kafka-style logs. Each consumer starts where the others have got to, as in Maelstrom. */
+/** Kafka-style logs. A new consumer starts at the committed positions, as in Maelstrom. */
 final class KafkaService extends Store.Randomized implements Service {
   private static final List<Object> POLL = List.of("poll");
 
   /** For each key its [offset, message] pairs. Every second offset is a gap. */
   private final Map<String, List<List<Object>>> logs = new TreeMap<>();
 
-  /** How many messages of each key a process has passed. */
+  /** How many messages of each key a process has consumed. */
   private final Map<Integer, Map<String, Integer>> positions = new HashMap<>();
 
-  /** How many messages of each key a plain poll, which always ends ok, has passed. */
+  /** How many messages of each key plain polls, which always end ok, have consumed. */
   private final Map<String, Integer> committed = new HashMap<>();
 
   private long fresh;
@@ -95,8 +95,8 @@ final class KafkaService extends Store.Randomized implements Service {
   }
 
   /**
-   * Operations on a new key; after a comma, those of another process. Each is a letter, for a send,
-   * a failed send or a poll, and pairs of digits: an offset and a message.
+   * Plants operations on a new key; a comma switches to another process. Each operation is a letter
+   * (send, failed send or poll) followed by digit pairs: an offset and a message.
    */
   private Plant plant(String anomaly, String says, String operations) {
     return Plant.of(

@@ -3,9 +3,9 @@ package dev.assay.checker.generate;
 import java.util.List;
 
 /**
- * One key of a store of strings with {@code get}, {@code put} and {@code append}, empty at first.
- * What is put and appended is a number of its own and a space; half of the operations are gets, and
- * one change in eight puts.
+ * One key of a string store with {@code get}, {@code put} and {@code append}, initially empty. Each
+ * argument is a unique number and a space. Half of the operations are gets; one change in eight is
+ * a put.
  */
 final class KeyValueStore extends Store.Randomized {
   private static final int PUTS = 8;

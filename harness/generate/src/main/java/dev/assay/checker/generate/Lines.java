@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a history, one after the other, as a runner would have recorded them. */
+/** Emits the lines of a history in order, as a runner would have recorded them. */
 final class Lines {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -20,7 +20,7 @@ final class Lines {
   private long operations;
   private long passedNanos;
 
-  /** A line takes a millisecond in a run, whose sessions time out, and a microsecond otherwise. */
+  /** A line takes 1 ms in a run, where sessions can time out, and 1 microsecond otherwise. */
   Lines(Consumer<Entry> sink, Sessions sessions) {
     this.sink = sink;
     this.sessions = sessions;
@@ -30,7 +30,7 @@ final class Lines {
   /** An operation that has been invoked. */
   record Begun(long op, int process, @Nullable String key, Request request) {}
 
-  /** Begins an operation, with which its process connects if it has no session. */
+  /** Invokes an operation, and connects its process if it has no session. */
   Begun begin(int process, @Nullable String key, Request request) {
     String own = request.key() == null ? key : request.key();
     Begun begun = new Begun(operations++, process, own, request);
@@ -46,18 +46,18 @@ final class Lines {
     sessions.completed(begun.process());
   }
 
-  /** Its outcome stays unknown. */
+  /** Completes an operation as indeterminate. */
   void lose(Begun begun, @Nullable Object value) {
     write(begun, new Answer(EntryType.INFO, value, "timeout"), null);
   }
 
-  /** A process is told something; its line's index. */
+  /** Records a notification to a process; returns the line's index. */
   long tell(Sessions.Notice notice) {
     Actor process = new Actor.Client(notice.process());
     return event(process, notice.f(), notice.key(), notice.value());
   }
 
-  /** A process is told that its session has ended, which it does; the line's index. */
+  /** Ends a process's session and records the expiry event; returns the line's index. */
   long expire(int process) {
     long index = session(process, "expired");
     sessions.end(process);
@@ -75,7 +75,7 @@ final class Lines {
     return event(new Actor.Client(process), "session", null, value);
   }
 
-  /** The runner says what it does. */
+  /** Records an event of the runner. */
   void event(String f, Object value) {
     event(new Actor.Nemesis(), f, null, value);
   }
@@ -84,7 +84,7 @@ final class Lines {
     passedNanos += millis * NANOS_PER_MILLI;
   }
 
-  /** How many lines there are: the index of the next one. */
+  /** The number of lines so far, which is the index of the next one. */
   long count() {
     return count;
   }

@@ -8,9 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks that end with their holder's session, with {@code acquire}, {@code work} under a token, and
- * {@code release}. Who holds one works for a while and releases it; the others try to acquire one.
- * With fencing, work under a token that is not the highest is refused.
+ * Session-bound locks with {@code acquire}, {@code work} under a token, and {@code release}. A
+ * holder works for a while and releases; the others try to acquire. With fencing, work under less
+ * than the highest token is refused.
  */
 final class LockService extends Service.OfSeveral {
   private static final double RELEASES = 0.3;
@@ -121,7 +121,7 @@ final class LockService extends Service.OfSeveral {
     return plants;
   }
 
-  /** A lock that is free. */
+  /** Picks a lock and makes its holder, if any, release it. */
   private String free(Script script) {
     String lock = any();
     @Nullable Hold hold = holds.get(lock);

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A lock with {@code acquire} and {@code release}; an acquire fails while another one holds it. No
- * process stays away while it holds the lock: an acquire of unknown outcome never got it, and a
- * release of unknown outcome gave it back.
+ * A lock with {@code acquire}, which fails while another process holds it, and {@code release}. No
+ * process vanishes while holding the lock: an indeterminate acquire never takes effect, and an
+ * indeterminate release always does.
  */
 final class MutexStore extends Store.Randomized {
   private static final int NOBODY = -1;
   private static final int MOST_TIMES = 3;
 
-  /** Which model of a lock it is, by the names of {@link GeneratedModel}. */
+  /** The lock model, named as in {@link GeneratedModel}. */
   enum Kind {
     PLAIN,
     OWNED,

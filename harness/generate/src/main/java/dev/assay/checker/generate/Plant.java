@@ -6,14 +6,11 @@ import java.util.function.Consumer;
 /**
  * A class of violations that can be planted.
  *
- * @param name what it is asked for by
- * @param anomaly what the check must report: the class of the broken guarantee, or one of those in
- *     its details
- * @param says what its script shows, in a few words
- * @param script shows it
+ * @param anomaly what the check must report: the violated guarantee's class, or one in its details
+ * @param says a short description of the violation
  */
 record Plant(String name, String anomaly, String says, Consumer<Script> script) {
-  /** One that has the name of its anomaly. */
+  /** A plant named after its anomaly. */
   static Plant of(String anomaly, String says, Consumer<Script> script) {
     return new Plant(anomaly, anomaly, says, script);
   }

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A counter with deltas of either sign, whose reads lag until the end. */
 final class PnCounterService extends Store.Randomized implements Service {
-  /** Too large for adds of unknown outcome to explain. */
+  /** Too large for indeterminate adds to explain. */
   private static final long PLANTED = 1L << 40;
 
   private long sum;

@@ -9,9 +9,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues, first in, first out, with {@code enqueue} of new elements and {@code dequeue}, which stay
- * short, and are emptied by every node at the end. A dequeue of unknown outcome says which element
- * it may have taken.
+ * FIFO queues that stay short, with {@code enqueue} of unique elements and {@code dequeue}. At the
+ * end every node drains them. An indeterminate dequeue names the element it may have taken.
  */
 final class QueueService extends Service.OfSeveral {
   private static final int FEW = 8;
@@ -36,7 +35,6 @@ final class QueueService extends Service.OfSeveral {
     }
   }
 
-  /** Takes until nothing is there. */
   private static void drain(Script script, int process, String key) {
     Answer answer = script.did(process, dequeue(key));
     while (answer.value() != Nil.NIL) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A queue with {@code enqueue} of new elements and {@code dequeue}, which stays short. With plants
- * dequeues are never of unknown outcome: such a one may have taken whatever is missing.
+ * A queue that stays short, with {@code enqueue} of unique elements and {@code dequeue}. With
+ * plants, no dequeue is indeterminate, since it could account for a missing element.
  */
 final class QueueStore extends Store.Randomized {
   private static final int FEW = 4;

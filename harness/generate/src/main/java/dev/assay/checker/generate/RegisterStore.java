@@ -5,16 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A register with {@code read}, {@code write} and maybe {@code cas}, nil at first. Half of the
- * operations read; half of the compare-and-sets expect a value that was there before, and mostly
- * fail.
+ * A register, initially nil, with {@code read}, {@code write} and optionally {@code cas}. Half of
+ * the operations are reads; half of the compare-and-sets expect an earlier value and mostly fail.
  */
 final class RegisterStore extends Store.Randomized {
   private final int values;
   private final boolean compareAndSets;
   private Object value = Nil.NIL;
 
-  /** Values of plants are above all that repeat. */
+  /** The last unique value. Planted values lie above all reused ones. */
   private long last;
 
   RegisterStore(How how, boolean compareAndSets) {

@@ -9,16 +9,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small tree, of which every answer shows the whole stat: {@code change} creates, sets or deletes
- * a node, {@code look} shows one, and {@code inspect}, which every node is asked for twice at the
- * end, all. Some nodes belong to a session.
+ * A small tree, partly ephemeral, whose reads return full stats. {@code change} creates, sets or
+ * deletes a znode, {@code look} reads one, and {@code inspect} reads all. At the end every node is
+ * inspected twice.
  */
 final class ReplicaService extends Store.Randomized implements Service {
   private static final int FOLDERS = 5;
   private static final int NAMES = 6;
   private static final double LOOKS = 0.4;
 
-  /** When the server's clock began, in milliseconds since 1970; it goes on by one for a change. */
+  /** The server clock's start, in milliseconds since 1970; each change advances it by one. */
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
   private final TreeMap<String, Node> nodes = new TreeMap<>();
@@ -29,7 +29,7 @@ final class ReplicaService extends Store.Randomized implements Service {
     super(how);
   }
 
-  /** A node: its stat as answers show it, and the process whose session owns it, or -1. */
+  /** A znode: its stat as returned, and the process whose session owns it, or -1. */
   private record Node(Map<String, Object> stat, String data, int process) {
     Node with(String field, Object value) {
       return new Node(Fields.with(stat, field, value), data, process);
@@ -147,7 +147,7 @@ final class ReplicaService extends Store.Randomized implements Service {
     children(path, -1);
   }
 
-  /** The folder of a node got or lost a child. */
+  /** Updates the stat of the parent of {@code path}, which gained or lost a child. */
   private void children(String path, int more) {
     nodes.computeIfPresent(
         path.substring(0, path.lastIndexOf('/')),
@@ -200,7 +200,7 @@ final class ReplicaService extends Store.Randomized implements Service {
             }));
   }
 
-  /** A node that no other process changes. */
+  /** Creates a znode that no other process changes; returns its path. */
   private String created(Script script) {
     String path = "/p" + nextMark;
     script.did(script.process(), create(path, "persistent"));

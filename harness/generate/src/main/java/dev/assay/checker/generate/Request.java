@@ -3,12 +3,11 @@ package dev.assay.checker.generate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks for.
+ * A client's request.
  *
- * @param f the operation
- * @param key the object, if the store has several; null if it is one
- * @param value its argument; null for none
- * @param changes whether it may change something, and so may be of unknown outcome
+ * @param key the object, if the store has several; otherwise null
+ * @param value the argument; null for none
+ * @param changes whether it may change state, and so may be indeterminate
  */
 record Request(String f, @Nullable String key, @Nullable Object value, boolean changes) {
 
@@ -28,7 +27,6 @@ record Request(String f, @Nullable String key, @Nullable Object value, boolean c
     return new Request(f, key, value, true);
   }
 
-  /** The value of one that has a number. */
   long number() {
     if (value instanceof Long number) {
       return number;
@@ -36,7 +34,7 @@ record Request(String f, @Nullable String key, @Nullable Object value, boolean c
     throw new IllegalStateException("no number: " + this);
   }
 
-  /** Done, and the answer says no more than what was asked for. */
+  /** A successful completion that echoes the request's value. */
   Answer ok() {
     return Answer.ok(value);
   }

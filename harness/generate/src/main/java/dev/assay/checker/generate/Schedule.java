@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets clients use objects at a time. In each step a random client begins an operation, or its
- * operation takes effect, or ends. Plants are shown at their place, as soon as nothing is open. A
- * session that expires has been silent for longer than it may be, and hears of it at once.
+ * Interleaves concurrent clients. In each step a random client invokes an operation, or its
+ * operation takes effect or completes. A plant that is due runs as soon as no operation is open. A
+ * session expires only after a silence longer than its timeout, and is notified at once.
  */
 final class Schedule {
   private static final int STEPS_FOR_AN_EXPIRY = 400;
@@ -45,7 +45,7 @@ final class Schedule {
     this.nextProcess = process.length;
   }
 
-  /** An object under its key, which is null if it is the only one. */
+  /** An object and its key, which is null if there is only one object. */
   static final class Place {
     final @Nullable String key;
     final Store store;
@@ -63,13 +63,13 @@ final class Schedule {
       return store.perform(process, request);
     }
 
-    /** Of the operation that was performed last. */
+    /** The hint of the last operation performed; null if hints are off. */
     @Nullable Hint hint() {
       return hints ? store.hint(effects) : null;
     }
   }
 
-  /** A plant and before which operation it is shown. */
+  /** A plant and the number of the operation before which it runs. */
   record Planting(int before, Plant plant, Place place) {}
 
   private static final class Pending {
@@ -79,10 +79,10 @@ final class Schedule {
     private @Nullable Answer answer;
     private @Nullable Hint hint;
 
-    /** What an outcome says that stays unknown. */
+    /** The value of the completion if the operation is indeterminate. */
     private @Nullable Object unknown;
 
-    /** What comes behind the answer on its connection. */
+    /** Notifications queued behind the response on its connection. */
     private final List<Sessions.Notice> behind = new ArrayList<>();
 
     private Pending(Place place, Lines.Begun begun) {
@@ -91,7 +91,7 @@ final class Schedule {
     }
   }
 
-  /** Makes the history; the plantings are sorted by their places. */
+  /** Generates the history; the plantings must be sorted by position. */
   HistoryGenerator.Generated run(List<Planting> plantings) {
     int next = 0;
     while (ended < settings.operations() || next < plantings.size()) {
@@ -122,7 +122,7 @@ final class Schedule {
     return new Pending(place, lines.begin(ofProcess, place.key, place.store.draw(ofProcess)));
   }
 
-  /** Ends the session of an idle process now and then. */
+  /** Occasionally expires the session of an idle process. */
   private boolean expires(int ofProcess) {
     if (sessions.of(ofProcess) == null || random.nextInt(STEPS_FOR_AN_EXPIRY) > 0) {
       return false;
@@ -134,7 +134,7 @@ final class Schedule {
     return true;
   }
 
-  /** What is told to a process comes behind the answer that is on its way to it. */
+  /** Delivers notifications, each behind any response in flight to its process. */
   private void deliver(@Nullable Pending own) {
     for (Sessions.Notice notice : sessions.told()) {
       @Nullable Pending busy = busy(notice.process(), own);
@@ -146,7 +146,7 @@ final class Schedule {
     }
   }
 
-  /** What a process is to be answered; null if that is nothing, or the one that tells it. */
+  /** The operation whose response is in flight to a process; null if none or {@code own}. */
   private @Nullable Pending busy(int ofProcess, @Nullable Pending own) {
     for (Pending pending : open) {
       if (pending != null && pending.taken && pending.begun.process() == ofProcess) {
@@ -208,7 +208,7 @@ final class Schedule {
     }
   }
 
-  /** A script on an object, by processes that no other process uses. */
+  /** A script on an object, run by fresh processes. */
   private Script script(Place place) {
     return new Script(place, lines, () -> nextProcess++);
   }

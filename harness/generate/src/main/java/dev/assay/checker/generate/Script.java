@@ -8,7 +8,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the operations that show a violation, or others, while nothing else is open. */
+/** Writes scripted operations, such as those of a plant, while no other operation is open. */
 final class Script {
   private final Schedule.Place place;
   private final Lines lines;
@@ -22,28 +22,28 @@ final class Script {
     this.processes = processes;
   }
 
-  /** An operation, and what it shall say. */
+  /** An operation and the response to record for it. */
   record Told(int process, Request request, Answer answer) {}
 
-  /** A process that has done nothing yet. */
+  /** A fresh process. */
   int process() {
     return processes.getAsInt();
   }
 
-  /** A process on each node. */
+  /** A fresh process on each node. */
   List<Integer> observers() {
     List<Integer> observers = lines.sessions.nodes.stream().map(_ -> process()).toList();
     lines.sessions.placeOnEachNode(observers);
     return observers;
   }
 
-  /** Waits for the time to converge; then a process on each node, or one if there are no nodes. */
+  /** Waits for convergence, then returns a process on each node, or one if there are no nodes. */
   List<Integer> observersAfterConvergence() {
     pass(HistoryGenerator.DEADLINE_MILLIS);
     return lines.sessions.nodes.isEmpty() ? List.of(process()) : observers();
   }
 
-  /** Lets each of these processes ask for as many things, truly. */
+  /** Performs {@code things} true operations for each observer. */
   void ask(List<Integer> observers, int things, IntFunction<Request> request) {
     for (int observer : observers) {
       for (int thing = 0; thing < things; thing++) {
@@ -52,17 +52,16 @@ final class Script {
     }
   }
 
-  /** A true operation of a new process. */
+  /** Performs a true operation in a fresh process. */
   void did(String f, @Nullable Object value) {
     did(process(), f, value);
   }
 
-  /** A true operation. */
   void did(int process, String f, @Nullable Object value) {
     did(process, Request.change(f, value));
   }
 
-  /** A true operation, and how it ended. */
+  /** Performs a true operation on the store and records it. */
   Answer did(int process, Request request) {
     Lines.Begun begun = lines.begin(process, place.key, request);
     Answer answer = place.perform(process, request);
@@ -71,33 +70,32 @@ final class Script {
     return answer;
   }
 
-  /** A true operation on something that no other process uses: the store does not know it. */
+  /** Records a true operation, bypassing the store, on state that no other process uses. */
   void was(int process, Request request, Answer answer) {
     Lines.Begun begun = lines.begin(process, place.key, request);
     lines.end(begun, answer, place.hint());
   }
 
-  /** As before; done, and the answer says no more than what was asked for. */
+  /** As above, with a successful completion that echoes the request's value. */
   void was(int process, Request request) {
     was(process, request, request.ok());
   }
 
-  /** An untrue operation of a new process, with this answer. */
+  /** Records an untrue operation of a fresh process. */
   void says(String f, @Nullable Object value, Answer answer) {
     says(process(), f, value, answer);
   }
 
-  /** An untrue operation, with this answer. */
   void says(int process, String f, @Nullable Object value, Answer answer) {
     says(process, Request.change(f, value), answer);
   }
 
-  /** An untrue operation, with this answer. */
+  /** Records an untrue operation with this response. */
   void says(int process, Request request, Answer answer) {
     together(new Told(process, request, answer));
   }
 
-  /** Untrue operations that all overlap. */
+  /** Records untrue operations that all overlap. */
   void together(Told... all) {
     List<Lines.Begun> begun =
         Arrays.stream(all)
@@ -109,17 +107,17 @@ final class Script {
     }
   }
 
-  /** A process is told this, truly. */
+  /** Records a true notification. */
   void tells(int process, String f, @Nullable String key, Map<String, Object> value) {
     lines.tell(new Sessions.Notice(process, f, key, value));
   }
 
-  /** A process is told this, and it is untrue. */
+  /** Records an untrue notification. */
   void claims(int process, String f, @Nullable String key, Map<String, Object> value) {
     untrueEvents.add(lines.tell(new Sessions.Notice(process, f, key, value)));
   }
 
-  /** A process hears that its session has ended, truly: it was silent for longer than it may be. */
+  /** Records a true session expiry, after letting the session timeout pass. */
   void expires(int process) {
     if (place.store instanceof Service service) {
       service.ended(process);
@@ -129,7 +127,7 @@ final class Script {
     lines.sessions.told().forEach(lines::tell);
   }
 
-  /** A process hears that its session has ended, which is untrue: there was no time for that. */
+  /** Records an untrue session expiry: the timeout has not passed. */
   void claimsExpiry(int process) {
     untrueEvents.add(lines.expire(process));
   }
@@ -138,7 +136,7 @@ final class Script {
     lines.pass(millis);
   }
 
-  /** Shows a plant, and returns where it stands. */
+  /** Runs a plant and returns its position in the history. */
   HistoryGenerator.Planted show(Plant plant) {
     long first = lines.count();
     plant.script().accept(this);

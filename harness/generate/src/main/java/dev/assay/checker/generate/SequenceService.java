@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sequences with {@code next}, which gives a number, and {@code drop} of a number that the process
- * was given. At the end every node is asked for one more.
+ * Sequences with {@code next}, which returns a number, and {@code drop} of a number that the
+ * process received. At the end every node is asked for one more number.
  */
 final class SequenceService extends Service.OfSeveral {
   private static final double DROPS = 0.35;
@@ -106,7 +106,7 @@ final class SequenceService extends Service.OfSeveral {
             }));
   }
 
-  /** Has a number given. */
+  /** Performs a true {@code next} and returns its number. */
   private long given(Script script, String key) {
     Answer answer = script.did(script.process(), next(key));
     return answer.value() instanceof Long number ? number : -1;

@@ -4,42 +4,41 @@ import dev.assay.checker.history.Hint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the clients of a workload work on, under whatever keys, as one client alone would find
- * it. Its clients have {@link Sessions}, which it is made with: it may look up the session of a
- * process, end it with {@link Sessions#leave}, and tell others of what happened.
+ * The sequential state of a whole workload, across all keys. It is constructed with its clients'
+ * {@link Sessions}, and may look up a session, end it with {@link Sessions#leave}, or send
+ * notifications.
  */
 interface Service extends Store {
 
-  /** As a server counts what it does. */
+  /** Uses the effect count as a system-wide zxid. */
   @Override
   default Hint hint(long effects) {
     return new Hint("zxid", "system", Long.toString(effects));
   }
 
-  /** What is done before all else, so that each kind of operation and each promise is exercised. */
+  /** Runs first, so that each kind of operation and each guarantee is exercised. */
   void begin(Script script);
 
-  /** What is asked at the end, of every node. */
+  /** Runs the final requests on every node. */
   default void finish(Script script) {}
 
-  /** The session of a process has ended: what belonged to it is gone. */
+  /** Called when a process's session ends; removes what the session owned. */
   default void ended(int process) {}
 
-  /** A process was lost: its session will end, some time. */
+  /** Called when a process is lost; its session will end eventually. */
   default void lost(int process) {
     ended(process);
   }
 
   /**
-   * What the last line says of an operation of unknown outcome.
-   *
-   * @param done how it would have ended; null if it did not take effect
+   * The value of an indeterminate completion. {@code done} is the response that was lost, or null
+   * if the operation did not take effect.
    */
   default @Nullable Object unknown(Request request, @Nullable Answer done) {
     return request.value();
   }
 
-  /** One whose clients work on several objects, which are numbered. */
+  /** A service with several numbered objects. */
   abstract class OfSeveral extends Store.Randomized implements Service {
     private final String prefix;
 

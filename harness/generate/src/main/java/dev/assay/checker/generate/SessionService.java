@@ -10,9 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Keys that sessions write and read by bursts of requests, on nodes that lag behind each other, and
- * between which sessions move. A session never goes back: a node that serves it has seen as much as
- * the session has.
+ * Keys that sessions read and write in bursts, while moving between nodes that lag behind each
+ * other. A session never goes back in time: its node has seen at least as much as it has.
  */
 final class SessionService extends Store.Randomized implements Service {
   private static final int MOST_REQUESTS = 6;
@@ -23,7 +22,7 @@ final class SessionService extends Store.Randomized implements Service {
 
   private final Map<Integer, Client> clients = new HashMap<>();
 
-  /** The versions of each key that a node may still show, by their position among all writes. */
+  /** The versions of each key that a node may still return, by position among all writes. */
   private final Map<String, NavigableMap<Long, Shown>> versions = new HashMap<>();
 
   /** The position up to which each node has applied the writes. */
@@ -40,7 +39,7 @@ final class SessionService extends Store.Randomized implements Service {
 
   private record Shown(long value, long version) {}
 
-  /** Where a session is, and how much it has seen. */
+  /** A session's node, and the latest position that the session has seen. */
   private static final class Client {
     private String node;
     private long seen;
@@ -170,7 +169,7 @@ final class SessionService extends Store.Randomized implements Service {
     clients.remove(process);
   }
 
-  /** Each violation is shown on a key of its own. */
+  /** Each plant uses its own key. */
   @Override
   public List<Plant> plants() {
     return List.of(
@@ -188,7 +187,7 @@ final class SessionService extends Store.Randomized implements Service {
         Plant.of("phantom", "a session reads what nobody wrote", this::phantom));
   }
 
-  /** A key, its first value, and who created it. */
+  /** A key, its first value, and the process that created it. */
   private record Fresh(String key, long value, int process) {
     List<Object> shows(long shown, long version) {
       return List.of("r", key, shown, "ok", version);
@@ -236,7 +235,7 @@ final class SessionService extends Store.Randomized implements Service {
     shows(script, script.process(), key, (Long) write.get(2), 2);
   }
 
-  /** The first write loses its connection, and is seen when the second one is over. */
+  /** The first write loses its connection and becomes visible after the second completes. */
   private void reordered(Script script) {
     Fresh key = fresh(script);
     List<Object> first = write(key.key());

@@ -9,11 +9,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of a run's processes, and what they are to be told. A process is on one node for
- * good; it has a session from its first operation on, and a new one after that has ended.
+ * The sessions of a run's processes, and their pending notifications. A process stays on one node.
+ * It opens a session with its first operation, and a new one after that session ends.
  */
 final class Sessions {
-  /** What is agreed on with a server. */
+  /** The negotiated session timeout. */
   static final long TIMEOUT_MILLIS = 4_000;
 
   final List<String> nodes;
@@ -23,22 +23,22 @@ final class Sessions {
   private final List<Notice> notices = new ArrayList<>();
   private long begun;
 
-  /** Of a cluster of these nodes; without any no process has a session. */
+  /** Takes the cluster's nodes; with none, no process has a session. */
   Sessions(List<String> nodes) {
     this.nodes = List.copyOf(nodes);
   }
 
-  /** An event of a process. */
+  /** A notification for a process. */
   record Notice(int process, String f, @Nullable String key, Map<String, Object> value) {}
 
-  /** Puts processes that have done nothing yet on the nodes, one on each. */
+  /** Assigns fresh processes to the nodes, one each. */
   void placeOnEachNode(List<Integer> processes) {
     for (int at = 0; at < nodes.size(); at++) {
       placed.put(processes.get(at), nodes.get(at));
     }
   }
 
-  /** The node that a process was opened for; null without nodes. */
+  /** The node that a process is assigned to; null without nodes. */
   @Nullable String node(int process) {
     return nodes.isEmpty() ? null : placed.getOrDefault(process, nodes.get(process % nodes.size()));
   }
@@ -57,24 +57,24 @@ final class Sessions {
     return true;
   }
 
-  /** The session ends when what the process has open is over. */
+  /** Ends the session once the process's open operation completes. */
   void leave(int process) {
     leaving.add(process);
   }
 
-  /** What the process had open is over. */
+  /** Called when the process's open operation completes. */
   void completed(int process) {
     if (leaving.remove(process)) {
       open.remove(process);
     }
   }
 
-  /** It ends now. */
+  /** Ends the session now. */
   void end(int process) {
     open.remove(process);
   }
 
-  /** Of the end of a process that is heard of no more, nothing is kept. */
+  /** Drops all state of a lost process. */
   void forget(int process) {
     open.remove(process);
     placed.remove(process);
@@ -85,7 +85,7 @@ final class Sessions {
     notices.add(notice);
   }
 
-  /** What processes are to be told since this was asked last. */
+  /** Removes and returns the pending notifications. */
   List<Notice> told() {
     List<Notice> told = List.copyOf(notices);
     notices.clear();

@@ -2,7 +2,7 @@ package dev.assay.checker.generate;
 
 import java.util.List;
 
-/** A set that is read on every node once it had time to converge. */
+/** A set that is read on every node after it has had time to converge. */
 final class SetFullService extends SetStore implements Service {
   private final boolean ofRun;
 

@@ -3,7 +3,7 @@ package dev.assay.checker.generate;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A set of the numbers from 0, which every node shows at the end, in their order. */
+/** A sorted set of the numbers from 0, which every node reads at the end. */
 final class SetService extends SetStore implements Service {
   SetService(How how) {
     super(how, new TreeSet<>(), 0, 8, 0.3);
@@ -37,7 +37,7 @@ final class SetService extends SetStore implements Service {
     script.did("read", null);
   }
 
-  /** What is untrue is that it failed. */
+  /** The untrue part is the failure: the add does take effect. */
   private void resurrected(Script script) {
     Long element = fresh();
     script.says("add", element, Answer.fail(element, "refused"));

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A set with {@code add} of new elements and {@code read}. The larger it is, the fewer are the
- * reads, so that a history has only so many elements for each operation.
+ * A set with {@code add} of unique elements and {@code read}. Reads become rarer as the set grows,
+ * which bounds the average number of elements returned per operation.
  */
 class SetStore extends Store.Randomized {
   final Collection<Long> elements;
@@ -18,12 +18,7 @@ class SetStore extends Store.Randomized {
     this(how, new ArrayList<>(), 1, 32, 0.5);
   }
 
-  /**
-   * An empty one.
-   *
-   * @param first the first element that is added
-   * @param reads how many of the operations are reads at first
-   */
+  /** Elements are added from {@code first} up; {@code reads} is the initial share of reads. */
   SetStore(
       How how, Collection<Long> elements, long first, double elementsAnOperation, double reads) {
     super(how);

@@ -6,17 +6,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * One object of a model, as a client alone would find it, and the violations that can be shown on
- * it. Random choices come from the source that it was made with. Used by one thread; the schedule
- * asks for an operation, and later, while it is open, has it performed once, or never.
+ * The sequential state of one object of a model, and the violations that can be planted on it.
+ * Random choices come from the source given at construction. Used by one thread: the schedule draws
+ * an operation and, while it is open, performs it at most once.
  */
 interface Store {
   /**
-   * The arguments of a store.
-   *
-   * @param keys the number of keys that are in use at a time
-   * @param planted whether violations will be planted
-   * @param sessions the clients' sessions; a model's clients have none
+   * The arguments of a store: {@code keys} are in use at a time, and {@code planted} is true if
+   * violations will be planted. A model's clients have no sessions.
    */
   record How(
       HistorySettings settings,
@@ -24,7 +21,7 @@ interface Store {
       boolean planted,
       Sessions sessions,
       SplittableRandom random) {
-    /** For a store that is only asked for its plants. */
+    /** Arguments for a store that is only asked for its plants. */
     static How unused() {
       return new How(
           HistorySettings.of(0, 1, 1, 0),
@@ -35,39 +32,39 @@ interface Store {
     }
   }
 
-  /** What a process that has nothing open asks for next. Changes nothing that others see. */
+  /** Draws the next request of an idle process. Changes no state visible to others. */
   Request draw(int process);
 
-  /** Does it, now. */
+  /** Applies the request now. */
   Answer perform(int process, Request request);
 
-  /** Whether its outcome may be unknown if it takes effect now. */
+  /** Whether the request may be indeterminate if it takes effect now. */
   default boolean losable(int process, Request request) {
     return request.changes();
   }
 
-  /** About which part of what is asked for may be of unknown outcome. */
+  /** The approximate share of requests that may be indeterminate. */
   default double losableShare() {
     return 0.5;
   }
 
-  /** Whether one of unknown outcome, which is losable, takes effect now; half of them do. */
+  /** Whether an indeterminate, losable request takes effect now; half of them do. */
   boolean lands(Request request);
 
-  /** Whether the process may not vanish, for it alone can give something back. */
+  /** Whether the process must not be lost, because only it can release something. */
   default boolean needs(int process) {
     return false;
   }
 
-  /** What a server says of an operation that took effect as the n-th of this object. */
+  /** The order hint of the n-th operation to take effect on this object. */
   default Hint hint(long effects) {
     return new Hint("revision", "object", Long.toString(effects));
   }
 
-  /** The violations that it can show, in the order in which they are listed. */
+  /** The violations that can be planted, in listing order. */
   List<Plant> plants();
 
-  /** One of whose operations of unknown outcome half take effect, at random. */
+  /** A store in which a random half of the indeterminate operations take effect. */
   abstract class Randomized implements Store {
     final SplittableRandom random;
     final int keys;
@@ -79,7 +76,7 @@ interface Store {
       this.sessions = how.sessions();
     }
 
-    /** What a checker knows no better name for. */
+    /** A plant for which the checker has no more specific anomaly class. */
     static Plant plant(String name, String says, Consumer<Script> script) {
       return new Plant(name, "non-linearizable", says, script);
     }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What histories are made of: one of the models, or one of the workloads. */
+/** The subject of a generated history: a model or a workload. */
 public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
   /** The name, as {@code assay check} takes it. */
   String word();
@@ -12,7 +12,7 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
   /** The violations that can be planted. */
   List<Plant> all();
 
-  /** The same by name, and what each shows in a few words. */
+  /** A short description of each plant, by name. */
   default Map<String, String> plants() {
     Map<String, String> described = new LinkedHashMap<>();
     all().forEach(plant -> described.put(plant.name(), plant.says()));
@@ -20,20 +20,17 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
   }
 
   /**
-   * The class of anomaly as which a plant must be reported.
+   * The anomaly class that a check must report for a plant.
    *
-   * @throws IllegalArgumentException if there is no such plant; the message names those that there
-   *     are
+   * @throws IllegalArgumentException if the plant is unknown; the message lists the known ones
    */
   default String anomaly(String plant) {
     return Plant.named(plant, all(), this).anomaly();
   }
 
-  /**
-   * Whether it is one object of which {@link HistorySettings#values} says how many values it takes.
-   */
+  /** Whether {@link HistorySettings#values} applies. */
   boolean repeats();
 
-  /** Whether {@link HistorySettings#keys} says on how many objects is worked. */
+  /** Whether {@link HistorySettings#keys} applies. */
   boolean keyed();
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A queue that delivers in any order, sometimes twice, and is drained at the end. Dequeues are
- * never of unknown outcome, since one could account for a lost element.
+ * never indeterminate, since one could account for a lost element.
  */
 final class TotalQueueService extends Store.Randomized implements Service {
   private static final int ONE_REDELIVERY_IN = 10;

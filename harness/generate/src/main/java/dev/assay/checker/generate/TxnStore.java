@@ -10,10 +10,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * A store of several keys, on which transactions of one to four reads and writes are done at once:
- * lists that grow, or registers. So many keys are in use at a time, and each is left after 32
- * writes. Who writes a register has read it before: so the order of its versions is known, of which
- * there would be too many to try.
+ * Lists or registers under atomic transactions of one to four reads and writes. A fixed number of
+ * keys is in use at a time; a key is retired after 32 writes. A transaction reads a register before
+ * writing it, which fixes the version order; there would be too many orders to try.
  */
 final class TxnStore extends Store.Randomized {
   private static final int WRITES_PER_KEY = 32;
@@ -21,7 +20,7 @@ final class TxnStore extends Store.Randomized {
 
   private final Kind kind;
 
-  /** Of each key the elements, or the one value of a register. */
+  /** For each key, the list's elements or the register's one value. */
   private final Map<Long, List<Object>> content = new HashMap<>();
 
   private final List<Long> active = new ArrayList<>();
@@ -32,7 +31,7 @@ final class TxnStore extends Store.Randomized {
   enum Kind {
     LISTS("append"),
     REGISTERS("w"),
-    /** Registers that are never left. */
+    /** Registers whose keys are never retired. */
     MULTI_REGISTER("w");
 
     final String write;
@@ -84,7 +83,7 @@ final class TxnStore extends Store.Randomized {
     return new Request("txn", null, parts, changes);
   }
 
-  /** Whether a write would be one of a register that the transaction has not looked at. */
+  /** Whether a write would go to a register that the transaction has not accessed yet. */
   private boolean blind(List<Object> parts, Long key) {
     return kind != Kind.LISTS
         && parts.stream().noneMatch(part -> part instanceof List<?> it && key.equals(it.get(1)));
@@ -116,17 +115,16 @@ final class TxnStore extends Store.Randomized {
   }
 
   /**
-   * The violations of transactions, by the names of the literature, on two keys of their own.
+   * Transaction anomalies, named as in the literature, each planted on two fresh keys.
    *
-   * <p>They are written as they are shown: {@code x=1} writes 1 to x, or appends it; {@code x:12}
-   * reads x, which holds 1 and then 2, or 2 where it holds one value; {@code x:} finds nothing.
-   * What stands between bars are transactions that overlap, each of a process of its own or of one
-   * that a letter names; what stands behind a semicolon begins when all before it is over. A
-   * transaction with an exclamation mark fails.
+   * <p>Notation: {@code x=1} writes or appends 1 to x; {@code x:12} reads the list [1, 2], or 2
+   * from a register; {@code x:} reads nothing. Transactions separated by bars overlap; each has its
+   * own process unless a letter names one. Those after a semicolon begin once all before it have
+   * completed. An exclamation mark makes a transaction fail.
    */
   record TxnPlants(
       Kind kind, Script script, Map<String, Long> keys, Map<String, Integer> processes) {
-    /** The name, which objects can show it, and what it is. */
+    /** Each plant's name, the stores it applies to, its description and its script. */
     private static final String ALL =
         """
         G0 lists: writes of two transactions are interleaved
@@ -185,7 +183,7 @@ final class TxnStore extends Store.Randomized {
         boolean shown =
             switch (head[1]) {
               case "lists" -> kind == TxnStore.Kind.LISTS;
-              // Of several registers real time is always judged, and not the order of processes.
+              // The multi-register check always uses real-time order, not process order.
               case "transactions" -> !several;
               default -> true;
             };

@@ -3,9 +3,8 @@ package dev.assay.checker.generate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that are written and observed, and folders to which is added and that are listed. Who was
- * told of a change looks again. After some changes a fresh key takes the place of the oldest one,
- * and a fresh folder too, so that what is listed stays short.
+ * Keys that are written and observed, and folders that are added to and listed. A notified client
+ * reads again. Fresh keys and folders periodically replace the oldest, so listings stay short.
  */
 final class WatchService extends Watched {
   private static final long GENERATION = 60;

@@ -10,10 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keys and folders with one-shot watches. Who waits for a change is told at once, and then has to
- * look again.
- */
+/** Keys and folders with one-shot watches. A watcher is notified at once, then rereads. */
 abstract class Watched extends Store.Randomized implements Service {
   private static final Map<String, Object> CHANGED = Map.of("change", "data-changed");
 
@@ -36,7 +33,7 @@ abstract class Watched extends Store.Randomized implements Service {
     private long version;
   }
 
-  /** What is waited for: the operation that waits again, and on what. */
+  /** A watch: the operation that sets it again, and its key. */
   private record Watch(String f, String key) {}
 
   static Request write(String key, long value) {
@@ -47,7 +44,7 @@ abstract class Watched extends Store.Randomized implements Service {
     return Request.read("observe", key, null);
   }
 
-  /** After a sync. */
+  /** An observation that follows a sync. */
   static Request synced(String key) {
     return Request.read("observe", key, Map.of("synced", true));
   }
@@ -60,23 +57,23 @@ abstract class Watched extends Store.Randomized implements Service {
     return Request.read("list", folder, null);
   }
 
-  /** What an observation says. */
+  /** The result of an observation. */
   static Answer shown(Object value, long version) {
     return Answer.ok(Fields.of("value", value, "version", version));
   }
 
-  /** What a write says. */
+  /** The result of a write. */
   static Answer written(Request write, long version) {
     return Answer.ok(List.of(write.number(), version));
   }
 
-  /** What a process has to look at since it was told so; null if that is nothing. */
+  /** Takes the next read that a notification made due for a process; null if there is none. */
   @Nullable Request due(int process) {
     ArrayDeque<Request> looks = due.get(process);
     return looks == null ? null : looks.poll();
   }
 
-  /** Whether a process waits for the next change of a key. */
+  /** Whether a process is watching a key. */
   boolean observes(int process, String key) {
     return waiting.getOrDefault(new Watch("observe", key), Set.of()).contains(process);
   }
@@ -143,7 +140,7 @@ abstract class Watched extends Store.Randomized implements Service {
     waiting.values().removeIf(processes -> processes.remove(process) && processes.isEmpty());
   }
 
-  /** The violations of watches; each is shown on keys of its own. */
+  /** The watch violations; each uses its own keys. */
   @Override
   public List<Plant> plants() {
     return List.of(
@@ -173,7 +170,7 @@ abstract class Watched extends Store.Randomized implements Service {
     return key;
   }
 
-  /** Writes it again; what an observation shows then. */
+  /** Writes the key again; returns what an observation would then see. */
   private Answer changed(Script script, Key key) {
     Request write = write(key.name(), changes++);
     script.was(key.writer(), write, written(write, 1));

@@ -10,14 +10,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree of znodes: directories, which are created first, with ten children at most each. The hint
- * of an answer is the zxid at which its operation took effect.
+ * A tree of znodes: directories, created first, with at most ten children each. A response's hint
+ * is the zxid at which its operation took effect.
  */
 final class ZnodeStore extends Store.Randomized {
   private static final String[] KINDS = {"create", "set", "set", "get", "get", "exists", "delete"};
   private static final int CHILDREN = 10;
 
-  /** A node: what it holds, and how often it was set. */
   private record Znode(String data, long version) {}
 
   private final Map<String, Znode> nodes = new HashMap<>();
@@ -116,7 +115,7 @@ final class ZnodeStore extends Store.Randomized {
     return ZnodePlants.ALL;
   }
 
-  /** The violations of a tree of znodes; each has a node of its own below the root. */
+  /** The violations of a znode tree; each uses its own node below the root. */
   static final class ZnodePlants {
     private static final String OLD = "old";
     private static final String NEW = "new";
@@ -194,13 +193,13 @@ final class ZnodeStore extends Store.Randomized {
 
     private ZnodePlants() {}
 
-    /** A new process has a number of its own, and so has the node that is named after it. */
+    /** A plant on an absent node, whose path is made unique by a fresh process number. */
     private static Plant missing(
         String name, String anomaly, String says, BiConsumer<Script, String> script) {
       return new Plant(name, anomaly, says, each -> script.accept(each, "/plant" + each.process()));
     }
 
-    /** The same with a node that is there. */
+    /** A plant on a node that is created first. */
     private static Plant plant(
         String name, String anomaly, String says, BiConsumer<Script, String> script) {
       return missing(
@@ -217,7 +216,7 @@ final class ZnodeStore extends Store.Randomized {
       return Fields.of("path", path, "data", data);
     }
 
-    /** An untrue operation whose answer adds {@code seen} to the request. */
+    /** Records an untrue operation whose response adds {@code seen} to the request. */
     private static void shows(Script script, String f, Map<String, ?> asked, Map<String, ?> seen) {
       Map<String, Object> all = new TreeMap<>(asked);
       all.putAll(seen);

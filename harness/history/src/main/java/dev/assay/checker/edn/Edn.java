@@ -2,7 +2,7 @@ package dev.assay.checker.edn;
 
 import java.math.BigInteger;
 
-/** Values of EDN that Java has no class for. */
+/** EDN values that have no Java class. */
 public sealed interface Edn {
   /** A keyword, without its colon; {@code namespace} is empty if it has none. */
   record Keyword(String namespace, String name) implements Edn {
@@ -20,7 +20,7 @@ public sealed interface Edn {
     }
   }
 
-  /** A literal with a tag; what the tag means is left to the reader of the value. */
+  /** A tagged literal; interpreting the tag is left to the caller. */
   record Tagged(String tag, Object value) implements Edn {}
 
   record Ratio(BigInteger numerator, BigInteger denominator) implements Edn {

@@ -1,6 +1,6 @@
 package dev.assay.checker.edn;
 
-/** A text that is not EDN; the message names the line. */
+/** Thrown for malformed EDN; the message names the line. */
 public final class EdnException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

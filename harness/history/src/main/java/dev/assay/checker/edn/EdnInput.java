@@ -3,7 +3,7 @@ package dev.assay.checker.edn;
 import java.io.IOException;
 import java.io.Reader;
 
-/** Characters with one to look at, and the number of the line. */
+/** A character stream with one character of lookahead and a line number. */
 final class EdnInput {
   static final int END = -1;
 
@@ -101,10 +101,7 @@ final class EdnInput {
     return unit < ENDS_TOKEN.length ? ENDS_TOKEN[unit] : isBlank(unit);
   }
 
-  /**
-   * Also what text copied from a page has for a blank, and the mark before a text put behind
-   * another.
-   */
+  /** Includes Unicode spaces (pasted text) and the byte order mark (concatenated files). */
   private static boolean isBlank(int unit) {
     return Character.isWhitespace(unit)
         || (unit >= ENDS_TOKEN.length && (Character.isSpaceChar(unit) || unit == 0xfeff));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one value after the other from a text. Used by one thread; does not close the text. */
+/** Reads successive EDN values. Used by one thread; does not close the underlying reader. */
 public final class EdnReader {
   private static final int DEEPEST = 500;
 
@@ -21,11 +21,7 @@ public final class EdnReader {
     this.in = new EdnInput(in);
   }
 
-  /**
-   * The next value, or Java's null at the end of the text.
-   *
-   * @throws EdnException if the text is broken
-   */
+  /** The next value, or Java's null at the end. Throws {@code EdnException} if malformed. */
   public @Nullable Object next() throws IOException {
     Object value = nextOrClosing();
     if (value instanceof Closing(char bracket)) {
@@ -35,28 +31,25 @@ public final class EdnReader {
   }
 
   /**
-   * Whether the reader has used up all that it has read, and that ended with a line feed. If the
-   * text below gives at most a line at a time, the caller may then take a line of it, and call
-   * {@link #countLine}.
+   * Whether all buffered input is consumed and ended with a line feed. If the underlying reader
+   * returns at most a line per read, the caller may then take a line from it and call {@link
+   * #countLine}.
    */
   public boolean finishLine() {
     return in.finishLine();
   }
 
-  /** The caller has taken a line of the text. */
+  /** Counts a line that the caller consumed itself. */
   public void countLine() {
     in.countLine();
   }
 
-  /** The line on which the reader stands, from 1. */
+  /** The current line number, from 1. */
   public long line() {
     return in.line();
   }
 
-  /**
-   * If a vector or list comes next, enters it, so that its elements can be read one by one with
-   * {@link #nextElement}; else does nothing.
-   */
+  /** Enters a vector or list, if one comes next, for reading with {@link #nextElement}. */
   public boolean enterSequence() throws IOException {
     in.skipBlanks();
     if (in.peek() != '[' && in.peek() != '(') {
@@ -66,7 +59,7 @@ public final class EdnReader {
     return true;
   }
 
-  /** The next element of the sequence that was entered, or Java's null after its last one. */
+  /** The next element of the entered sequence, or Java's null after the last one. */
   public @Nullable Object nextElement() throws IOException {
     Object value = nextOrClosing();
     if (value == null) {
@@ -120,7 +113,7 @@ public final class EdnReader {
     };
   }
 
-  /** What comes after a hash; Java's null if it was to be discarded. */
+  /** Reads the form after a {@code #}; returns Java's null if it is discarded. */
   private @Nullable Object dispatch() throws IOException {
     if ("{_#:\"^".indexOf(in.peek()) < 0) {
       return symbolOrTagged();

@@ -7,14 +7,14 @@ import java.math.BigInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The small things: strings, characters, numbers, keywords, symbols. */
+/** Parses EDN atoms: strings, characters, numbers, keywords and symbols. */
 final class EdnTokens {
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?\\d+(?<fraction>\\.\\d*)?(?<exponent>[eE][+-]?\\d+)?(?<suffix>[NM])?");
   private static final Pattern RATIO = Pattern.compile("([+-]?\\d+)/(\\d+)");
   private static final int LONGEST_NUMBER = 1_000;
 
-  /** Whole numbers in another base, as Clojure reads them: 0x1f, 017, 2r101. */
+  /** Integers in other bases, as Clojure reads them: 0x1f, 017, 2r101. */
   private static final Pattern BASED =
       Pattern.compile(
           "(?<sign>[+-]?)(?:0[xX](?<hex>[0-9A-Fa-f]+)|0(?<octal>[0-7]+)"
@@ -46,7 +46,7 @@ final class EdnTokens {
     return unit >= '0' && unit <= '9';
   }
 
-  /** The number of at most 18 digits and nothing else, in base 10; -1 if it is none. */
+  /** Parses an unsigned decimal of at most 18 digits; -1 if the token is anything else. */
   private static long small(String token) {
     if (token.length() > 18 || (token.length() > 1 && token.charAt(0) == '0')) {
       return -1;
@@ -122,7 +122,7 @@ final class EdnTokens {
     }
   }
 
-  /** What ## stands before. */
+  /** Parses the symbolic value after {@code ##}. */
   static Object symbolic(EdnInput in, String token) {
     return switch (token) {
       case "Inf" -> Double.POSITIVE_INFINITY;
@@ -132,7 +132,7 @@ final class EdnTokens {
     };
   }
 
-  /** A string whose opening quote was read. In a regular expression, escapes stay as written. */
+  /** Reads a string after its opening quote. In a regular expression, escapes are kept. */
   static String quoted(EdnInput in, boolean pattern) throws IOException {
     long from = in.line();
     StringBuilder text = new StringBuilder();
@@ -150,7 +150,7 @@ final class EdnTokens {
     return text.toString();
   }
 
-  /** What old versions of Clojure print of an object, up to the angle that closes it: #<Atom …>. */
+  /** Reads an object as old versions of Clojure print it: {@code #<Atom …>}. */
   static String unreadable(EdnInput in) throws IOException {
     long from = in.line();
     StringBuilder text = new StringBuilder();
@@ -204,7 +204,7 @@ final class EdnTokens {
     return (char) code;
   }
 
-  /** A character whose backslash was read, as a string. */
+  /** Reads a character literal after its backslash, as a string. */
   static String character(EdnInput in) throws IOException {
     int first = in.next();
     if (first == EdnInput.END) {

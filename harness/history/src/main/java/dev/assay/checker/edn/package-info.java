@@ -1,12 +1,12 @@
 /**
- * A reader of EDN, the notation of Clojure's data (github.com/edn-format/edn), as Jepsen and
- * Knossos write it: whole EDN, plus what Clojure prints beside it (ratios, namespaced maps,
- * patterns, {@code ##Inf}). Metadata ({@code ^}) is read over.
+ * A reader for EDN, Clojure's data notation (github.com/edn-format/edn), as Jepsen and Knossos
+ * write it: all of EDN, plus Clojure's ratios, namespaced maps, patterns and {@code ##Inf}.
+ * Metadata ({@code ^}) is skipped.
  *
- * <p>What becomes of it: nil is {@link dev.assay.checker.history.Nil}, integers are {@link Long} or
- * {@link java.math.BigInteger}, floats {@link Double} or {@link java.math.BigDecimal} (suffix M),
- * vectors and lists {@link java.util.List}, maps {@link java.util.Map} and sets {@link
- * java.util.Set} in the order of the text; the rest are {@link dev.assay.checker.edn.Edn} records.
+ * <p>Nil becomes {@link dev.assay.checker.history.Nil}; integers {@link Long} or {@link
+ * java.math.BigInteger}; floats {@link Double} or {@link java.math.BigDecimal} (suffix M); vectors
+ * and lists {@link java.util.List}; maps and sets {@link java.util.Map} and {@link java.util.Set},
+ * in source order; the rest {@link dev.assay.checker.edn.Edn} records.
  */
 @NullMarked
 package dev.assay.checker.edn;

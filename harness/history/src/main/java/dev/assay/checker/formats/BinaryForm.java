@@ -7,41 +7,41 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * The compact form of a history, for millions of operations; {@code docs/formats.md} describes it.
- * Eight bytes of magic and version, then chunks, each with a head of fixed length. A chunk holds
- * thousands of entries by columns, stands for itself, and is compressed.
+ * The binary history format, for millions of operations; see {@code docs/formats.md}. Eight bytes
+ * of magic and version are followed by chunks, each with a fixed-length header. A chunk is
+ * self-contained and compressed, and holds thousands of entries in columns.
  */
 final class BinaryForm {
   static final int VERSION = 1;
 
-  /** Kind, length of the content, length as stored, checksum of what is stored, of the head. */
+  /** Kind, content length, stored length, checksum of the stored bytes, header checksum. */
   static final int HEAD_BYTES = 17;
 
   static final byte ENTRIES = 'C';
   static final byte END = 'E';
 
-  /** The content of an end chunk: how many entries there are. */
+  /** The content of the end chunk: the total number of entries. */
   static final int END_BYTES = 8;
 
-  /** How many entries a chunk holds at most, and at what size it is full before. */
+  /** A chunk is full at this many entries or this many bytes, whichever comes first. */
   static final int CHUNK_ENTRIES = 16_384;
 
   static final int CHUNK_BYTES = 4 << 20;
 
-  /** No chunk is longer; one entry alone may be longer than {@link #CHUNK_BYTES}. */
+  /** The hard limit of a chunk; a single entry may exceed {@link #CHUNK_BYTES}. */
   static final int LONGEST_CHUNK = 256 << 20;
 
   static final int DEEPEST = 500;
 
   private static final byte[] MAGIC = {(byte) 0x89, 'A', 'S', 'S', 'A', 'Y', '\n', VERSION};
 
-  /** The types of entries, by their numbers in a file. */
+  /** The entry types, indexed by their number in a file. */
   private static final List<EntryType> TYPES =
       List.of(EntryType.INVOKE, EntryType.OK, EntryType.FAIL, EntryType.INFO, EntryType.EVENT);
 
   private BinaryForm() {}
 
-  /** The columns of a chunk, in their order. */
+  /** The columns of a chunk, in file order. */
   enum Column {
     SHAPE,
     TIME,
@@ -66,7 +66,7 @@ final class BinaryForm {
   static final int HAS_SESSION = 32;
   static final int HAS_HINT = 64;
 
-  /** What a value begins with. */
+  /** The type tags that start a value. */
   static final int NIL = 0;
 
   static final int FALSE = 1;
@@ -81,7 +81,7 @@ final class BinaryForm {
     return MAGIC.clone();
   }
 
-  /** Whether a file that starts with these bytes is of this form, in whatever version. */
+  /** Whether a file that starts with these bytes has this format, in any version. */
   static boolean begins(byte[] start) {
     int version = MAGIC.length - 1;
     return start.length > version && Arrays.equals(start, 0, version, MAGIC, 0, version);

@@ -12,8 +12,8 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the compact form chunk by chunk; what is broken is named with the offset of its chunk. A
- * last chunk that is cut short is left out with a notice.
+ * Reads the binary format chunk by chunk. Errors name the chunk's offset. A truncated last chunk is
+ * dropped with a notice.
  */
 final class BinaryHistoryReader implements EntrySource {
   private final InputStream in;

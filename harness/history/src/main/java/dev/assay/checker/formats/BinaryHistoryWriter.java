@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.Deflater;
 
-/** Writes the compact form; holds one chunk. */
+/** Writes the binary format, buffering one chunk. */
 final class BinaryHistoryWriter implements EntrySink {
   private final OutputStream out;
   private final Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the entries of a chunk apart. What is broken is an exception that names no place. */
+/** Decodes the entries of a chunk. Its exceptions do not name an offset. */
 final class ChunkReader {
   private final Map<Column, BinaryInput> columns = new EnumMap<>(Column.class);
   private final String[] texts;
@@ -99,7 +99,7 @@ final class ChunkReader {
     return known(column(column));
   }
 
-  /** The text of the table whose number comes next. */
+  /** Reads an index into the string table and returns that string. */
   private String known(BinaryInput in) {
     long number = in.number();
     if (number < 0 || number >= texts.length) {
@@ -108,7 +108,7 @@ final class ChunkReader {
     return texts[(int) number];
   }
 
-  /** A text of the table. */
+  /** Decodes one entry of the string table. */
   private static String text(BinaryInput in) {
     boolean utf8 = in.octet() == 0;
     ByteBuffer bytes = ByteBuffer.wrap(in.bytes, in.at, in.left());
@@ -153,7 +153,7 @@ final class ChunkReader {
     return map;
   }
 
-  /** A part of some bytes, read as {@link ChunkWriter} wrote them. */
+  /** A slice of bytes, decoded as {@link ChunkWriter} encoded them. */
   static final class BinaryInput {
     private final byte[] bytes;
     private int at;
@@ -201,7 +201,7 @@ final class ChunkReader {
       return value;
     }
 
-    /** A number of things that take at least one byte each of what is left. */
+    /** Reads a count of items, each of which takes at least one of the remaining bytes. */
     int count() {
       long count = number();
       if (count < 0 || count > left()) {
@@ -210,7 +210,7 @@ final class ChunkReader {
       return (int) count;
     }
 
-    /** The next part, of a length that stands before it. */
+    /** Reads a length-prefixed slice. */
     BinaryInput part() {
       int length = count();
       BinaryInput part = new BinaryInput(bytes, at, length);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of one chunk, by columns, with a table of its texts. */
+/** Encodes the entries of one chunk in columns, with a string table. */
 final class ChunkWriter {
   private final Map<Column, BinaryOutput> columns = new EnumMap<>(Column.class);
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -118,7 +118,7 @@ final class ChunkWriter {
     return bit;
   }
 
-  /** The text's number in the table. UTF-8 cannot hold half a surrogate pair; UTF-16 then does. */
+  /** The string's table index. Uses UTF-16 for lone surrogates, which UTF-8 cannot hold. */
   private int text(String text) {
     Integer known = numbers.get(text);
     if (known != null) {
@@ -174,7 +174,7 @@ final class ChunkWriter {
     }
   }
 
-  /** Bytes that grow: numbers of variable length, seven bits a byte, the lowest first. */
+  /** A growable buffer. Numbers are varints: seven bits per byte, lowest first. */
   static final class BinaryOutput {
     private byte[] bytes = new byte[256];
     private int length;
@@ -188,7 +188,7 @@ final class ChunkWriter {
       bytes[length++] = (byte) value;
     }
 
-    /** A number without sign. */
+    /** Writes an unsigned varint. */
     void number(long value) {
       room(10);
       long rest = value;
@@ -199,12 +199,12 @@ final class ChunkWriter {
       bytes[length++] = (byte) rest;
     }
 
-    /** A number with a sign, which small ones of either sign keep short. */
+    /** Writes a zigzag varint, which keeps small numbers of either sign short. */
     void signed(long value) {
       number(value << 1 ^ value >> 63);
     }
 
-    /** Eight bytes, the highest first. */
+    /** Writes eight bytes, big-endian. */
     void fixed(long value) {
       for (int shift = 56; shift >= 0; shift -= 8) {
         octet((int) (value >>> shift));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A history in EDN: maps one after the other, or one vector or list of maps. */
+/** Reads an EDN history: a series of maps, or one vector or list of maps. */
 final class EdnHistoryReader implements EntrySource {
   private final EdnLines lines;
   private final EdnReader reader;

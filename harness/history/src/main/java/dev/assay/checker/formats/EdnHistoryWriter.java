@@ -14,15 +14,15 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes Jepsen's EDN, one map a line. An event, which Jepsen does not know, is an {@code :info} of
- * nobody's operation; fields of ours have keywords of the namespace {@code assay}.
+ * Writes Jepsen's EDN, one map per line. Jepsen has no events, so an event becomes an {@code :info}
+ * outside any operation. Assay's own fields use the keyword namespace {@code assay}.
  */
 final class EdnHistoryWriter implements EntrySink {
   private final Writer out;
   private final boolean independent;
   private final JepsenLines lines = new JepsenLines();
 
-  /** With {@code independent}, a client's value is the pair of key and value. */
+  /** With {@code independent}, a client's value is written as a key-value pair. */
   EdnHistoryWriter(OutputStream out, boolean independent) {
     this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     this.independent = independent;
@@ -75,7 +75,7 @@ final class EdnHistoryWriter implements EntrySink {
     }
   }
 
-  /** The keys of Jepsen's {@code independent} are numbers, as a rule. */
+  /** Converts a numeric key, since Jepsen's {@code independent} keys are usually numbers. */
   static Object number(String key) {
     return key.matches("0|[1-9]\\d{0,17}") ? (Object) Long.valueOf(key) : key;
   }

@@ -20,7 +20,7 @@ final class EdnLines extends InputStream {
   private int start;
   private int end;
 
-  /** Just behind the last line feed in the buffer. */
+  /** The offset just after the last line feed in the buffer. */
   private int wholeLines;
 
   EdnLines(InputStream in) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Writes the values of a history's entry as EDN, so that they come back as they were. */
+/** Writes an entry's values as EDN, so that they round-trip. */
 final class EdnText {
   private static final Pattern NAME =
       Pattern.compile("[A-Za-z*!_?$%&=<>][A-Za-z0-9*!_?$%&=<>.+-]*");
@@ -20,7 +20,7 @@ final class EdnText {
     this.out = out;
   }
 
-  /** A keyword where the word can be one, else a string. */
+  /** Writes a keyword if the word is a valid one, else a string. */
   void word(String word) {
     if (NAME.matcher(word).matches()) {
       out.append(':').append(word);
@@ -29,7 +29,7 @@ final class EdnText {
     }
   }
 
-  /** The steps of a transaction, with keywords for what they do; any other value as it is. */
+  /** Writes transaction steps with keywords for their functions; other values unchanged. */
   void steps(Object value) {
     if (!(value instanceof List<?> steps) || !steps.stream().allMatch(EdnText::isStep)) {
       value(value);

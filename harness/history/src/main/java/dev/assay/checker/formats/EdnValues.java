@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns values of EDN into values that a history's entry may hold. */
+/** Converts EDN values to values that an entry may hold. */
 final class EdnValues {
-  /** Whole numbers first, then texts, then all else: what is equal stands in the same place. */
+  /** A canonical order: integers first, then strings, then everything else. */
   private static final Comparator<Object> ORDER =
       Comparator.comparingInt(
               (Object each) -> each instanceof Long ? 0 : each instanceof String ? 1 : 2)
@@ -29,10 +29,9 @@ final class EdnValues {
   private EdnValues() {}
 
   /**
-   * Keywords, symbols, ratios and numbers beyond 64 bits become text; sets become lists, in an
-   * order that does not depend on the one in the file; a map whose keys are names or whole numbers
-   * becomes a map with their texts as keys, another one a list of pairs in such an order; a tagged
-   * literal a map of tag and value.
+   * Keywords, symbols, ratios and numbers beyond 64 bits become strings; sets become canonically
+   * sorted lists. A map keyed by names or integers gets string keys; any other map becomes a sorted
+   * list of pairs. A tagged literal becomes a map of tag and value.
    */
   static Object value(Object edn) {
     if (edn instanceof Long || edn == Nil.NIL) {
@@ -72,7 +71,7 @@ final class EdnValues {
     return fields;
   }
 
-  /** The same value, with the fields of maps in the order of their names. */
+  /** The same value with map fields sorted by name. */
   private static Object ordered(Object value) {
     return switch (value) {
       case List<?> list -> list.stream().map(each -> ordered((Object) each)).toList();
@@ -85,7 +84,7 @@ final class EdnValues {
     };
   }
 
-  /** The value as text; Java's null for nil and for nothing. */
+  /** The value as text; Java's null if it is nil or absent. */
   static @Nullable String text(@Nullable Object edn) {
     if (edn == null || edn == Nil.NIL) {
       return null;

@@ -17,8 +17,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
 /**
- * A history as elle-cli reads it: Jepsen's operations in JSON, as one array or as objects one after
- * the other. Words may have the colon of a keyword; indexes and times may be missing.
+ * Reads elle-cli's format: Jepsen's operations in JSON, as one array or a series of objects. Names
+ * may have a keyword's colon; indexes and times may be missing.
  */
 final class ElleJsonReader implements EntrySource {
 
@@ -29,7 +29,7 @@ final class ElleJsonReader implements EntrySource {
   private final boolean guessed;
   private boolean inArray;
 
-  /** Begins to read; a format that was only guessed is told in a notice. */
+  /** If the format was only {@code guessed}, a notice reports that. */
   ElleJsonReader(InputStream in, boolean guessed) {
     this.guessed = guessed;
     this.parser = JsonValues.LENIENT.createParser(ObjectReadContext.empty(), in);
@@ -81,7 +81,7 @@ final class ElleJsonReader implements EntrySource {
     };
   }
 
-  /** The steps of a transaction, with their first words as bare words. */
+  /** Strips the keyword colon from the function name of each transaction step. */
   private static List<?> bareSteps(List<?> steps) {
     return steps.stream().map(ElleJsonReader::bareStep).toList();
   }

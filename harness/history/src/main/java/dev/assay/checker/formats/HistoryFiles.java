@@ -21,31 +21,27 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a history file of any known format, compressed by gzip or not. */
+/** Reads a history file of any known format, optionally gzipped. */
 public final class HistoryFiles {
   private static final int LOOK_AHEAD = 4096;
   private static final int MOST_QUOTED = 40;
 
-  /** How far is looked for a line of Jepsen's log, which begins with what the test was. */
+  /** Bytes to search for an operation in a Jepsen log, which starts with the test's setup. */
   private static final int LOOK_FOR_LOG = 1 << 20;
 
-  /** What the first line of our own format has, and no other format need have. */
+  /** Matches the first line of Assay's format; other formats need not have these fields. */
   private static final Pattern OURS =
       Pattern.compile(
           "(?=.*\"process\"\\s*:)(?=.*\"index\"\\s*:\\s*0(\\.0+)?\\s*[,}])"
               + "(?=.*\"type\"\\s*:\\s*\"(invoke|ok|fail|info|event)\").*");
 
-  /** An object as Python prints it, or as a word processor has improved it. */
+  /** Matches an object with Python's single quotes or a word processor's curly ones. */
   private static final Pattern OTHER_QUOTES =
       Pattern.compile("\\[?\\s*\\{\\s*(['\u2018\u2019\u201c\u201d\u201e])");
 
   private HistoryFiles() {}
 
-  /**
-   * Reads a whole file.
-   *
-   * @throws HistoryException if it is broken; the message names the line
-   */
+  /** Reads a whole file. If it is malformed, a {@code HistoryException} names the line. */
   public static History read(Path file, HistoryFormat format) throws IOException {
     return recorded(file, format).history();
   }
@@ -55,35 +51,31 @@ public final class HistoryFiles {
     return recorded(in, format).history();
   }
 
-  /** As {@link #read(Path, HistoryFormat)}, with what its recorder means by it. */
+  /** As {@link #read(Path, HistoryFormat)}, together with the recorder's conventions. */
   public static RecordedHistory recorded(Path file, HistoryFormat format) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return recorded(in, format);
     }
   }
 
-  /**
-   * As {@link #recorded(Path, HistoryFormat)}; the stream must support marks, and is not closed.
-   */
+  /** As {@link #recorded(Path, HistoryFormat)}; the stream must support marks and stays open. */
   public static RecordedHistory recorded(InputStream in, HistoryFormat format) throws IOException {
     Begun begun = begin(in, format);
     return RecordedHistory.of(begun.source(), begun.format());
   }
 
   /**
-   * Begins to read. The stream must support marks; the caller closes it.
+   * Opens a history for streaming. The stream must support marks; the caller closes it.
    *
-   * @throws HistoryException if it begins as no history of this format
+   * @throws HistoryException if the input does not start as a history of this format
    */
   public static EntrySource open(InputStream in, HistoryFormat format) throws IOException {
     return begin(in, format).source();
   }
 
   /**
-   * The same, with the first line that tells what the recorder means, if others would not know: in
-   * another format than this one, where an EDN file's silence is another than ours.
-   *
-   * @param target the format into which it is converted
+   * Opens a history for conversion to {@code target}. If that format implies other conventions, as
+   * EDN does compared with Assay's, a first line is added that names the recorder's.
    */
   public static EntrySource open(InputStream in, HistoryFormat format, HistoryFormat target)
       throws IOException {
@@ -131,7 +123,7 @@ public final class HistoryFiles {
     return gzip ? new BufferedInputStream(new GZIPInputStream(in, 1 << 16)) : in;
   }
 
-  /** Says the format by the first characters that are no blank and no comment. */
+  /** Guesses the format from the first characters other than whitespace and comments. */
   private static HistoryFormat guess(InputStream in) throws IOException {
     String start = new String(start(in, LOOK_AHEAD), StandardCharsets.UTF_8);
     boolean mayComment = start.contains(";") || start.contains("//") || start.contains("#");
@@ -188,8 +180,8 @@ public final class HistoryFiles {
   }
 
   /**
-   * A history on its way into another format: where its silence would be misunderstood there, a
-   * first line says what is meant ({@link Events#RECORDED}).
+   * A history being converted. If the target format implies another {@code Meaning}, a first line
+   * ({@link Events#RECORDED}) preserves the original one.
    */
   static final class ConvertedHistory implements EntrySource {
     private final EntrySource source;

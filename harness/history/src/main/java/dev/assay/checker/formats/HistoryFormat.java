@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The formats of histories. All can be read; those that {@link #written} says, written too. */
+/** The history formats. All can be read; {@link #written} marks those that can be written. */
 public enum HistoryFormat {
   AUTO("auto", ""),
   JSONL("jsonl", "jsonl"),
@@ -28,7 +28,7 @@ public enum HistoryFormat {
     return word;
   }
 
-  /** Their names, for a message. */
+  /** The formats' names, for a message. */
   static String words() {
     return Arrays.stream(values())
         .filter(format -> format != AUTO)
@@ -36,17 +36,16 @@ public enum HistoryFormat {
         .collect(Collectors.joining(", "));
   }
 
-  /** Whether histories can be written in it. */
+  /** Whether histories can be written in this format. */
   public boolean written() {
     return !ending.isEmpty();
   }
 
-  /** The format of this name; empty if there is none. */
   public static Optional<HistoryFormat> of(String word) {
     return Arrays.stream(values()).filter(format -> format.word.equals(word)).findFirst();
   }
 
-  /** The format in which a file of this name is written, by its ending; {@code .gz} is left off. */
+  /** The writable format that a file name's extension implies, ignoring {@code .gz}. */
   public static Optional<HistoryFormat> ofName(String fileName) {
     String name = fileName.toLowerCase(Locale.ROOT);
     String bare = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;

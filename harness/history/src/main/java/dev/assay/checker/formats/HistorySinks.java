@@ -5,11 +5,11 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
 
-/** Writes histories in the formats that others read. */
+/** Opens history writers for the writable formats. */
 public final class HistorySinks {
   private HistorySinks() {}
 
-  /** The formats that can be written, by name. */
+  /** The names of the writable formats. */
   public static List<String> names() {
     return Arrays.stream(HistoryFormat.values())
         .filter(HistoryFormat::written)
@@ -18,11 +18,10 @@ public final class HistorySinks {
   }
 
   /**
-   * Begins to write; closing the sink closes the stream.
+   * Opens a writer; closing it closes the stream.
    *
-   * @param independent whether a client's value becomes the pair of key and value, in formats of
-   *     others
-   * @throws IllegalArgumentException if the format is only read
+   * @param independent whether, in foreign formats, a client's value becomes a key-value pair
+   * @throws IllegalArgumentException if the format is read-only
    */
   public static EntrySink open(OutputStream out, HistoryFormat format, boolean independent)
       throws IOException {

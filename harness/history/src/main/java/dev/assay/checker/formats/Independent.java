@@ -19,18 +19,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories of Jepsen's {@code independent}: values are pairs of key and value. The pair of a
- * compare-and-set may stand behind its key without a list of its own: {@code [key from to]}.
+ * Splits histories of Jepsen's {@code independent}, whose values are key-value pairs. A
+ * compare-and-set may be flattened to {@code [key from to]}.
  */
 public final class Independent {
   private Independent() {}
 
   /**
-   * The same history with the key where it belongs. Entries of others than clients stay as they
-   * are. Operations without a key are left out, which a notice says.
+   * Moves each client operation's key from its value to the key field. Operations without a key are
+   * dropped with a notice; other entries are unchanged.
    *
-   * @throws HistoryException if the value of an operation is no pair, while others of its kind are,
-   *     or no operation has a key
+   * @throws HistoryException if no operation has a key, or a value is not a pair although others of
+   *     the same function are
    */
   public static History split(History history) {
     ReadHistory entries = ReadHistory.unchecked(history.entries());
@@ -95,9 +95,9 @@ public final class Independent {
   }
 
   /**
-   * The same entry with the key where it belongs; itself if it has one there.
+   * Moves an entry's key from its value to the key field, unless it already has a key.
    *
-   * @throws HistoryException if it is a client's, has a value, and that is no pair
+   * @throws HistoryException if a client's entry has a value that is not a pair
    */
   public static Entry split(Entry entry) {
     if (!(entry.actor() instanceof Actor.Client) || entry.key() != null || isNothing(entry)) {
@@ -122,7 +122,7 @@ public final class Independent {
     return HistoryException.at(entry, "not a pair of key and value: %s", entry.value());
   }
 
-  /** The pair of a tagged literal, as some versions of Jepsen print it. */
+  /** Unwraps a pair that some versions of Jepsen print as a tagged literal. */
   private static @Nullable Object bare(@Nullable Object value) {
     return value instanceof Map<?, ?> tagged
             && tagged.get("tag") instanceof String tag

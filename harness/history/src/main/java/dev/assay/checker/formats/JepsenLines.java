@@ -13,26 +13,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each line says where it is read as Jepsen, Knossos and Elle do. A process does one thing
- * after the other, whatever it says completes what it has begun, and after {@code :info} it begins
- * nothing more. So an event belongs to no process that does anything, and what a client asks for
- * while another request of its is open gets a process of its own. The nemesis says {@code :info}
- * only. A completion repeats the value of its invocation, which would else be lost.
+ * Adapts entries to the rules of Jepsen, Knossos and Elle: a process is sequential, its next line
+ * completes its open operation, and after {@code :info} it invokes nothing more. So events go to a
+ * process without operations, and a client's overlapping request gets a process of its own. Nemesis
+ * lines are all {@code :info}. A completion repeats its invocation's value where that would
+ * otherwise be lost.
  */
 final class JepsenLines {
-  /** Whose events are. */
+  /** The process that events are assigned to. */
   private static final String EVENT = "event";
 
-  /** The numbers of further processes begin here. */
+  /** The first process number for overlapping requests. */
   private static final int FIRST_FURTHER = 1_000_000_000;
 
   /**
-   * What differs from our own line.
-   *
-   * @param process a number, or a name
-   * @param type as Jepsen knows it
-   * @param value the value, or that of the invocation where the line has none
-   * @param repeated whether it is that of the invocation
+   * A line's fields as Jepsen expects them. {@code process} is a number or a name; {@code repeated}
+   * means that the line had no value and {@code value} is the invocation's.
    */
   record Told(Object process, EntryType type, @Nullable Object value, boolean repeated) {}
 
@@ -43,7 +39,7 @@ final class JepsenLines {
   private final Deque<Integer> free = new ArrayDeque<>();
   private int further = FIRST_FURTHER;
 
-  /** Takes each line once, in order. */
+  /** Must be called once for each line, in order. */
   Told told(Entry entry) {
     boolean event = entry.type() == EntryType.EVENT;
     return switch (entry.actor()) {
@@ -83,7 +79,7 @@ final class JepsenLines {
     return new Told((long) begun.process(), entry.type(), value, repeated);
   }
 
-  /** What was found is not known from what was asked for. */
+  /** Whether to repeat the argument; never for a successful read, whose value is a result. */
   private static boolean isLost(@Nullable Object asked, Entry done) {
     return asked != null
         && asked != Nil.NIL

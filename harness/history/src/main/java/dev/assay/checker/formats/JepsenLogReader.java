@@ -22,10 +22,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations among the lines that Jepsen logs, and its {@code history.txt}: process, type, f
- * and value, divided by blanks, whatever stands before them. Lines that hold no operation are
- * skipped, and counted in a notice; one that is too long to be looked at is an error, for it may
- * hold an operation.
+ * Reads Jepsen's log and its {@code history.txt}: process, type, f and value, separated by
+ * whitespace, after any prefix. Lines without an operation are skipped and counted in a notice. An
+ * overlong line is an error, since it may hold an operation.
  */
 final class JepsenLogReader implements EntrySource {
   private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
@@ -47,7 +46,7 @@ final class JepsenLogReader implements EntrySource {
     this(in, HistoryReader.LONGEST_LINE_BYTES);
   }
 
-  /** One that takes lines of so many characters at most. */
+  /** Accepts lines of at most {@code longestLine} characters. */
   JepsenLogReader(Reader in, int longestLine) {
     this.lines = new BufferedReader(in);
     this.longestLine = longestLine;
@@ -80,7 +79,6 @@ final class JepsenLogReader implements EntrySource {
         : List.of("%d lines hold no operation and were skipped".formatted(skipped));
   }
 
-  /** Whether the line holds an operation. */
   static boolean holdsOperation(String line) {
     return Logged.in(line) != null;
   }
@@ -165,7 +163,7 @@ final class JepsenLogReader implements EntrySource {
     }
   }
 
-  /** The value, and the error that may stand behind it; what else the line says is left. */
+  /** Parses the value and the optional error after it; ignores the rest of the line. */
   private static List<Object> values(String text) {
     EdnReader reader = new EdnReader(new StringReader(text));
     List<Object> values = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes JSON: our own lines, or the array that elle-cli reads. */
+/** Writes JSON: Assay's lines, or the array that elle-cli reads. */
 final class JsonHistoryWriter implements EntrySink {
   private final OutputStream out;
   private final boolean elle;
@@ -20,7 +20,7 @@ final class JsonHistoryWriter implements EntrySink {
   private final JepsenLines lines = new JepsenLines();
   private boolean begun;
 
-  /** With {@code independent}, a client's value is the pair of key and value. */
+  /** With {@code independent}, a client's value is written as a key-value pair. */
   JsonHistoryWriter(OutputStream out, boolean elle, boolean independent) {
     this.out = new BufferedOutputStream(out, 1 << 16);
     this.elle = elle;
@@ -37,7 +37,7 @@ final class JsonHistoryWriter implements EntrySink {
     }
   }
 
-  /** What only our own format has gets names that say so. */
+  /** The entry's fields for elle-cli; Assay's own get the prefix {@code assay/}. */
   private Map<String, Object> foreign(Entry entry) {
     JepsenLines.Told told = lines.told(entry);
     Map<String, Object> fields = new LinkedHashMap<>();

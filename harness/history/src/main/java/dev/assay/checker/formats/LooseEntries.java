@@ -18,21 +18,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes entries of the operations of a foreign file. The order in the file is the order of events
- * and gives the indexes. A history may do without {@code process}, when all its lines do, and
- * without {@code f}, which is then {@code txn}. It may hold completions alone. Fields of our own
- * that a foreign format has no place for are those named {@code assay/...}.
+ * Builds entries from the operations of a foreign file. File order is event order and determines
+ * the indexes. A history may omit {@code process} (on all lines) or {@code f} (which becomes {@code
+ * txn}), and may hold only completions. Assay's own fields are named {@code assay/...}.
  */
 final class LooseEntries {
-  /** What stands for {@code f} when no line has one. */
+  /** The default {@code f} when no line has one. */
   private static final String NAMELESS = "txn";
 
-  /** As a spreadsheet writes it that takes numbers for texts. */
+  /** A time given as a string, as spreadsheets may export it. */
   private static final Pattern TIME = Pattern.compile("\\s*\\d{1,18}\\s*");
 
   private final PositionPairs pairs = new PositionPairs();
 
-  /** What each open operation is called, by its id; by its process where it has none. */
+  /** The {@code f} of each open operation, by id, or by process if it has no id. */
   private final Map<Object, String> open = new HashMap<>();
 
   /** The id of each process's latest dequeue within a drain. */
@@ -44,14 +43,12 @@ final class LooseEntries {
   private boolean nameless;
   private boolean invoked;
 
-  /** Whether something was completed before anything was invoked. */
+  /** Whether a completion came before any invocation. */
   private boolean completionsAlone;
 
   /**
-   * The next entry.
-   *
-   * @throws HistoryException if a field is missing or of the wrong kind, or if it completes what is
-   *     not open; the message names no line
+   * Builds the next entry. Throws {@code HistoryException}, without a line number, if a field is
+   * missing or of the wrong type, or the line completes an operation that is not open.
    */
   Entry entry(LineFields fields) {
     EntryType type = type(fields);
@@ -90,7 +87,7 @@ final class LooseEntries {
     }
   }
 
-  /** Events, what the nemesis does, and completions without an invocation. */
+  /** True for events, nemesis lines, and {@code info} lines without an invocation. */
   private boolean notOfAClient(LineFields fields, EntryType type, Actor actor) {
     return type == EntryType.EVENT
         || actor instanceof Actor.Nemesis
@@ -131,7 +128,7 @@ final class LooseEntries {
     clients = true;
   }
 
-  /** Its own name; else that of the invocation. */
+  /** Tracks open operations, and returns the line's {@code f} or else its invocation's. */
   private String name(Object identity, Actor actor, EntryType type, @Nullable String f) {
     String named = f == null && nameless ? NAMELESS : f;
     if (type == EntryType.INVOKE) {
@@ -200,9 +197,7 @@ final class LooseEntries {
             : hint(fields.get(Field.ASSAY_HINT)));
   }
 
-  /**
-   * Jepsen's Kafka test logs rebalances beside a transaction's steps; they become one more step.
-   */
+  /** Appends the rebalances that Jepsen's Kafka test logs to the transaction's steps. */
   private static @Nullable Object value(LineFields fields) {
     if (!(fields.get(Field.REBALANCE_LOG) instanceof List<?> log)
         || !(fields.get(Field.VALUE) instanceof List<?> steps)

@@ -7,15 +7,15 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * What the tool that recorded a history takes for said where the history itself is silent. It
- * follows from the format, unless the history was converted from another one, and says so.
+ * The conventions of the tool that recorded a history, for what the history leaves implicit. They
+ * follow from the format, unless a converted history names them.
  */
 public enum Meaning {
-  /** Ours: a failed compare-and-set says why, and a read of nil that there is nothing. */
+  /** A failed compare-and-set gives its reason, and a read of nil means no value. */
   ASSAY("assay", "as Assay writes it"),
-  /** Jepsen's, so Knossos' and Elle's: what failed is left out, and nil is not known. */
+  /** Jepsen, Knossos and Elle: failed operations are ignored, and nil means unknown. */
   JEPSEN("jepsen", "as Jepsen's checkers take it"),
-  /** Porcupine's, for the logs that it keeps: a compare-and-set fails for the value. */
+  /** Porcupine's logs: a failed compare-and-set means a value mismatch. */
   PORCUPINE("porcupine", "as porcupine takes it");
 
   private static final String FIELD = "meaning";
@@ -28,7 +28,7 @@ public enum Meaning {
     this.word = word;
   }
 
-  /** Whose it is, in words. */
+  /** A phrase that names these conventions, for messages. */
   public String whose() {
     return whose;
   }
@@ -38,7 +38,7 @@ public enum Meaning {
     return this == JEPSEN;
   }
 
-  /** That of a format of which nothing else is known. */
+  /** The default for a format. */
   private static Meaning of(HistoryFormat format) {
     return switch (format) {
       case AUTO, JSONL, BINARY -> ASSAY;
@@ -63,7 +63,7 @@ public enum Meaning {
     return event || first.op() >= 0 ? ASSAY : of(format);
   }
 
-  /** The value of the event that tells it. */
+  /** The value of the event that records this meaning. */
   Map<String, Object> fields() {
     return Map.of(FIELD, word);
   }

@@ -8,15 +8,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the lines of a history that names no process: an invocation is followed by its completion.
- * Where several are open, the completion belongs to the one that it fits by {@code f} and value, or
- * else to the line before it. Each operation gets a process of its own, so that no order is claimed
- * but that of the file.
+ * Pairs invocations and completions in a history without processes. If several operations are open,
+ * a completion belongs to the one that matches its {@code f} and value, or else to the preceding
+ * line. Each operation gets its own process, so only file order is assumed.
  */
 final class PositionPairs {
   private static final int MOST_OPEN = 10_000;
 
-  /** An invocation without a completion so far. */
+  /** An open invocation. */
   record Open(int process, String f, @Nullable Object value, long index) {}
 
   private final List<Open> open = new ArrayList<>();
@@ -32,9 +31,8 @@ final class PositionPairs {
   }
 
   /**
-   * The invocation of a completion.
-   *
-   * @throws HistoryException if it cannot be told; the message names no line
+   * Finds the invocation that a line completes. Throws {@code HistoryException}, without a line
+   * number, if there is none or it is ambiguous.
    */
   Open complete(@Nullable String f, @Nullable Object value, long index) {
     if (open.isEmpty()) {
@@ -66,7 +64,7 @@ final class PositionPairs {
     return value == null || value == Nil.NIL;
   }
 
-  /** Whether it is the same value, or the same steps of a transaction but for what was read. */
+  /** Whether the values are equal, or are the same transaction apart from read results. */
   private static boolean sameArguments(@Nullable Object asked, @Nullable Object answered) {
     if (asked == null || asked.equals(answered)) {
       return true;

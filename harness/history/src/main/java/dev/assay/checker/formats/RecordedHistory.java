@@ -22,22 +22,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A whole history as checkers want it, from any recorder: clients are numbers, what was completed
- * was invoked, and the invocation says what was done.
- *
- * @param history the lines, and what a reader of the verdict should know of them
- * @param meaning what its recorder takes for said where it is silent
+ * A history from any recorder, normalized for checkers: clients are numbers, every completion has
+ * an invocation, and the invocation holds the argument. The history carries the notices to show
+ * with the verdict; {@code meaning} gives the recorder's conventions.
  */
 public record RecordedHistory(History history, Meaning meaning) {
-  /** Of these, what was asked for and what was found are two things. */
+  /** Functions whose completion value is a result rather than the argument. */
   static final Set<String> FINDING = Set.of("read", "txn");
 
-  /** These have an argument, which a recorder may give with the completion alone. */
+  /** Functions with an argument, which a recorder may give only on completion. */
   private static final Set<String> CHANGING = Set.of("write", "cas", "add", "enqueue");
 
   private static final int MOST_NAMED = 5;
 
-  /** All that a source holds. */
+  /** Reads and normalizes a whole source. */
   static RecordedHistory of(EntrySource source, HistoryFormat format) throws IOException {
     History read = History.read(source);
     List<String> notices = new ArrayList<>(read.notices());
@@ -59,7 +57,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     return new RecordedHistory(new History(entries, notices), meaning);
   }
 
-  /** Clients that have names get numbers that no other client has. */
+  /** Replaces client names by unused process numbers. */
   private static List<Entry> withNumbers(List<Entry> entries, List<String> notices) {
     Map<Actor, Actor> numbers = new LinkedHashMap<>();
     List<Actor> named =
@@ -97,8 +95,8 @@ public record RecordedHistory(History history, Meaning meaning) {
   }
 
   /**
-   * Where nothing but completions was recorded, every operation is taken as open all the time, and
-   * as the only one of its process, so that no order is claimed that the file does not hold.
+   * If only completions were recorded, makes every operation span the whole history in a process of
+   * its own, so that no order is assumed that the file does not record.
    */
   private static List<Entry> withInvocations(List<Entry> entries, List<String> notices) {
     if (entries.stream().anyMatch(entry -> entry.type() == EntryType.INVOKE)) {
@@ -129,7 +127,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     return invoked;
   }
 
-  /** An acknowledged change was made with the value of its completion, where that has one. */
+  /** Copies the completion's value, if any, to the invocation of each acknowledged change. */
   private static List<Entry> withCompletedValues(List<Entry> entries) {
     int[] partners = ReadHistory.unchecked(entries).partners();
     BitSet changed = new BitSet();

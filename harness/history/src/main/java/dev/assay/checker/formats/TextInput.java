@@ -14,18 +14,15 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text as people, Windows and spreadsheets save it: with a byte order mark or none, in UTF-8 or
- * UTF-16, with any line ends. All readers of text formats get UTF-8 with line feeds.
+ * Normalizes text for the readers of all text formats to UTF-8 with line feeds. The input may be
+ * UTF-8 or UTF-16, with or without a byte order mark, and with any line endings.
  */
 final class TextInput {
   private TextInput() {}
 
   /**
-   * The same text as UTF-8 without a mark.
-   *
-   * @param in supports marks
-   * @param start the first bytes of it
-   * @return the stream itself, where that is what it holds; supports marks
+   * Returns the text as UTF-8 without a byte order mark: {@code in} itself if it needs no
+   * conversion. {@code start} holds its first bytes. Both streams support marks.
    */
   static InputStream utf8(InputStream in, byte[] start) throws IOException {
     if (begins(start, 0xef, 0xbb, 0xbf)) {
@@ -48,7 +45,7 @@ final class TextInput {
     return true;
   }
 
-  /** UTF-16, which says so by its mark, or by the zeros of its first characters; null if not. */
+  /** Detects UTF-16 by its byte order mark or by zero bytes at the start; otherwise null. */
   private static @Nullable Charset wide(byte[] start) {
     if (begins(start, 0xff, 0xfe) || begins(start, 0xfe, 0xff)) {
       return StandardCharsets.UTF_16;
@@ -71,10 +68,7 @@ final class TextInput {
     return returned;
   }
 
-  /**
-   * The characters of UTF-8. What is no UTF-8 is taken for Latin-1, byte by byte, so that different
-   * texts stay different.
-   */
+  /** Decodes UTF-8, and invalid bytes as Latin-1 so that different texts stay different. */
   static Reader characters(InputStream utf8) {
     return new Lenient(utf8);
   }
@@ -130,14 +124,14 @@ final class TextInput {
     }
   }
 
-  /** Characters as UTF-8. */
+  /** Encodes characters as UTF-8. */
   private static final class Encoded extends InputStream {
     private final Reader characters;
     private final char[] buffer = new char[1 << 13];
     private byte[] bytes = {};
     private int at;
 
-    /** The first half of a character whose second one is still to come; 0 if there is none. */
+    /** A high surrogate whose low surrogate is still to come; 0 if there is none. */
     private char half;
 
     Encoded(Reader characters) {
@@ -172,7 +166,7 @@ final class TextInput {
     }
   }
 
-  /** Carriage returns as line feeds. */
+  /** Replaces carriage returns by line feeds. */
   private static final class LineFeeds extends InputStream {
     private final InputStream in;
 

@@ -1,8 +1,8 @@
 package dev.assay.checker.history;
 
-/** Who a line of the history belongs to: a client process, the nemesis, or a node (events). */
+/** The origin of a history line: a client process, the nemesis, or a node (for events). */
 public sealed interface Actor {
-  /** A logical client process; it does one thing after the other. */
+  /** A logical client process, which is sequential. */
   record Client(int number) implements Actor {
     public Client {
       if (number < 0) {
@@ -10,7 +10,7 @@ public sealed interface Actor {
       }
     }
 
-    // Written out, as for no other actor: the generated methods slow down the start of a check.
+    // Explicit for this actor only: the generated methods slow down a check's startup.
     @Override
     public boolean equals(Object other) {
       return other instanceof Client client && client.number == number;
@@ -27,7 +27,7 @@ public sealed interface Actor {
     }
   }
 
-  /** The one who breaks things. */
+  /** The fault injector. */
   record Nemesis() implements Actor {
     @Override
     public String toString() {

@@ -7,16 +7,14 @@ import org.jspecify.annotations.Nullable;
  * One line of a history, as {@code history.jsonl} holds it.
  *
  * @param index position in the history, dense from 0
- * @param time nanoseconds since the run began, monotonic; -1 when the recorder did not say
- * @param type what the line says
- * @param actor who it belongs to
- * @param f what was asked: {@code read}, {@code write}, {@code cas}, {@code add}, ...
- * @param op the operation's id, equal on invocation and completion; -1 when the recorder gave none
- * @param key the object worked on, where there are several
+ * @param time monotonic nanoseconds since the run began; -1 if not recorded
+ * @param f the function: {@code read}, {@code write}, {@code cas}, {@code add}, ...
+ * @param op the operation's id, equal on invocation and completion; -1 if not recorded
+ * @param key the object operated on, if there are several
  * @param value argument or result: {@link Boolean}, {@link Long}, {@link Double}, {@link String},
- *     {@link Nil}, or a list or map (with text keys) of these; Java's null means that the line has
- *     no value. Whole numbers of other types become {@link Long}, and so does {@code 1.0}
- * @param error why it failed or is not known
+ *     {@link Nil}, or a list or string-keyed map of these; Java's null if the line has no value.
+ *     Whole numbers of other types, including {@code 1.0}, become {@link Long}
+ * @param error why the operation failed or is indeterminate
  * @param node the node that the client was connected to
  * @param session the session that the operation was part of
  * @param hint an order that the server reported
@@ -38,7 +36,7 @@ public record Entry(
     value = value == null ? null : PlainValue.of(value);
   }
 
-  /** A line that says no more than it must: no time, no operation's id, no key and no more. */
+  /** A minimal entry, with no time, operation id, key or other optional field. */
   public static Entry line(
       long index, EntryType type, Actor actor, String f, @Nullable Object value) {
     return new Entry(index, -1, type, actor, f, -1, null, value, null, null, null, null);
@@ -92,7 +90,7 @@ public record Entry(
     return new Entry(index, time, type, actor, f, op, key, value, error, node, session, other);
   }
 
-  /** When, in words: {@code 12.5 ms}; {@code line 7} when the recorder did not say. */
+  /** The time for display: {@code 12.5 ms}, or {@code line 7} if none was recorded. */
   public String moment() {
     return time < 0 ? "line " + (index + 1) : String.format(Locale.ROOT, "%.1f ms", time / 1e6);
   }

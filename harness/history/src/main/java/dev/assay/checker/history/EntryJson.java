@@ -12,9 +12,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
 /**
- * One line of {@code history.jsonl} as text, and back. Numbers of more than 64 bits are refused;
- * ids of 64 bits travel as text, since other readers of JSON round them. Unknown fields are
- * ignored.
+ * Converts between entries and lines of {@code history.jsonl}. Numbers over 64 bits are rejected;
+ * 64-bit ids are strings, since other JSON readers round them. Unknown fields are ignored.
  */
 public final class EntryJson {
 
@@ -31,7 +30,7 @@ public final class EntryJson {
     return valueText(toMap(entry));
   }
 
-  /** The fields of the entry's line, in order, as a value of the kinds that a history holds. */
+  /** The fields of the entry's line, in order, using only the types that a history holds. */
   public static Map<String, Object> toMap(Entry entry) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("index", entry.index());
@@ -78,11 +77,7 @@ public final class EntryJson {
     return new JsonLine().value(value).toString();
   }
 
-  /**
-   * Reads one line.
-   *
-   * @throws HistoryException if it is not JSON, or a field is missing or of the wrong type
-   */
+  /** Parses a line; invalid JSON or a missing or mistyped field is a {@code HistoryException}. */
   public static Entry parse(String line) {
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
     return parse(bytes, 0, bytes.length);
@@ -104,7 +99,7 @@ public final class EntryJson {
     }
   }
 
-  /** Whether it is one whole JSON object, whatever stands in it. */
+  /** Whether the bytes are exactly one complete JSON object, with any content. */
   static boolean isObject(byte[] bytes, int from, int length) {
     try (JsonParser parser =
         JsonValues.LENIENT.createParser(ObjectReadContext.empty(), bytes, from, length)) {
@@ -116,7 +111,7 @@ public final class EntryJson {
     }
   }
 
-  /** Makes an entry from the fields of a line, or says which field is wrong. */
+  /** Builds an entry from a line's fields; an exception names the invalid field. */
   static Entry entry(LineFields fields) {
     if (fields.given(Field.INDEX) == null) {
       throw missing("index");
@@ -148,7 +143,7 @@ public final class EntryJson {
     return -1;
   }
 
-  /** Other recorders give it parts: {@code ["timeout", "..."]}. */
+  /** The error as text. Other recorders use structured ones: {@code ["timeout", "..."]}. */
   private static @Nullable String error(@Nullable Object value) {
     return value == null || value instanceof String ? (String) value : valueText(value);
   }

@@ -1,6 +1,6 @@
 package dev.assay.checker.history;
 
-/** What a line of the history says. */
+/** The type of a history line. */
 public enum EntryType {
   INVOKE("invoke"),
   OK("ok"),

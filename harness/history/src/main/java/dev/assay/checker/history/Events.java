@@ -6,20 +6,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The events by which a runner says what it does: their names, and safe ways to look into their
- * values.
- */
+/** The names of the events that a runner records, and safe accessors for their values. */
 public final class Events {
   /**
    * First line of a run; value: {@code workload}, {@code kinds} (of its operations), {@code faults}
-   * (the kinds asked for), {@code nodes}, and {@link #OURS}.
+   * (the kinds requested), {@code nodes}, and {@link #OURS}.
    */
   public static final String RUN = "run";
 
   /**
-   * A field of {@link #RUN}: {@code false} when the cluster was not the harness's own, so that the
-   * runner did not see its nodes' processes, and only what clients saw tells whether it served.
+   * A field of {@link #RUN}: {@code false} for an external cluster. The runner cannot see its
+   * processes, so only the clients' results show whether it served.
    */
   public static final String OURS = "ours";
 
@@ -29,31 +26,25 @@ public final class Events {
    */
   public static final String FOLLOWS_LEADER = "followsLeader";
 
-  /** A field of {@link #RUN}: the nodes whose majority decides, where that is not all of them. */
+  /** A field of {@link #RUN}: the voting nodes, if not all nodes vote. */
   public static final String VOTERS = "voters";
 
   /**
-   * A field of {@link #RUN}: within so many milliseconds a majority that a fault leaves alone must
-   * serve; 0 when the system promises no such thing.
+   * A field of {@link #RUN}: the time within which a majority unaffected by a fault must serve; 0
+   * if the system has no such guarantee.
    */
   public static final String FAILOVER = "failoverMillis";
 
-  /**
-   * The runner itself was kept from its work; value: {@code millis}, until now. So little time had
-   * this machine for it that the nodes may have had none.
-   */
+  /** The runner stalled, so the nodes may have too; value: {@code millis}, ending now. */
   public static final String LATE = "late";
 
   /**
-   * A field of the nemesis' answer to the call that begins a fault: so many milliseconds passed
-   * before anything was done, since another fault was not over, or a moment had not come.
+   * A field of the nemesis' completion of a fault start: the milliseconds it waited before acting,
+   * for another fault to end or for the right moment.
    */
   public static final String WAITED = "waitedMillis";
 
-  /**
-   * First line of a history that was converted from the format of another tool; value: {@code
-   * meaning}, whose silence is to be understood.
-   */
+  /** First line of a converted history; value: {@code meaning}, the recorder's conventions. */
   public static final String RECORDED = "recorded";
 
   /** A phase begins; value: its name. */
@@ -62,16 +53,16 @@ public final class Events {
   /** The phase after healing, in which every node is read once more. */
   public static final String FINAL = "final";
 
-  /** Everything is healed; value: {@code deadlineMillis}, by when the system must serve again. */
+  /** All faults are healed; value: {@code deadlineMillis}, the time allowed to serve again. */
   public static final String HEALED = "healed";
 
-  /** The system serves again; value: {@code millis} since the healing. */
+  /** The system serves again; value: {@code millis} since healing. */
   public static final String SERVING = "serving";
 
-  /** The time to recover has passed; value: the last answer of each node that did not serve. */
+  /** The recovery deadline passed; value: the last response of each node that did not serve. */
   public static final String NOT_SERVING = "not-serving";
 
-  /** The runner ended the run in order; without it the history was cut off. */
+  /** The run ended normally; a history without this event is truncated. */
   public static final String END = "end";
 
   /** A node's process was started; value: {@code provoked}, {@code detail}. */
@@ -84,34 +75,33 @@ public final class Events {
   public static final String LEADER = "leader";
 
   /**
-   * A field of an answer of the nemesis: {@code true} when it was the harness that could not do
-   * what it should, so that nothing that follows from it is to be held against the system.
+   * A field of a nemesis completion: {@code true} if the harness itself failed, so the consequences
+   * must not be blamed on the system.
    */
   public static final String HARNESS_FAILED = "harnessFailed";
 
   /**
-   * A field of an answer of the nemesis: {@code true} when the fault could not be undone. No new
-   * fault starts after it. A server of the harness's own that was restarted and then crashes is not
-   * a failed heal.
+   * A field of a nemesis completion: {@code true} if the fault could not be undone; no new fault
+   * starts after that. A harness-run server that crashes after its restart is not a failed heal.
    */
   public static final String HEAL_FAILED = "healFailed";
 
   /**
-   * A field of an answer of the nemesis: a path between nodes that no link fault reaches. The fault
-   * is not proven, even if the path was first seen at its end.
+   * A field of a nemesis completion: a path between nodes that no link fault reaches. The fault is
+   * not proven, even if the path was first seen at its end.
    */
   public static final String BYPASS = "bypass";
 
   /**
-   * A field of an answer of the nemesis to a cut that is not proven because its links never carried
-   * anything: {@link #IDLE_CUT} or {@link #IDLE_ALL}.
+   * A field of a nemesis completion for a cut that is not proven because its links never carried
+   * traffic: {@link #IDLE_CUT} or {@link #IDLE_ALL}.
    */
   public static final String IDLE = "idle";
 
   /** Other links are in use, so a cut of those could be proven. */
   public static final String IDLE_CUT = "cut";
 
-  /** No link of this sort (between nodes, or of clients) has carried anything. */
+  /** No link of this sort (between nodes, or from clients) has carried traffic. */
   public static final String IDLE_ALL = "all";
 
   /**
@@ -123,15 +113,15 @@ public final class Events {
   private static final Set<String> OF_RUNNER =
       Set.of(RUN, PHASE, HEALED, SERVING, NOT_SERVING, END);
 
-  /** The field of {@link #RUN} that names the consistency model which transactions are held to. */
+  /** A field of {@link #RUN}: the consistency model that transactions are checked against. */
   public static final String CONSISTENCY = "consistency";
 
-  /** Begins the error of an operation that failed without being refused by a server that works. */
+  /** The error prefix of an operation that failed without a working server refusing it. */
   public static final String NOT_DONE = "not done: ";
 
   private Events() {}
 
-  /** Whether the line is one by which a runner of ours says what it does. */
+  /** Whether the line is one of the runner's lifecycle events. */
   public static boolean ofRunner(Entry entry) {
     return entry.type() == EntryType.EVENT && OF_RUNNER.contains(entry.f());
   }
@@ -154,7 +144,7 @@ public final class Events {
         .filter(entry -> entry.type() == EntryType.EVENT && entry.f().equals(name));
   }
 
-  /** Whether the nodes were the harness's own, so that it saw what became of their processes. */
+  /** Whether the harness ran the nodes itself, and so could observe their processes. */
   public static boolean ours(List<Entry> history) {
     return of(history, RUN).noneMatch(run -> Boolean.FALSE.equals(fields(run).get(OURS)));
   }
@@ -168,7 +158,7 @@ public final class Events {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The value as a map; empty if it is none. */
+  /** The value as a map; empty if it is not one. */
   public static Map<?, ?> fields(Entry entry) {
     return entry.value() instanceof Map<?, ?> map ? map : Map.of();
   }
@@ -179,7 +169,7 @@ public final class Events {
     return epoch.equals("-1") ? "" : epoch;
   }
 
-  /** The texts of a list in a map; empty if there is no such list. */
+  /** A list field as strings; empty if there is no such list. */
   public static List<String> texts(Map<?, ?> fields, String name) {
     return fields.get(name) instanceof List<?> list
         ? list.stream().map(String::valueOf).toList()

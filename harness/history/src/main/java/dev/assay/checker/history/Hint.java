@@ -3,22 +3,20 @@ package dev.assay.checker.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order that the server reported for an operation. What it means is declared by the system under
- * test; it may speed up a "yes" and never decides a "no".
+ * An order that the server reported for an operation; the system under test declares its meaning.
+ * It may speed up a valid verdict but never decides an invalid one.
  *
- * @param order what kind of number it is: {@code zxid}, {@code version} or {@code revision}
- * @param scope within what the numbers are comparable (a key, or the whole system)
+ * @param order the kind of number: {@code zxid}, {@code version} or {@code revision}
+ * @param scope where the numbers are comparable: a key, or the whole system
  * @param value the number, as text because it may have 64 bits
  */
 public record Hint(String order, String scope, String value) {
-  /**
-   * Marks a read that its recorder calls final ({@code :final? true}): it comes after all changes.
-   */
+  /** Marks a read recorded as final ({@code :final? true}), which follows all changes. */
   public static final Hint FINAL = new Hint("final", "", "");
 
   private static final String HEXADECIMAL = "0x";
 
-  /** The number, which is unsigned; null if the text is none. */
+  /** The value as an unsigned number; null if it is not one. */
   public @Nullable Long number() {
     boolean hexadecimal = value.startsWith(HEXADECIMAL);
     try {

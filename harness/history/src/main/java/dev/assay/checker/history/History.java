@@ -6,23 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * A whole history in memory.
- *
- * @param entries the lines, in order
- * @param notices what a reader of the verdict should know about the file, one sentence each
- */
+/** A whole history in memory, with one-sentence notices to show with the verdict. */
 public record History(List<Entry> entries, List<String> notices) {
   public History {
     entries = entries instanceof ReadHistory ? entries : List.copyOf(entries);
     notices = List.copyOf(notices);
   }
 
-  /**
-   * Reads a {@code history.jsonl}.
-   *
-   * @throws HistoryException if a line is broken; the message names its number
-   */
+  /** Reads a {@code history.jsonl}; a {@code HistoryException} names any malformed line. */
   public static History read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return read(in);
@@ -34,11 +25,7 @@ public record History(List<Entry> entries, List<String> notices) {
     return read(new HistoryReader(in));
   }
 
-  /**
-   * All that a source still holds.
-   *
-   * @throws HistoryException if it is broken; the message names the place
-   */
+  /** Reads the rest of a source; a {@code HistoryException} names any malformed position. */
   public static History read(EntrySource source) throws IOException {
     ReadHistory.Packer entries = new ReadHistory.Packer();
     for (Entry entry = source.next(); entry != null; entry = source.next()) {

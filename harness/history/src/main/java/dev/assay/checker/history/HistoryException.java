@@ -2,7 +2,7 @@ package dev.assay.checker.history;
 
 import org.jspecify.annotations.Nullable;
 
-/** A history that cannot be read or that contradicts itself; the message names the place. */
+/** Thrown for an unreadable or inconsistent history; the message gives the position. */
 public final class HistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -14,13 +14,13 @@ public final class HistoryException extends RuntimeException {
     super(message, cause);
   }
 
-  /** One that names a line; {@code what} is wrong with it, as {@link String#formatted} has it. */
+  /** An exception that names a line; {@code what} is a {@link String#formatted} template. */
   @SuppressWarnings("AnnotateFormatMethod") // Its annotation would be one more library.
   public static HistoryException at(Entry line, String what, @Nullable Object... parts) {
     return new HistoryException("index %d: ".formatted(line.index()) + what.formatted(parts));
   }
 
-  /** An operation is not one of those that are known. */
+  /** An exception for an operation that is not one of the known ones. */
   public static HistoryException unknown(Entry line, String known) {
     return at(line, "%s, not %s", known, line.f());
   }

@@ -8,13 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code history.jsonl} line by line, so that a history need not fit in memory. Blank lines
- * and comments are skipped, and a comma behind an object. A last line that is cut short is left out
- * with a notice: the harness was killed while it wrote. Used by one thread; does not close the
- * stream.
+ * Streams {@code history.jsonl}, so that a history need not fit in memory. Skips blank lines,
+ * comments and a comma after an object. A truncated last line, as a killed harness leaves, is
+ * dropped with a notice. Used by one thread; does not close the stream.
  */
 public final class HistoryReader implements EntrySource {
-  /** The longest line that is read, in bytes, unless told otherwise. */
+  /** The default limit of a line's length. */
   public static final int LONGEST_LINE_BYTES = 64 << 20;
 
   private final InputStream in;
@@ -24,7 +23,7 @@ public final class HistoryReader implements EntrySource {
   private int start;
   private int end;
 
-  /** Just behind the last line feed that is known to be in the buffer. */
+  /** The offset just after the last line feed known to be in the buffer. */
   private int wholeLines;
 
   private long lines;
@@ -40,11 +39,7 @@ public final class HistoryReader implements EntrySource {
     this.longestLineBytes = longestLineBytes;
   }
 
-  /**
-   * The next entry, or null at the end.
-   *
-   * @throws HistoryException if the line is broken or out of order; the message names its number
-   */
+  /** Null at the end. A {@code HistoryException} names a malformed or out-of-order line. */
   @Override
   public @Nullable Entry next() throws IOException {
     while (true) {
@@ -88,7 +83,7 @@ public final class HistoryReader implements EntrySource {
     return true;
   }
 
-  /** That of a line without the comma which stands behind an object where lines were an array's. */
+  /** The line's length without a trailing comma, as in lines copied from an array. */
   private int length(int from, int to) {
     int last = to - 1;
     while (last > from && (buffer[last] == ' ' || buffer[last] == '\t' || buffer[last] == '\r')) {
@@ -97,7 +92,7 @@ public final class HistoryReader implements EntrySource {
     return buffer[last] == ',' ? last - from : to - from;
   }
 
-  /** What comes after the last newline. No part of an object is an object: it is whole or cut. */
+  /** Reads what follows the last newline. A truncated object never parses as a whole one. */
   private @Nullable Entry last() {
     int from = start;
     start = end;

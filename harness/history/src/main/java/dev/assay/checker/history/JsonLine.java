@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one line of JSON. Half a surrogate pair in a value is escaped, so that a string which a
- * server sent broken survives the way through UTF-8.
+ * Writes one line of JSON. Lone surrogates in a value are escaped, so that a malformed string from
+ * a server survives UTF-8 encoding.
  */
 final class JsonLine {
   private final StringBuilder out = new StringBuilder(160);
@@ -62,7 +62,7 @@ final class JsonLine {
     out.append('}');
   }
 
-  /** Readers refuse half a surrogate pair in a field's name, even escaped: it is replaced. */
+  /** Replaces lone surrogates, which readers reject in a field name even if escaped. */
   private static String wellFormed(String name) {
     return new String(name.getBytes(StandardCharsets.UTF_16), StandardCharsets.UTF_16);
   }
@@ -89,7 +89,7 @@ final class JsonLine {
     out.append('"');
   }
 
-  /** What steers a terminal, or turns the direction of the text around it. */
+  /** Whether the character can control a terminal or change the text direction. */
   private static boolean isControl(char unit) {
     return unit < ' '
         || (unit >= 0x7f && unit <= 0x9f)

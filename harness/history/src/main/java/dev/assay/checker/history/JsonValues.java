@@ -13,7 +13,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 
-/** Reads values of JSON as a history holds them. */
+/** Reads JSON values into the types that a history holds. */
 public final class JsonValues {
   private static final JsonFactory FACTORY = JsonFactory.builder().build();
 
@@ -25,17 +25,13 @@ public final class JsonValues {
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .build();
 
-  /** What the library tells its programmers, and no user can do. */
+  /** Matches Jackson's advice to programmers, which users cannot act on. */
   private static final Pattern ADVICE =
       Pattern.compile(" \\((start marker at|not recognized as one since) .*|: enable `.*");
 
   private JsonValues() {}
 
-  /**
-   * The one value of a text.
-   *
-   * @throws HistoryException if it is no JSON, or more than one value
-   */
+  /** Parses a text; throws {@code HistoryException} unless it is exactly one JSON value. */
   public static Object parse(String text) {
     try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       parser.nextToken();
@@ -49,16 +45,16 @@ public final class JsonValues {
     }
   }
 
-  /** Says in words why a text is no JSON. */
+  /** Converts a parser error to a readable {@code HistoryException}. */
   public static HistoryException notJson(JacksonException e) {
     String why = ADVICE.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
     return new HistoryException("not JSON: " + why, e);
   }
 
   /**
-   * The value whose first token is the current one, of the kinds that an entry may hold.
+   * Reads the value that starts at the current token.
    *
-   * @throws HistoryException if a number has more than 64 bits, or a field stands twice
+   * @throws HistoryException if a number has more than 64 bits, or a field is duplicated
    */
   public static Object read(JsonParser parser) {
     JsonToken token = parser.currentToken();

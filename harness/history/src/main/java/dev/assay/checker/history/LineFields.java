@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of one line of a text format that mean something to us, as plain values. */
+/** The recognized fields of one line of a text format, as plain values. */
 @SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 public final class LineFields {
   private static final Field[] ALL = Field.values();
@@ -20,7 +20,7 @@ public final class LineFields {
 
   private final @Nullable Object[] values = new @Nullable Object[ALL.length];
 
-  /** Those that begin with {@code ASSAY_} hold what other tools' formats have no place for. */
+  /** The {@code ASSAY_} fields hold data that other tools' formats have no field for. */
   public enum Field {
     INDEX,
     TIME,
@@ -51,13 +51,13 @@ public final class LineFields {
             .replace('_', '-')
             .replace("final", "final?");
 
-    /** Its name in a file. */
+    /** The field's name in a file. */
     public String word() {
       return word;
     }
   }
 
-  /** Asks for each field by its name. */
+  /** Looks up each field by its name. */
   public static LineFields of(Function<String, @Nullable Object> line) {
     LineFields fields = new LineFields();
     for (Field field : ALL) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the usual lines of JSON and EDN straight from their bytes: one map on one line, of whole
- * numbers, ASCII text without escapes, keywords, lists, maps and sets of numbers. It reports no
- * errors. It declines any other line, which then goes to the format's full parser; so whatever it
- * accepts, that parser must read alike. Used by one thread.
+ * A fast path that reads typical JSON and EDN lines straight from their bytes: one map per line,
+ * holding integers, ASCII strings without escapes, keywords, lists, maps and sets of numbers. It
+ * reports no errors but declines any other line, which goes to the full parser. That parser must
+ * read every accepted line identically. Used by one thread.
  */
 public final class LineScanner {
   private static final int DEEPEST = 20;
@@ -24,7 +24,7 @@ public final class LineScanner {
   private static final int LONGEST_TEXT = 40_000;
   private static final int MOST_UNKNOWN_FIELDS = 32;
 
-  /** Short texts recur, so each is made once, or again after another has taken its slot. */
+  /** Short strings recur, so they are cached until another one takes their slot. */
   private static final int LONGEST_CACHED = 32;
 
   private static final int CACHE_BITS = 13;
@@ -84,7 +84,7 @@ public final class LineScanner {
     private static final int LONGEST = 2 * Long.BYTES;
   }
 
-  /** Reads EDN, or else JSON. */
+  /** Reads EDN if {@code edn} is true, else JSON. */
   public LineScanner(boolean edn) {
     this.edn = edn;
   }
@@ -95,9 +95,8 @@ public final class LineScanner {
   }
 
   /**
-   * Reads the line that begins at {@code from}. Its line feed must be in the array.
-   *
-   * @return where the next line begins; -1 if the line is declined
+   * Reads the line at {@code from}, whose line feed must be in the array. Returns the start of the
+   * next line, or -1 if the line is declined.
    */
   public int scan(byte[] lines, int from) {
     bytes = lines;
@@ -167,7 +166,7 @@ public final class LineScanner {
     return (long) LONGS.get(bytes, from);
   }
 
-  /** False if the field stands twice. */
+  /** Stores a field; false if it is a duplicate or there are too many unknown fields. */
   private boolean keep(Word name, Object value) {
     Field field = name.field;
     if (field == null) {
@@ -180,7 +179,7 @@ public final class LineScanner {
     return first;
   }
 
-  /** The next byte that is no blank. */
+  /** The next non-blank byte. */
   private byte peek() {
     byte unit = bytes[at];
     return unit > ',' || unit == '"' ? unit : afterBlanks();
@@ -274,8 +273,8 @@ public final class LineScanner {
   }
 
   /**
-   * The bytes from here on that the table allows. Most words fit into one long together with the
-   * byte that usually ends them, and are found by that long without a loop.
+   * Reads the run of bytes that the table allows. Most words fit into one long together with their
+   * usual terminator, and are looked up by that long without a loop.
    */
   private Word word(boolean[] allowed, char usualEnd, char otherEnd) {
     long eight = at + Long.BYTES <= bytes.length ? eight(at) : 0;
@@ -296,7 +295,7 @@ public final class LineScanner {
     return word;
   }
 
-  /** Its lowest set bit is the highest bit of the first byte that is 0. */
+  /** The result's lowest set bit is the highest bit of the first zero byte. */
   private static long zeroBytes(long eight) {
     return (eight - ONES) & ~eight & ONES << 7;
   }
@@ -343,7 +342,7 @@ public final class LineScanner {
     return elements;
   }
 
-  /** A set is a list in ascending order. */
+  /** Reads a set as a list in ascending order. */
   private @Nullable Object set(int depth) {
     Object[] elements = elements('}', depth);
     if (elements == null || !Arrays.stream(elements).allMatch(Long.class::isInstance)) {

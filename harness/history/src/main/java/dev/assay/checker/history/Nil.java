@@ -1,8 +1,8 @@
 package dev.assay.checker.history;
 
 /**
- * The value {@code null} of a history, as against no value at all: a completed read whose value is
- * {@code NIL} saw that the register was absent; a read that was only invoked has no value.
+ * A history's {@code null} value, as opposed to no value: a completed read of {@code NIL} saw an
+ * absent register, whereas a read that was only invoked has no value.
  */
 public enum Nil {
   NIL;

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Whether every node was asked once more at the end, when everything was healed. */
+/** Checks that every node was queried in the final phase, after all faults were healed. */
 public final class NodesAsked {
   private NodesAsked() {}
 
   /**
-   * What is missing, as a sentence; empty when every node answered an operation of this kind in the
-   * final phase. Which nodes there are says the event {@code run}, else the operations.
+   * Describes in a sentence which nodes did not answer an {@code f} in the final phase; empty if
+   * all did. The nodes are those named by the {@code run} event or by operations.
    */
   public static Optional<String> gap(
       List<Entry> history, List<OperationRecord> operations, String f) {
@@ -40,7 +40,7 @@ public final class NodesAsked {
                 .formatted(f, String.join(", ", missing)));
   }
 
-  /** The nodes that must answer in the final phase: none in particular if clients choose theirs. */
+  /** The nodes that must answer in the final phase; none if clients choose their node. */
   public static Set<String> required(List<Entry> history, Collection<OperationRecord> operations) {
     return followLeader(history) ? new TreeSet<>() : nodes(history, operations);
   }
@@ -50,7 +50,7 @@ public final class NodesAsked {
         .anyMatch(run -> Boolean.TRUE.equals(Events.fields(run).get(Events.FOLLOWS_LEADER)));
   }
 
-  /** All that there are: those that the event {@code run} names, and those of the operations. */
+  /** All nodes named by the {@code run} event or by an operation. */
   public static Set<String> nodes(List<Entry> history, Collection<OperationRecord> operations) {
     Set<String> nodes = new TreeSet<>();
     Events.of(history, Events.RUN)

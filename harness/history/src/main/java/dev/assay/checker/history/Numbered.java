@@ -5,25 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/**
- * An acknowledged operation and a number that it was given: a token, a sequence number.
- *
- * @param operation one with the outcome {@code ok}
- * @param number what it was given
- */
+/** An {@code ok} operation and the number it received, such as a token or sequence number. */
 public record Numbered(OperationRecord operation, long number) {
   /**
-   * Goes through operations in the order of their invocations, and shows for each one the operation
-   * with the greatest number among those that were completed before it was invoked. Operations that
-   * overlap may have happened in either order and are not compared.
+   * Visits operations in invocation order, pairing each with the highest-numbered operation that
+   * completed before it was invoked. Overlapping operations are not compared.
    *
-   * <p>Where numbers are handed out in growing order, the number of the later one is greater. There
-   * is an order of all operations that agrees with real time and in which numbers grow if and only
-   * if that holds for each pair shown here. For if it does, then of two operations of which one was
-   * over before the other began the second has the greater number; so the order by number agrees
-   * with real time.
+   * <p>An order with increasing numbers that agrees with real time exists if and only if the later
+   * number is greater in every pair. For then any operation that begins after another has ended has
+   * the greater number, so the order by number agrees with real time.
    *
-   * @param pair the earlier one, then the later one
+   * @param pair receives the earlier operation, then the later one
    */
   public static void inRealTime(List<Numbered> operations, BiConsumer<Numbered, Numbered> pair) {
     List<Numbered> byInvocation = new ArrayList<>(operations);

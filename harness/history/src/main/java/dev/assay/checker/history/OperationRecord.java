@@ -3,20 +3,14 @@ package dev.assay.checker.history;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An operation as the history shows it.
- *
- * @param invoke its invocation
- * @param completion what became of it; null when the history ends first, which says as little as
- *     {@code info}
- */
+/** An invocation and its completion, which is null (like {@code info}) if the history ends. */
 public record OperationRecord(Entry invoke, @Nullable Entry completion) {
-  /** {@code ok}, {@code fail}, or {@code info} when that is unknown. */
+  /** {@code ok}, {@code fail}, or {@code info} if the outcome is unknown. */
   public EntryType outcome() {
     return completion == null ? EntryType.INFO : completion.type();
   }
 
-  /** The operation's id; where the recorder gave none, the index of its invocation. */
+  /** The operation's id, or the index of its invocation if none was recorded. */
   public long id() {
     return invoke.op() >= 0 ? invoke.op() : invoke.index();
   }
@@ -48,7 +42,7 @@ public record OperationRecord(Entry invoke, @Nullable Entry completion) {
         && Objects.equals(completion, that.completion);
   }
 
-  /** Its position tells an operation from the others, and is much cheaper to hash than values. */
+  /** The index identifies an operation and is much cheaper to hash than its values. */
   @Override
   public int hashCode() {
     return Long.hashCode(invoke.index());

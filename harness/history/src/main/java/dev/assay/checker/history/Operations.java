@@ -9,35 +9,32 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
 
-/**
- * Puts invocations and completions together: by operation id, and where the recorder gave none, by
- * process, which then does one thing after the other.
- */
+/** Pairs invocations and completions by operation id, or else by (sequential) process. */
 public final class Operations {
   private Operations() {}
 
   /**
-   * The operations of clients and of the nemesis, in the order of their invocations.
+   * The operations of clients and of the nemesis, in invocation order.
    *
-   * @throws HistoryException if the history contradicts itself; the message names the index
+   * @throws HistoryException if the history is inconsistent; the message names the index
    */
   public static List<OperationRecord> pair(List<Entry> entries) {
     return List.copyOf(ReadHistory.unchecked(entries).all());
   }
 
-  /** As {@link #pair}, of clients alone. */
+  /** As {@link #pair}, for clients only. */
   public static List<OperationRecord> ofClients(List<Entry> entries) {
     return entries instanceof ReadHistory read
         ? read.ofClients()
         : List.copyOf(ReadHistory.of(entries).ofClients());
   }
 
-  /** A list that holds nothing, and asks for an operation each time it is needed. */
+  /** A list view that computes an operation on each access. */
   public static List<OperationRecord> view(int size, IntFunction<OperationRecord> operation) {
     return new View(size, operation);
   }
 
-  /** By the object that they work on, in the order of its first one; "" where there is only one. */
+  /** Groups operations by key, in order of first occurrence; "" stands for no key. */
   public static Map<String, List<OperationRecord>> byKey(List<OperationRecord> operations) {
     Map<String, List<OperationRecord>> keys = new LinkedHashMap<>();
     for (OperationRecord operation : operations) {

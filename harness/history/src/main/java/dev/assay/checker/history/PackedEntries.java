@@ -12,12 +12,12 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries packed into pages of bytes, with every text stored once. {@link #get} decodes a new
- * {@link Entry}. Filled by one thread, then read by any.
+ * Entries packed into byte pages, with each string stored once. {@link #get} decodes a new {@link
+ * Entry}. Filled by one thread, then read by any.
  *
- * <p>An entry is a row of variable-length numbers: its type with a bit for each field that it has,
- * then those fields. Rows beat columns here: a checker visits one key's operations, which lie all
- * over the history, and a row costs it one cache miss.
+ * <p>An entry is a row of varints: its type with a presence bit for each field, then those fields.
+ * Rows beat columns here: a checker visits one key's operations, which are scattered over the
+ * history, and a row costs one cache miss.
  */
 @SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
@@ -49,7 +49,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   private final int[] recentNumbers = new int[recent.length];
   private final List<byte[]> pages = new ArrayList<>();
 
-  /** Two ints for each entry: its page, and where it begins there. */
+  /** Two ints for each entry: its page and its offset there. */
   private final IntColumn places = new IntColumn();
 
   private byte[] page = {};
@@ -116,7 +116,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     }
   }
 
-  /** Readers hand over the same object for a text that recurs, which saves the lookup. */
+  /** Readers reuse the same object for a recurring string, which saves the lookup. */
   @SuppressWarnings("ReferenceEquality")
   private int constant(Object constant) {
     if (!(constant instanceof String text)) {
@@ -140,7 +140,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     return known;
   }
 
-  /** A number is stored as its difference to the number before it in its list; returns the last. */
+  /** Stores a number as a delta from the previous one in its list; returns the last number. */
   private long value(Object value, long before) {
     if (value instanceof Long number && zigzag(number - before) >>> (Long.SIZE - 2) == 0) {
       put(zigzag(number - before) << 2 | NUMBER);
@@ -172,7 +172,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     }
   }
 
-  /** Seven bits in a byte, the lowest first. */
+  /** Writes a varint: seven bits per byte, lowest first. */
   private void put(long number) {
     if (row.length - length < 10) {
       row = Arrays.copyOf(row, Math.addExact(length, length));
@@ -238,7 +238,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     return new PlainList(() -> new Cursor(bytes, from).elements(count));
   }
 
-  /** Reads a row. That of {@link #get} is passed nowhere, so that it need not be allocated. */
+  /** Reads a row. The cursor of {@link #get} does not escape, so it need not be allocated. */
   private final class Cursor {
     private final byte[] bytes;
     private int at;
@@ -263,7 +263,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
       return constants.get((int) next());
     }
 
-    /** Nothing follows it in the row, so a list can wait until it is needed. */
+    /** Reads the row's last field; since nothing follows, a list can be decoded lazily. */
     private Object lastValue() {
       long head = next();
       if ((head & 3) == NUMBER) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Pairs invocations and completions while a history is read, and keeps only their positions. It
- * goes on after a contradiction; {@link #requireConsistent} reports the first.
+ * Pairs invocations and completions while a history is read, and keeps only their positions.
+ * Continues after an inconsistency; {@link #requireConsistent} reports the first.
  */
 final class Pairing {
   static final int NONE = -1;
@@ -16,7 +16,7 @@ final class Pairing {
   /** Operation ids below this take one bit each. */
   private static final int DENSE_IDS = 1 << 27;
 
-  /** By operation, in the order of the invocations. */
+  /** Line positions by operation, in invocation order. */
   final IntColumn invocations = new IntColumn();
 
   final IntColumn completions = new IntColumn();
@@ -43,7 +43,7 @@ final class Pairing {
     position++;
   }
 
-  /** Throws a {@link HistoryException} that names the index if the history contradicts itself. */
+  /** Throws a {@link HistoryException} that names the index if the history is inconsistent. */
   void requireConsistent() {
     if (!contradiction.isEmpty()) {
       throw new HistoryException(contradiction);

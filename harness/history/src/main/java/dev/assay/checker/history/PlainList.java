@@ -15,7 +15,7 @@ final class PlainList extends AbstractList<Object> implements RandomAccess {
   private final Object @Nullable [] given;
   private volatile Object @Nullable [] decoded;
 
-  /** Takes the array over. */
+  /** Takes ownership of the array. */
   PlainList(Object[] elements) {
     this.source = null;
     this.given = elements;

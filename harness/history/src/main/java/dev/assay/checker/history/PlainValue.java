@@ -7,21 +7,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one form of a value: whole numbers of any type are {@link Long}, also {@code 1.0}, so that
- * what is equal to a person is equal to a checker, wherever the value came from.
+ * Normalizes values so that they compare equal whatever their source: whole numbers of any type,
+ * including {@code 1.0}, become {@link Long}.
  */
 public final class PlainValue {
-  /** From here on not every whole number is a {@link Double} of its own. */
+  /** From here on, a {@link Double} cannot represent every integer. */
   private static final double EXACT = 1L << 53;
 
   private PlainValue() {}
 
-  /** The same value in that form; itself if it has it already. */
+  /** The normalized value; the argument itself if it is already normalized. */
   public static Object of(Object value) {
     return isSurelyPlain(value) ? value : converted(value);
   }
 
-  /** Every entry that is made asks this, so the usual cases are tested first. */
+  /** Called for every new entry, so the usual cases are tested first. */
   private static boolean isSurelyPlain(@Nullable Object value) {
     return value instanceof Long
         || value instanceof String

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history with its operations paired and its events picked out, once for all checkers. {@link
+ * A history with its operations paired and its events indexed, once for all checkers. {@link
  * Operations} and {@link Events} use these indexes; to other code it is an immutable list.
  *
- * <p>A history that was read from a file is packed: its entries and operations are decoded each
- * time they are asked for, so they are equal from call to call, but not identical.
+ * <p>A history read from a file is packed: entries and operations are decoded on each access, so
+ * they are equal from call to call, but not identical.
  */
 @SuppressWarnings("EnumOrdinal") // Ordinals index arrays in memory, and are never stored.
 public final class ReadHistory extends AbstractList<Entry> implements RandomAccess {
@@ -46,18 +46,14 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     this.entries = entries;
   }
 
-  /**
-   * Indexes a history.
-   *
-   * @throws HistoryException if it contradicts itself; the message names the index
-   */
+  /** Indexes a history; a {@code HistoryException} names the index of any inconsistency. */
   public static ReadHistory of(List<Entry> entries) {
     ReadHistory history = unchecked(entries);
     history.pairing.requireConsistent();
     return history;
   }
 
-  /** As {@link #of}, but a contradiction is reported only when operations are asked for. */
+  /** As {@link #of}, but an inconsistency is reported only when operations are accessed. */
   public static ReadHistory unchecked(List<Entry> entries) {
     if (entries instanceof ReadHistory read) {
       return read;
@@ -67,7 +63,7 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     return history;
   }
 
-  /** Packs entries without holding them all. Reports contradictions as {@link #unchecked} does. */
+  /** Packs entries as they stream in. Reports inconsistencies as {@link #unchecked} does. */
   public static ReadHistory packed(Stream<Entry> entries) {
     Packer packer = new Packer();
     entries.forEachOrdered(packer::add);
@@ -109,7 +105,7 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     return number;
   }
 
-  /** The operations of clients, in the order of their invocations. */
+  /** The clients' operations, in invocation order. */
   public List<OperationRecord> ofClients() {
     return operations(ofClients.size(), ofClients::get);
   }
@@ -141,7 +137,7 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     return groups;
   }
 
-  /** A stretch of an array that holds the positions of each operation's two lines. */
+  /** A slice of an array that holds the positions of each operation's two lines. */
   private final class OfKey extends AbstractList<OperationRecord> implements RandomAccess {
     private final int[] lines;
     private final int first;

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether the times of a history agree with the order of its lines. They may run backwards by the
- * clocks' grain, which is the greatest number that divides all of them.
+ * A disagreement between a history's times and its line order. Times may run backwards by up to the
+ * clock's granularity, taken as their greatest common divisor.
  *
- * @param backwards by how many nanoseconds they run backwards at most
- * @param line the line, from 0, at which they do so for the first time
+ * @param backwards the largest step backwards, in nanoseconds
+ * @param line the first line, from 0, at which times run backwards
  */
 public record TimeOrder(long backwards, long line) {
-  /** Where they run backwards; empty if they do not, or if an operation's line has no time. */
+  /** Finds times that run backwards; empty if none do or an operation's line has no time. */
   public static Optional<TimeOrder> broken(List<Entry> entries) {
     if (entries instanceof ReadHistory read && read.timesAscend()) {
       return Optional.empty();
@@ -49,10 +49,7 @@ public record TimeOrder(long backwards, long line) {
     return most > grain.longValue() ? Optional.of(new TimeOrder(most, line)) : Optional.empty();
   }
 
-  /**
-   * The operations of clients in the order of their times; empty if the times of one process run
-   * backwards, so that they are no order either.
-   */
+  /** Clients' operation lines sorted by time; empty if a process's own times run backwards. */
   public static Optional<List<Entry>> sorted(List<Entry> entries) {
     Map<Object, Long> last = new HashMap<>();
     for (Entry entry : entries) {

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ways to look into the value of an entry that a checker cannot do without. What is not there, or
- * of another kind, is a {@link HistoryException} that names the entry.
+ * Accessors for the parts of an entry's value that a checker requires. A missing or mistyped part
+ * is a {@link HistoryException} that names the entry.
  */
 public final class Values {
   private Values() {}
@@ -19,7 +19,7 @@ public final class Values {
     return number(entry, map(entry).get(field), "the field " + field);
   }
 
-  /** A thing found in the value, as a number; {@code what} names it. */
+  /** A part of the value as a number; {@code what} names it in the error message. */
   public static long number(Entry entry, @Nullable Object thing, String what) {
     if (thing instanceof Long number) {
       return number;
@@ -41,7 +41,7 @@ public final class Values {
     throw wrong(entry, "the value", "a list");
   }
 
-  /** How an operation ended; only for one of which the history says it. */
+  /** The operation's completion, which must exist. */
   public static Entry completion(OperationRecord operation) {
     Entry completion = operation.completion();
     if (completion == null) {

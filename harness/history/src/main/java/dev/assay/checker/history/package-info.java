@@ -1,12 +1,10 @@
 /**
- * The history of a run: what was asked of the system and what it answered, in the order in which
- * one observer saw it.
+ * The history of a run: requests and responses, in the order in which one observer saw them.
  *
- * <p>Glossary: an <em>entry</em> is one line of the history; an <em>invocation</em> says that an
- * operation was sent; its <em>completion</em> says what became of it: {@code ok} (it happened),
- * {@code fail} (it did not happen) or {@code info} (unknown). An <em>operation</em> is an
- * invocation with its completion. An <em>event</em> is something that happened without being asked
- * for. A <em>hint</em> is an order that the server reported and that no checker trusts for a "no".
+ * <p>An <em>entry</em> is one line. An <em>operation</em> is an <em>invocation</em> and its
+ * <em>completion</em>: {@code ok} (it happened), {@code fail} (it did not) or {@code info}
+ * (unknown). An <em>event</em> is an entry that is part of no operation. A <em>hint</em> is an
+ * order that the server reported; no checker relies on it for an invalid verdict.
  */
 @NullMarked
 package dev.assay.checker.history;

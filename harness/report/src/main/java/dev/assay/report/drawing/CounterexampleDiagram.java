@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Some operations as bars over time, one row for each who did something; below each bar what is
- * known then.
- */
+/** Draws operations as bars over time, one row per actor, with the known state below each. */
 public final class CounterexampleDiagram {
   private static final int SHOWN = 16;
   private static final int LEFT = 84;
@@ -29,12 +26,12 @@ public final class CounterexampleDiagram {
 
   private static final int NOTE_LINE = 14;
 
-  /** So many characters of what is known stand on a line, and so many lines below a bar. */
+  /** The characters per line, and the lines, of the notes below a bar. */
   private static final int NOTE_LENGTH = 25;
 
   private static final int MOST_NOTE_LINES = 4;
 
-  /** So many characters of what was asked, and of the answer: fewer, where there is no room. */
+  /** Limits for a caption's request and response, tried in order until the diagram fits. */
   private static final int[] CAPTION_LENGTHS = {28, 20, 13};
 
   private final List<Operation> operations;
@@ -210,7 +207,7 @@ public final class CounterexampleDiagram {
     return Svg.path("M%.1f %d H%.1f V%d H%.1f Z", from, top, to, bottom, from);
   }
 
-  /** What stands in the bar. */
+  /** The text inside a bar. */
   private String caption(Operation operation) {
     String asked = Wording.cut(Wording.asked(operation.invocation()), captionLength);
     String answer = Wording.cut(answer(operation), captionLength);
@@ -223,8 +220,8 @@ public final class CounterexampleDiagram {
   }
 
   /**
-   * What it was answered. Of a list that is too long to be read: which elements are not in it that
-   * others of these operations were told to be there.
+   * The response as text. A list too long to show is summarized by the values of the diagram's
+   * acknowledged operations that it lacks.
    */
   private String answer(Operation operation) {
     String answer = Wording.answered(operation);
@@ -254,24 +251,23 @@ public final class CounterexampleDiagram {
   }
 
   /**
-   * A time axis on which the order of all moments is exact and every bar is wide enough for its
-   * text: between two neighbouring moments it is as wide as the time that passed, but not less than
-   * a minimum, not more than a maximum, and stretched where a text needs it.
+   * A time axis that keeps the exact order of all instants and fits every bar's text. Gaps are
+   * proportional to elapsed time, clamped, and then stretched where a text needs room.
    */
   static final class ElasticAxis {
     private static final double LEAST = 14;
     private static final double MOST = 320;
     private static final double PLENTY = 760;
 
-    /** As wide as the page is on a laptop: what is not needed is given up before it is wider. */
+    /** The page width on a laptop; optional space is given up before exceeding it. */
     static final double ROOM = 868;
 
-    /** All moments at which something begins or ends. */
+    /** All instants at which a bar begins or ends. */
     private final long[] moments;
 
     private final double[] positions;
 
-    /** A bar from one moment to another that holds a text as wide. */
+    /** A bar's start and end, and the width of its text. */
     record Need(long from, long to, double width) {}
 
     ElasticAxis(List<Need> needs) {
@@ -302,7 +298,7 @@ public final class CounterexampleDiagram {
       positions[moments.length] = (moments.length == 0 ? 0 : positions[moments.length - 1]) + tail;
     }
 
-    /** Goes from what one would like towards what is needed, until it has room or needs all. */
+    /** Shrinks the widths towards their minimums until they fit or reach them. */
     private static void narrow(double[] widths, double[] least, double room) {
       double has = Arrays.stream(widths).sum();
       double needs = Arrays.stream(least).sum();
@@ -315,7 +311,7 @@ public final class CounterexampleDiagram {
       }
     }
 
-    /** Widens what lies under the bar; says how much room it needs after the last moment. */
+    /** Widens the gaps under a bar; returns the room it needs after the last instant. */
     private double stretch(double[] widths, Need need) {
       int from = Arrays.binarySearch(moments, need.from());
       int to = Arrays.binarySearch(moments, need.to());

@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws a failure as a graph: for operations, what could have taken effect so far, the state after
- * it, and why nothing can follow; of transactions, the cycle.
+ * Draws a failure as a graph: for operations, the partial linearizations, their states and why none
+ * can be extended; for transactions, the cycle.
  */
 public final class GraphDiagram {
   private static final int BEND = 40;
   private static final int HEAD = 8;
 
-  /** A label stands that far beside its arrow. */
+  /** The distance between a label and its arrow. */
   private static final int LABEL = 10;
 
   private final FailureGraph graph;
   private final GraphLayout layout;
 
-  /** How many arrows a node has got so far. */
+  /** The number of incoming arrows drawn so far, by node. */
   private final Map<Integer, Integer> came = new HashMap<>();
 
   public GraphDiagram(FailureGraph graph) {
@@ -78,7 +78,7 @@ public final class GraphDiagram {
     html.close();
   }
 
-  /** To the next column: it arrives on the left side, below those that came before. */
+  /** Draws an arrow to a later column; it ends on the box's left, below earlier arrows. */
   private void straight(Html html, Edge edge) {
     Box from = layout.boxes.get(edge.from());
     Box to = layout.boxes.get(edge.to());
@@ -97,7 +97,7 @@ public final class GraphDiagram {
     html.close();
   }
 
-  /** In a ring: two that join the same nodes bend to different sides. */
+  /** Draws an arrow of a ring; two between the same nodes bend to different sides. */
   private void bent(Html html, Edge edge) {
     Box from = layout.boxes.get(edge.from());
     Box to = layout.boxes.get(edge.to());
@@ -147,7 +147,7 @@ public final class GraphDiagram {
     return new double[] {box.x() + dx * within, box.y() + dy * within};
   }
 
-  /** Opens a group, in which the label belongs. */
+  /** Draws an arrow and leaves its group open for the label. */
   private static void arrow(Html html, Edge edge, String path, String head) {
     html.open("g", "class", "step");
     html.leaf("title", edge.label());
@@ -156,8 +156,8 @@ public final class GraphDiagram {
   }
 
   /**
-   * Computes where the nodes of a failure's graph are drawn: in columns from left to right, each
-   * behind all that lead to it; or in a ring, when it has a cycle.
+   * Lays out a failure graph: in columns from left to right, each node after all its predecessors,
+   * or in a ring if the graph has a cycle.
    */
   static final class GraphLayout {
     static final int LINE = 16;
@@ -171,7 +171,7 @@ public final class GraphDiagram {
     private static final int LONGEST_NAME = 14;
     private static final int LONGEST_LINK = 24;
 
-    /** An arrow's end needs that much of a box's side. */
+    /** The height that each incoming arrow needs on a box's side. */
     private static final int ARROW = 15;
 
     /** A node's box; {@code x} and {@code y} are its middle. */
@@ -245,7 +245,7 @@ public final class GraphDiagram {
       return new Box(0, 0, width, height, lines, node.end());
     }
 
-    /** The column of each node; nothing when there is a cycle. */
+    /** The column of each node; empty if there is a cycle. */
     private List<Integer> columns() {
       int[] missing = new int[boxes.size()];
       int[] column = new int[boxes.size()];
@@ -292,7 +292,7 @@ public final class GraphDiagram {
       boxes.replaceAll(box -> box.at(box.x(), box.y() - top));
     }
 
-    /** One below the other, around the height 0. */
+    /** Stacks the boxes vertically, centered on y = 0. */
     private void stack(List<Integer> members, double x) {
       double all = members.stream().mapToDouble(node -> boxes.get(node).height()).sum();
       double y = -(all + (members.size() - 1) * (double) BETWEEN_ROWS) / 2;
@@ -303,7 +303,7 @@ public final class GraphDiagram {
       }
     }
 
-    /** The middle of those that lead to it. */
+    /** The mean y of a node's predecessors. */
     private double cameFrom(int node) {
       return graph.edges().stream()
           .filter(edge -> edge.to() == node)
@@ -312,7 +312,7 @@ public final class GraphDiagram {
           .orElse(0);
     }
 
-    /** Down on the left and up on the right; two lie beside each other. */
+    /** Places nodes down the left and up the right; just two go side by side. */
     private void inRing() {
       int count = boxes.size();
       int left = count == 2 ? 1 : (count + 1) / 2;
@@ -329,13 +329,13 @@ public final class GraphDiagram {
       }
     }
 
-    /** An arrow of a ring bears its whole label. */
+    /** The gap between a ring's sides, wide enough for its longest label. */
     private double between() {
       int longest = graph.edges().stream().mapToInt(edge -> label(edge).length()).max().orElse(0);
       return Math.max(BETWEEN_COLUMNS, 24 + LETTER * longest);
     }
 
-    /** What stands beside an arrow: of an operation, which the story tells, the name alone. */
+    /** An arrow's label; a long one is cut to the operation's name, which the text explains. */
     String label(Edge edge) {
       String label = edge.label();
       int colon = label.indexOf(": ");

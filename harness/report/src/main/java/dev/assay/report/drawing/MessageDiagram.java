@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A space-time diagram (Lamport, "Time, clocks, and the ordering of events in a distributed
- * system", CACM 1978): what happened at each node, and which message led from where to where.
+ * A space-time diagram of each node's events and the messages between nodes (Lamport, "Time,
+ * clocks, and the ordering of events in a distributed system", CACM 1978).
  */
 public final class MessageDiagram {
   private static final int LEFT = 270;
@@ -34,15 +34,10 @@ public final class MessageDiagram {
   private final Map<Long, Integer> marked = new HashMap<>();
   private final List<Long> rows = new ArrayList<>();
 
-  /** Something that needs a row of its own. */
+  /** An event that needs its own row. */
   private record Happening(long time, Runnable row) {}
 
-  /**
-   * A diagram.
-   *
-   * @param nodes the names of all, from left to right
-   * @param marks lines of the history to be shown beside the messages
-   */
+  /** Draws {@code nodes} from left to right; {@code marks} are history lines to show too. */
   public MessageDiagram(List<String> nodes, List<NodeMessage> messages, List<Entry> marks) {
     this.nodes = nodes;
     this.messages =
@@ -97,7 +92,7 @@ public final class MessageDiagram {
     return TOP + row * (double) ROW + 5;
   }
 
-  /** Where the time has gone on. */
+  /** Labels each row at which the displayed time changes. */
   private void times(Html html) {
     String before = "";
     for (int row = 0; row < rows.size(); row++) {

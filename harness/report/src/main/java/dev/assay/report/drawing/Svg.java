@@ -8,7 +8,7 @@ import java.util.Locale;
 final class Svg {
   private Svg() {}
 
-  /** Opens a figure that scrolls, and a drawing in it; three elements to close. */
+  /** Opens a scrolling figure with a drawing in it; the caller closes three elements. */
   static void openFigure(Html html, int width, int height, String label) {
     html.open("figure", "class", "diagram").open("div", "class", "scroll");
     html.open("svg", "viewBox", "0 0 " + width + " " + height)
@@ -25,7 +25,7 @@ final class Svg {
     html.leaf("text", text, "class", style, "x", number(x), "y", number(y));
   }
 
-  /** The label of an arrow, which stands before a point, behind it or around it. */
+  /** Writes an arrow's label, with its start, middle or end anchored at a point. */
   static void label(Html html, String text, double x, double y, String anchor) {
     String[] place = {"class", "label", "x", number(x), "y", number(y), "text-anchor", anchor};
     html.leaf("text", text, place);

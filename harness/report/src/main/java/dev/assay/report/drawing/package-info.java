@@ -1,7 +1,4 @@
-/**
- * Drawings in SVG: the operations of a counterexample as bars, a failure as a graph, and the
- * messages between nodes.
- */
+/** SVG drawings: counterexample timelines, failure graphs and messages between nodes. */
 @NullMarked
 package dev.assay.report.drawing;
 

@@ -14,17 +14,16 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fault from the nemesis' first word to its last.
+ * One fault, from the nemesis operation that began it to the one that healed it.
  *
- * @param id the planned fault's
- * @param kind the word of the command line
- * @param begin the nemesis operation that brought it about
- * @param end the one that healed it, null when the history ends before
+ * @param id the id of the planned fault
+ * @param kind its name on the command line
+ * @param end null if the history ends first
  */
 public record FaultEpisode(long id, String kind, Operation begin, @Nullable Operation end) {
   private static final int SHOWN_LINKS = 8;
 
-  /** How far it got, best last. */
+  /** How far a fault got, in ascending order. */
   public enum Standing {
     ASKED("asked, not applied"),
     APPLIED("applied, not proven"),
@@ -63,7 +62,7 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
     return end != null && Boolean.TRUE.equals(field(end.completion(), "proven"));
   }
 
-  /** From the first call to the last proof: all the time in which it may have had an effect. */
+  /** From the first call to the last proof: the whole time in which it may have had an effect. */
   public Interval asked(long runEnd) {
     Entry answer = begin.completion();
     if (answer != null && !proven() && FaultWindows.nothingDone(answer)) {
@@ -78,17 +77,17 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
     return new Interval(from, Math.max(from, end == null ? runEnd : end.start()));
   }
 
-  /** What the probe saw of it, in a sentence; empty when it says nothing. */
+  /** The probe's evidence of the fault, as a sentence; empty if there is none. */
   public String proof() {
     return said(begin.completion());
   }
 
-  /** What the probe saw of its end, in a sentence; empty when it says nothing. */
+  /** The probe's evidence of the healing, as a sentence; empty if there is none. */
   public String healProof() {
     return end == null ? "" : said(end.completion());
   }
 
-  /** What it was done to, as far as the history tells: {@code n1, n2 ⇄ n3}. */
+  /** The affected nodes and links, as far as recorded: {@code n1, n2 ⇄ n3}. */
   public String targets() {
     List<String> parts = new ArrayList<>(nodes());
     parts.addAll(links());

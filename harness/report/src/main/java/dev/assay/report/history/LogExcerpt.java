@@ -27,17 +27,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node logged around the moment of a violation, in its order.
+ * A node's log lines around a violation, in file order.
  *
- * @param file the log, from the run's folder: {@code nodes/n1/server.log}
+ * @param file the log, relative to the run's folder: {@code nodes/n1/server.log}
  */
 public record LogExcerpt(String file, List<Line> lines) {
-  /** The time of a line that has none and follows none that has. */
+  /** The time of a line if neither it nor any earlier line has a timestamp. */
   public static final long UNTIMED = Long.MIN_VALUE / 2;
 
   private static final int MOST_RARE = 14;
 
-  /** A template that also occurs far from the violation, as at a start, says less about it. */
+  /** A template that also occurs far from the violation, as at startup, is less relevant. */
   private static final int FAR_WEIGHT = 10;
 
   /** A line with one of these words counts as this many times rarer. */
@@ -58,22 +58,18 @@ public record LogExcerpt(String file, List<Line> lines) {
   }
 
   /**
-   * A line.
-   *
-   * @param number in its file, from 1
-   * @param nanos since the run began, by the node's clock; that of the line before if it names none
+   * A log line, numbered from 1. {@code nanos} counts from the run's start by the node's clock; a
+   * line without a timestamp takes the previous line's.
    */
   public record Line(int number, long nanos, String text) {}
 
   /**
-   * Reads the logs of a run's nodes twice: to count templates, and to choose lines. Of a log
-   * without known timestamps the rarest lines are taken.
+   * Reads the nodes' logs in a run's folder twice: to count templates, then to choose lines. A log
+   * without recognized timestamps contributes its rarest lines.
    *
-   * @param folder the run's
-   * @param started the moment 0 of the history
-   * @param from the beginning of what shows the violation, in nanoseconds of the history
-   * @param to its end
-   * @param work from the main phase to the end: what nodes log at their first start is rare too
+   * @param started time 0 of the history
+   * @param from the start of the evidence, which ends at {@code to}, in history nanoseconds
+   * @param work from the main phase to the end; excludes first startup, whose lines are rare too
    */
   public static List<LogExcerpt> around(
       Path folder, Instant started, long from, long to, Interval work) {
@@ -114,7 +110,7 @@ public record LogExcerpt(String file, List<Line> lines) {
         each.accept(new Line(number, clock.at(text), text));
       }
     } catch (IOException unreadable) {
-      // What cannot be read is not shown; the report is of the history.
+      // An unreadable log is omitted; the report rests on the history.
     }
   }
 
@@ -131,7 +127,7 @@ public record LogExcerpt(String file, List<Line> lines) {
     }
   }
 
-  /** The rarest lines, then those nearest to the beginning and to the end. */
+  /** The rarest lines, then those nearest to the start and the end of the evidence. */
   private static List<Line> chosen(
       Path log, Instant started, long from, long to, Interval window, LogTemplates templates) {
     Nearest begin = new Nearest(from);
@@ -210,7 +206,7 @@ public record LogExcerpt(String file, List<Line> lines) {
     }
   }
 
-  /** The beginning of the next line; false at the end. A log may have lines of any length. */
+  /** Reads the next line, truncated since it may have any length; false at the end. */
   private static boolean read(BufferedReader in, StringBuilder line) throws IOException {
     line.setLength(0);
     int c = in.read();
@@ -226,9 +222,8 @@ public record LogExcerpt(String file, List<Line> lines) {
   }
 
   /**
-   * Reads the times of a log's lines, one line after the other. A time without a date is of the day
-   * that is nearest to the run; one without a zone is of the zone in which the log begins with the
-   * run.
+   * Parses the timestamps of a log's lines, in order. A time without a date gets the day nearest to
+   * the run; one without a zone gets the zone in which the log starts when the run does.
    */
   static final class LogClock {
     private static final int SEARCHED = 80;
@@ -252,7 +247,7 @@ public record LogExcerpt(String file, List<Line> lines) {
         try {
           last = nanos(found);
         } catch (DateTimeException | ArithmeticException noTime) {
-          // Digits that only look like a time: the line is of the same moment as the one before.
+          // Not a real time: the line keeps the previous line's.
         }
       }
       return last;
@@ -276,7 +271,7 @@ public record LogExcerpt(String file, List<Line> lines) {
       return since.toNanos();
     }
 
-    /** How far the log's zone is ahead, from its first line. */
+    /** The log's offset from UTC, estimated from its first timestamp. */
     private Duration zone(Duration since) {
       if (zone == null) {
         zone = QUARTER.multipliedBy(Math.round(since.toMillis() / (double) QUARTER.toMillis()));

@@ -13,14 +13,11 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A message from one node to another: a line of {@code messages.jsonl}.
- *
- * @param sent when, in nanoseconds of the history
- * @param arrived when the other node had it; null if it did not come
- * @param text what it says
+ * A message between nodes: a line of {@code messages.jsonl}. Times are history nanoseconds; {@code
+ * arrived} is null if the message did not arrive.
  */
 public record NodeMessage(String from, String to, long sent, @Nullable Long arrived, String text) {
-  /** Messages that were sent farther from the evidence of a violation are not shown with it. */
+  /** Messages sent farther than this from a violation's evidence are not shown with it. */
   public static final long NEAR_NANOS = 2_000_000_000L;
 
   private static final JsonMapper JSON =
@@ -34,16 +31,12 @@ public record NodeMessage(String from, String to, long sent, @Nullable Long arri
     Objects.requireNonNull(text, "text");
   }
 
-  /** Writes a file of them, in their order. */
+  /** Writes the messages to a file, in order. */
   public static void write(List<NodeMessage> messages, Path file) throws IOException {
     Files.write(file, messages.stream().map(JSON::writeValueAsString).toList());
   }
 
-  /**
-   * The messages of a file; none when it is not there.
-   *
-   * @throws IOException when it cannot be read, or a line is no message; names file and line
-   */
+  /** Reads a file, if it exists. An {@code IOException} names the file and any invalid line. */
   public static List<NodeMessage> read(Path file) throws IOException {
     List<NodeMessage> messages = new ArrayList<>();
     if (Files.notExists(file)) {

@@ -11,13 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The events of one node over the run.
- *
- * @param name the node's
- * @param reigns when it was seen as the leader
- * @param downs when it was dead
- */
+/** The periods of a run in which a node was seen as leader, and in which it was down. */
 public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
 
   /** From when a leader was first seen until another was, or until it died. */
@@ -26,7 +20,7 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
   /** From a node's death until it was started again. */
   public record Down(long from, long to, boolean provoked, String detail) {}
 
-  /** The stories of all nodes that are named anywhere, by name. */
+  /** The timelines of all nodes that the history mentions, sorted by name. */
   public static List<NodeStory> of(RunHistory history) {
     Narrator narrator = new Narrator(history.end());
     for (Entry event : history.events()) {
@@ -45,7 +39,7 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
     return List.copyOf(narrator.nodes.values());
   }
 
-  /** Listens to the events in their order. */
+  /** Builds the timelines from the events, in order. */
   private static final class Narrator {
     private final long runEnd;
     private final Map<String, NodeStory> nodes =

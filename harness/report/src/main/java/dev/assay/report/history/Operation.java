@@ -8,12 +8,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An invocation with its completion.
- *
- * @param invocation the line that began it; for an event, the event itself
- * @param completion the line that ended it, null when the history ends before
- */
+/** An invocation (or an event) and its completion, which is null if the history ends first. */
 public record Operation(Entry invocation, @Nullable Entry completion) {
   /** Its outcome; unknown when it was never completed. */
   public EntryType outcome() {
@@ -33,7 +28,7 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
     return Math.max(start(), completion == null ? runEnd : completion.time());
   }
 
-  /** Those that are known from one of its lines on. */
+  /** The known-state notes attached to either of the operation's lines. */
   public List<KnownThen> known(List<KnownThen> all) {
     return all.stream().filter(each -> hasLine(line -> line == each.line())).toList();
   }
@@ -43,12 +38,12 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
     return test.test(invocation.index()) || (completion != null && test.test(completion.index()));
   }
 
-  /** The client's process number; 0 if it is no client's. */
+  /** The client's process number; 0 if the actor is not a client. */
   public int process() {
     return invocation.actor() instanceof Actor.Client(int number) ? number : 0;
   }
 
-  /** The node it was sent to, or null when the history does not say. */
+  /** The node that the operation was sent to; null if not recorded. */
   public @Nullable String node() {
     return invocation.node() != null || completion == null ? invocation.node() : completion.node();
   }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A history whose operations, faults and events are put together.
+ * A history grouped into operations, faults and events.
  *
- * @param operations what clients did, in the order of their invocations
- * @param faults what the nemesis did, in the order of their beginnings
+ * @param operations the clients' operations, in invocation order
+ * @param faults the nemesis' faults, in start order
  * @param events events that do not belong to a client
  * @param clientEvents how many events belong to clients (watches, sessions)
  * @param end the time of the last line, in nanoseconds since the run began
@@ -54,11 +54,7 @@ public record RunHistory(
     return pairing.operations;
   }
 
-  /**
-   * The operations counted by kind, outcome, and what they saw of faults.
-   *
-   * @param lines of this history
-   */
+  /** Counts operations by kind, outcome and fault exposure, given this history's lines. */
   public List<OperationTally> tallies(List<Entry> lines) {
     return OperationTally.of(
         lines,

@@ -16,20 +16,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The progress of a run, from its history as it grows. Rate and latency are those of the last
- * {@value #WINDOW_SECONDS} seconds of the run's own time. Not safe for several threads.
+ * Tracks a run's progress as its history grows. Rate and latency cover the last {@value
+ * #WINDOW_SECONDS} seconds of run time. Not thread-safe.
  */
 public final class RunProgress {
   private static final int WINDOW_SECONDS = 5;
   private static final long WINDOW = WINDOW_SECONDS * 1_000_000_000L;
 
-  /** More answers than these within the window are counted, but their latency is not looked at. */
+  /** Responses in the window beyond this number count for the rate, but not for latency. */
   private static final int MOST_LATENCIES = 100_000;
 
   private final Map<Object, Long> open = new HashMap<>();
   private final Map<String, String> faults = new TreeMap<>();
 
-  /** Those that are just begun or ended, which may take a while; as they are told. */
+  /** Descriptions of the faults being started or ended, which may take a while. */
   private final Map<String, String> turning = new TreeMap<>();
 
   private final Deque<Answer> recent = new ArrayDeque<>();
@@ -45,19 +45,17 @@ public final class RunProgress {
   private record Answer(long time, long nanos) {}
 
   /**
-   * How it goes now.
+   * A snapshot of the progress.
    *
-   * @param seconds of the run's own time, of the last line
-   * @param rate operations that ended ok, a second
-   * @param p50 latency in microseconds of those that ended ok; -1 when none did
-   * @param p99 as {@code p50}
-   * @param open operations that have no answer yet
-   * @param oldestOpen how long the first of them has been open, in microseconds
-   * @param leader the node that was last seen as the leader; empty for none, or when it has died
+   * @param seconds the run time of the last line
+   * @param rate ok operations per second
+   * @param p50 like {@code p99}, the latency of ok operations in microseconds; -1 if there are none
+   * @param oldestOpen the age of the oldest open operation, in microseconds
+   * @param leader the node last seen as leader; empty if there is none or it has died
    * @param faults the kinds in effect
-   * @param turning what is being done to others, such as {@code kill begins}
-   * @param silent for how many seconds nothing has ended ok, in a phase in which clients work
-   * @param course from the run's begin
+   * @param turning the faults being started or ended, such as {@code kill begins}
+   * @param silent seconds since the last ok operation, during the main phase
+   * @param course the chart since the run began
    */
   public record Now(
       double seconds,
@@ -75,7 +73,7 @@ public final class RunProgress {
       List<String> turning,
       double silent,
       ProgressChart.Shape course) {
-    /** The faults in effect, and behind them what is being done to others. */
+    /** The faults in effect, followed by those being started or ended. */
     public List<String> underWay() {
       return Stream.concat(faults.stream(), turning.stream()).toList();
     }
@@ -186,9 +184,8 @@ public final class RunProgress {
   }
 
   /**
-   * How many operations ended in each stretch of a run so far, and in which of them a fault was in
-   * effect. All stretches are equally long: half a second at first; when there are {@value #MOST},
-   * two become one.
+   * Completions and fault activity per time bin. All bins have the same width, initially half a
+   * second; when there are {@value #MOST}, adjacent pairs merge.
    */
   public static final class ProgressChart {
     private static final int MOST = 240;
@@ -202,12 +199,8 @@ public final class RunProgress {
     private boolean inEffect;
 
     /**
-     * As it was drawn so far.
-     *
-     * @param seconds that a stretch is long
-     * @param ok operations that ended ok, of each stretch
-     * @param other those that failed, or whose outcome is unknown
-     * @param faults the stretches in which a fault was in effect
+     * The chart so far: the bin width, each bin's ok and other (failed or indeterminate)
+     * operations, and the indexes of the bins in which a fault was in effect.
      */
     public record Shape(double seconds, List<Long> ok, List<Long> other, List<Integer> faults) {}
 
@@ -219,14 +212,14 @@ public final class RunProgress {
       other[at(time)]++;
     }
 
-    /** From this time on a fault is in effect, or none is. */
+    /** Records whether any fault is in effect from this time on. */
     void faults(long time, boolean any) {
       int at = at(time);
       fault[at] |= any;
       inEffect = any;
     }
 
-    /** The stretch of a time, to which all is brought forward. */
+    /** Extends the chart to this time and returns its bin. */
     int at(long time) {
       while (time / width >= MOST) {
         halve();

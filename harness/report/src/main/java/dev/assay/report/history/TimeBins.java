@@ -10,18 +10,16 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Latency and throughput over time, in bins of equal width. An operation counts in the bin in which
- * it ended; latency is that of operations that ended ok.
+ * Latency and throughput over time, in contiguous bins of equal width. An operation counts in the
+ * bin in which it ended; latency covers ok operations only.
  *
- * @param widthNanos of a bin: 1, 2 or 5 times a power of ten
- * @param bins one for each stretch of the run, without gaps
+ * @param widthNanos the bin width: 1, 2 or 5 times a power of ten
  * @param byKind quantiles over the whole run for each kind of operation
  */
 public record TimeBins(long widthNanos, List<Bin> bins, Map<String, Quantiles> byKind) {
   private static final int MOST_BINS = 120;
   private static final long LONGEST_MICROS = 3_600_000_000L;
 
-  /** One stretch of the run. */
   public record Bin(long ok, long fail, long info, Quantiles latency) {}
 
   /** Latencies in microseconds; all 0 when {@code count} is. */

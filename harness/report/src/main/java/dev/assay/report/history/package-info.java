@@ -1,7 +1,6 @@
 /**
- * What a recorded history says of a run: operations paired with their completions, faults with the
- * evidence for them, what happened to each node, rates and latencies, and the parts of the servers'
- * logs around a violation.
+ * Views of a run's history for reports: paired operations, faults with their evidence, node
+ * timelines, rates and latencies, and excerpts of server logs around a violation.
  */
 @NullMarked
 package dev.assay.report.history;

@@ -20,14 +20,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** For each broken guarantee the story in words, its operations as bars, and as a table. */
+/** For each violated guarantee, the explanation and its operations as bars and as a table. */
 record CounterexampleSection(PageModel picture) {
   private static final String KNOWN = "Known then";
   private static final int SHOWN_GUARANTEES = 5;
   private static final int SHOWN_SENTENCES = 30;
   private static final int SHOWN_OPERATIONS = 40;
 
-  /** A graph of more nodes is folded away. */
+  /** A graph with more nodes starts collapsed. */
   private static final int SHOWN_CONFIGURATIONS = 8;
 
   void write(Html html) {
@@ -76,7 +76,7 @@ record CounterexampleSection(PageModel picture) {
     }
   }
 
-  /** A cycle says more than its operations do; of many orders the story tells the last ones. */
+  /** Draws the graph, collapsed if large: the explanation already covers its last orders. */
   private static void orders(Html html, FailureGraph graph) {
     if (graph.isEmpty()) {
       return;
@@ -111,7 +111,7 @@ record CounterexampleSection(PageModel picture) {
     more(html, operations.size() - last.size(), "earlier operation");
   }
 
-  /** The operations that the evidence names, whole even when it names only one of their lines. */
+  /** The operations in the evidence, complete even if it names only one of their lines. */
   private List<Operation> operations(Guarantee guarantee) {
     Set<Long> lines = new HashSet<>();
     guarantee.evidence().forEach(entry -> lines.add(entry.index()));
@@ -160,7 +160,7 @@ record CounterexampleSection(PageModel picture) {
     html.leaf("td", Objects.toString(operation.node(), "")).close();
   }
 
-  /** Says what was left out. */
+  /** Notes how many items were omitted. */
   static void more(Html html, int left, String thing) {
     if (left > 0) {
       html.note("… and " + Wording.count(left, thing) + ", to be found in the run's files.");

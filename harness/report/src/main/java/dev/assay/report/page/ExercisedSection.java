@@ -100,7 +100,7 @@ record ExercisedSection(PageModel picture) {
     html.close(3);
   }
 
-  /** How many got at least so far. */
+  /** The number of faults that reached at least this standing. */
   private static long count(List<FaultEpisode> faults, FaultEpisode.Standing standing) {
     return faults.stream().filter(fault -> fault.standing().compareTo(standing) >= 0).count();
   }

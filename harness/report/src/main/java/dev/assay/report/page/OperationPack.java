@@ -20,29 +20,25 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs the operations of clients for the page: column after column, gzipped, in base64; {@code
- * js/operations.js} is its reader. A column is a sequence of integers of seven bits a byte, low
- * bits first: the first bytes of all, then the second bytes of those that have one, and so on,
- * since high bits are much alike and low bits are not. The columns, in this order:
+ * Packs the clients' operations for the page: column by column, gzipped, in base64. {@code
+ * js/operations.js} reads them. A column holds varints (seven bits per byte, low bits first),
+ * transposed: all first bytes, then all second bytes, and so on, since high bits are similar and
+ * low bits are not. The columns, in order:
  *
  * <ol>
- *   <li>row of the timeline
- *   <li>microseconds between this start and the start before
- *   <li>duration in microseconds
- *   <li>4 × kind of operation (index into {@code kinds}) + outcome: 0 ok, 1 fail, 2 info, 3 never
- *       completed
- *   <li>how often the process was renamed: its number is this × rows + row
- *   <li>the invocation's line in the history, less the line of the invocation before
- *   <li>key, argument, answer and node, as texts (below), four columns
+ * <li>row of the timeline
+ * <li>microseconds since the previous start
+ * <li>duration in microseconds
+ * <li>4 × index into {@code kinds} + outcome: 0 ok, 1 fail, 2 info, 3 never completed
+ * <li>how often the process was renumbered: its number is this × rows + row
+ * <li>the invocation's line, minus that of the previous invocation
+ * <li>key, argument, response and node, as four text columns
  * </ol>
  *
- * A text is 0 for none, 2 × n + 1 for the number n, or 2 × (i + 1) for entry i of the dictionary.
+ * <p>A text is 0 for none, 2 × n + 1 for the number n, or 2 × (i + 1) for dictionary entry i.
  *
- * @param columns the columns
- * @param dictionary a JSON array of texts, gzipped, in base64
- * @param count how many operations
- * @param kinds the kinds of operation
- * @param flagged which operations, counted from 0, are evidence of a broken guarantee
+ * @param dictionary a JSON array of strings, gzipped, in base64
+ * @param flagged the indexes, from 0, of the operations that are evidence of a violation
  */
 public record OperationPack(
     String columns, String dictionary, int count, List<String> kinds, List<Integer> flagged) {
@@ -53,7 +49,7 @@ public record OperationPack(
     return new Packer(picture).pack();
   }
 
-  /** Holds what is shared between columns. */
+  /** Holds the state shared between columns. */
   private static final class Packer {
     private final PageModel picture;
     private final List<Operation> operations;
@@ -100,7 +96,7 @@ public record OperationPack(
       write(operations.stream().mapToLong(number).toArray());
     }
 
-    /** A column of numbers that never fall; one that does is raised to the one before. */
+    /** Writes a column of deltas; a value below its predecessor is raised to it. */
     private void differences(ToLongFunction<Operation> number) {
       long[] steps = new long[operations.size()];
       long before = 0;
@@ -112,7 +108,7 @@ public record OperationPack(
       write(steps);
     }
 
-    /** Uses the numbers up: what is left of those that go on moves to the front. */
+    /** Overwrites the array: after each pass, the unfinished numbers move to the front. */
     private void write(long[] numbers) {
       int left = numbers.length;
       while (left > 0) {
@@ -163,7 +159,7 @@ public record OperationPack(
     }
   }
 
-  /** A large report is written once and opened often. */
+  /** Compresses as much as possible, since a report is written once and opened often. */
   private static final class Densest extends GZIPOutputStream {
     Densest(OutputStream out) throws IOException {
       super(out);

@@ -3,7 +3,7 @@ package dev.assay.report.page;
 import dev.assay.report.history.Operation;
 import dev.assay.report.text.Html;
 
-/** An operation's outcome as a class of the style sheet, a mark and a word. */
+/** An operation's outcome as a CSS class, a symbol and a word. */
 public record OutcomeMark(String style, String mark, String word) {
   public static OutcomeMark of(Operation operation) {
     return switch (operation.outcome()) {

@@ -18,21 +18,19 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a page of one file from a template and its parts. */
+/** Writes a single-file page from a template and its parts. */
 public final class Page {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private Page() {}
 
   /**
-   * Writes the page; the file appears whole or not at all.
-   *
-   * @param shell the name of the shell's resource
-   * @param parts what stands in place of each name between double braces; finished HTML
+   * Writes the page atomically from the template resource {@code shell}. Each name in double braces
+   * is replaced by the finished HTML of that part.
    */
   public static void write(String shell, Map<String, Supplier<String>> parts, Path file)
       throws IOException {
-    // Several processes may write the same page at once: each writes a file of its own.
+    // Several processes may write the same page at once, so each uses its own temporary file.
     Path unfinished =
         file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
     try {
@@ -44,7 +42,7 @@ public final class Page {
   }
 
   public static String text(String shell, Map<String, Supplier<String>> parts) {
-    // The shell's own text and the names of parts alternate.
+    // Template text and part names alternate.
     String[] pieces = resource(shell).split("[{]{2}|[}]{2}", -1);
     for (int i = 1; i < pieces.length; i += 2) {
       pieces[i] = Objects.requireNonNull(parts.get(pieces[i]), "no such part: " + pieces[i]).get();
@@ -52,7 +50,7 @@ public final class Page {
     return String.join("", pieces);
   }
 
-  /** What a page has that needs no script. */
+  /** The parts of a page without a script. */
   public static Map<String, Supplier<String>> parts(
       String title, List<String> styles, Supplier<String> body) {
     Map<String, Supplier<String>> parts = new TreeMap<>();
@@ -62,10 +60,7 @@ public final class Page {
     return parts;
   }
 
-  /**
-   * The one script of a page, and the hash by which its policy knows it: whatever else finds its
-   * way into the page is not run.
-   */
+  /** Adds the page's only script and its hash, so that the CSP blocks any injected script. */
   public static void script(List<String> names, Map<String, Supplier<String>> parts) {
     String script = "\n(function () {\n\"use strict\";\n" + joined(names, "js/", ".js") + "})();\n";
     parts.put("script", () -> script);
@@ -99,7 +94,7 @@ public final class Page {
     }
   }
 
-  /** JSON for a script element, so that nothing in it can end the element. */
+  /** JSON escaped so that it cannot end the script element that holds it. */
   public static String json(Object data) {
     return JSON.writeValueAsString(data)
         .replace("<", "\\u003c")

@@ -19,18 +19,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * What the page's script draws from, but for the operations themselves. All times are microseconds
- * since the run began; all texts are fit to be shown.
+ * The data that the page's script draws, apart from the operations themselves. Times are
+ * microseconds since the run began; all strings are safe to display.
  *
- * @param end of the run
- * @param layout how high the parts of the timeline are
- * @param operations how the packed operations are to be read
+ * @param operations how to decode the packed operations
  * @param rows the names of the clients' rows
  * @param faultRows the kinds of fault, one row each
- * @param faults in the order of their beginnings
- * @param nodes in the order of their rows
- * @param marks evidence that belongs to no operation of a client
- * @param bins latency and throughput over time
+ * @param faults in start order
+ * @param nodes in row order
+ * @param marks evidence that belongs to no client operation
  */
 public record PageData(
     long end,
@@ -45,9 +42,7 @@ public record PageData(
 
   record Operations(int count, List<String> kinds, List<Integer> flagged) {}
 
-  /**
-   * Asked from {@code asked} to {@code healed}; proven in effect from {@code from} to {@code to}.
-   */
+  /** Requested from {@code asked} to {@code healed}; proven from {@code from} to {@code to}. */
   record Fault(
       long id,
       int row,
@@ -62,10 +57,10 @@ public record PageData(
       String proof,
       List<String> nodes) {}
 
-  /** A line of the history, by its index; {@code row} is that of the client, -1 for none. */
+  /** A history line, by index; {@code row} is its client's row, or -1 for none. */
   record Mark(long line, int row, long at, String words) {}
 
-  /** Latencies in microseconds, -1 where nothing ended ok; counts of operations that ended. */
+  /** Per bin: latencies in microseconds (-1 if nothing ended ok) and completion counts. */
   record Bins(
       long width,
       long[] p50,
@@ -90,7 +85,7 @@ public record PageData(
         bins(picture.bins()));
   }
 
-  /** The names of the clients' rows, with the node where a row stayed with one. */
+  /** The names of the clients' rows, with the node if a row used only one. */
   private static List<String> rows(PageModel picture) {
     var nodes = Stream.generate(TreeSet<String>::new).limit(picture.rows()).toList();
     for (Operation operation : picture.history().operations()) {
@@ -175,15 +170,9 @@ public record PageData(
   }
 
   /**
-   * The heights of the timeline's parts in CSS pixels, computed before the script runs, so that
-   * nothing moves when it does.
-   *
-   * @param axis the time axis on top
-   * @param faultRow each kind of fault
-   * @param nodeRow each node
-   * @param clientRow each client; less when there are many
-   * @param gap between the three groups
-   * @param height of it all
+   * The heights of the timeline's parts in CSS pixels, precomputed so that the layout does not
+   * shift when the script runs. {@code gap} separates the fault, node and client rows; client rows
+   * shrink when there are many.
    */
   record TimelineLayout(int axis, int faultRow, int nodeRow, int clientRow, int gap, int height) {
     static TimelineLayout of(PageModel picture) {

@@ -20,16 +20,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * What several sections of the page need, computed once.
+ * Data that several sections of the page need, computed once.
  *
- * @param input what the report is made of
- * @param history the history, put together
- * @param nodes what happened to each node
  * @param exercised the operations by kind
- * @param bins latency and throughput over time
- * @param rows how many rows of clients the timeline has
- * @param flagged the lines of the history that are evidence of a broken guarantee, by index
- * @param marks those of them that belong to no operation of a client
+ * @param rows the number of client rows in the timeline
+ * @param flagged the indexes of the history lines that are evidence of a violation
+ * @param marks the flagged lines that belong to no client operation
  * @param files the run's other files, beside the page
  */
 public record PageModel(
@@ -77,12 +73,12 @@ public record PageModel(
         : lines.stream().filter(line -> left.contains(line.index())).toList();
   }
 
-  /** Chooses what lies nearest to the evidence of the broken guarantees. */
+  /** A selector for the items nearest to the evidence of the violations. */
   NearestInTime nearest() {
     return new NearestInTime(evidence());
   }
 
-  /** The lines that show what is broken. */
+  /** The lines that are evidence of a violation. */
   List<Entry> evidence() {
     return evidence(input);
   }
@@ -91,7 +87,7 @@ public record PageModel(
     return input.broken().stream().flatMap(broken -> broken.evidence().stream()).toList();
   }
 
-  /** Whether the operation is evidence of a broken guarantee. */
+  /** Whether the operation is evidence of a violation. */
   public boolean flagged(Operation operation) {
     return operation.hasLine(flagged::contains);
   }
@@ -100,12 +96,12 @@ public record PageModel(
     return history.faults().stream().filter(FaultEpisode::proven).toList();
   }
 
-  /** How many times a leader was seen that was not the one before. */
+  /** The number of leadership periods seen. */
   int leaders() {
     return nodes.stream().mapToInt(node -> node.reigns().size()).sum();
   }
 
-  /** The exit code of the run, as the command line promises it. */
+  /** The run's exit code, as documented for the command line. */
   int exitCode() {
     if (history.interrupted()) {
       return 130;
@@ -121,12 +117,12 @@ public record PageModel(
   static final class NearestInTime {
     private final long[] moments;
 
-    /** Nearest to these lines; without any, the first things are chosen. */
+    /** Without any evidence, the first items are chosen. */
     NearestInTime(List<Entry> evidence) {
       moments = evidence.stream().mapToLong(Entry::time).sorted().distinct().toArray();
     }
 
-    /** At most so many of them, in their order. */
+    /** The at most {@code most} nearest items, in their original order. */
     <T> List<T> of(List<T> all, int most, Function<T, Interval> when) {
       if (all.size() <= most) {
         return all;
@@ -149,7 +145,7 @@ public record PageModel(
       return Math.min(before, after);
     }
 
-    /** Says how many were left out, if any were. */
+    /** Notes how many items were omitted, if any. */
     void note(Html html, int left, String thing) {
       if (left > 0) {
         String which = moments.length == 0 ? " later" : " farther from the violation";

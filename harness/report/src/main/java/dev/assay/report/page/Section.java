@@ -33,14 +33,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of the page. It writes finished HTML; what a script adds to it is drawn on canvases.
+ * A section of the page. It writes finished HTML; the script draws on canvases.
  *
- * @param id its name in links; stable, since people share them
- * @param title its heading, or empty when it needs none
- * @param content writes what stands under the heading
+ * @param id its link anchor; stable, since people share links
+ * @param title its heading, or empty if it needs none
  */
 public record Section(String id, String title, Consumer<Html> content) {
-  /** The sections of the page of a run, in the order in which a reader needs them. */
+  /** The sections of a run's page, in reading order. */
   public static List<Section> all(PageModel run) {
     boolean recorded = run.input().recorded();
     List<Section> all = new ArrayList<>();
@@ -70,7 +69,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     return List.copyOf(all);
   }
 
-  /** Each promise that was judged, the worst first. */
+  /** Each guarantee that was checked, worst first. */
   record GuaranteesSection(PageModel picture) {
     void write(Html html) {
       List<Guarantee> worstFirst =
@@ -103,7 +102,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
   }
 
-  /** What the nodes logged around the violation, as text. */
+  /** The nodes' logs around the violation. */
   record LogsSection(PageModel picture) {
     void write(Html html) {
       html.note(
@@ -129,7 +128,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
   }
 
-  /** Everything that was chosen, what versions ran, and the files beside the page. */
+  /** The run's settings and versions, and the files beside the page. */
   record DetailsSection(PageModel picture) {
     void write(Html html) {
       RunSpec spec = picture.input().spec();
@@ -189,7 +188,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
   }
 
-  /** Events: leaders, deaths, phases of the run, and notices of clients where they are evidence. */
+  /** Events: leaders, deaths, phases, and client notifications that are evidence. */
   record EventsSection(PageModel picture) {
     private static final int SHOWN = 400;
 
@@ -269,7 +268,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
   }
 
-  /** All faults: what was asked for, and the evidence of their effect and of their end. */
+  /** All faults: the request, and the evidence of their effect and of their healing. */
   record FaultsSection(PageModel picture) {
     private static final int SHOWN = 300;
 
@@ -293,7 +292,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       nearest.note(html, faults.size() - SHOWN, "fault");
     }
 
-    /** What the run was asked for and could not do: it says nothing about that. */
+    /** Lists the requested faults that were unavailable, and so untested. */
     private void unavailable(Html html) {
       Map<String, String> lacking = picture.input().unavailable();
       if (lacking.isEmpty()) {
@@ -405,9 +404,9 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
   }
 
-  /** What the nodes told each other around the violation, as space-time diagrams. */
+  /** The messages between nodes around the violation, as space-time diagrams. */
   record MessagesSection(PageModel picture) {
-    /** In one diagram. */
+    /** The most messages in one diagram. */
     private static final int MOST = 36;
 
     void write(Html html) {
@@ -425,7 +424,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       around(html, evidence.getLast(), "the last line of evidence", shown);
     }
 
-    /** Those whose sending is nearest to a line, but for some; gives them. */
+    /** Draws and returns the messages sent nearest to a line, except those in {@code but}. */
     private Set<NodeMessage> around(Html html, Entry line, String near, Set<NodeMessage> but) {
       List<NodeMessage> within =
           picture.input().messages().stream()

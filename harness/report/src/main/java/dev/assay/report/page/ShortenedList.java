@@ -3,13 +3,11 @@ package dev.assay.report.page;
 import java.util.List;
 
 /**
- * The first and the last of a list that is too long to show whole: a story begins with what was
- * done and ends with what is concluded, and neither may be missing.
- *
- * @param left how many are left out between the two
+ * The head and tail of a list too long to show, with {@code left} items omitted between them. An
+ * explanation needs both: it starts with the operations and ends with the conclusion.
  */
 public record ShortenedList<T>(List<T> first, int left, List<T> last) {
-  /** At most so many of them. */
+  /** Keeps at most {@code most} items. */
   public static <T> ShortenedList<T> of(List<T> all, int most) {
     if (all.size() <= most) {
       return new ShortenedList<>(all, 0, List.of());

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Clients, nodes and faults on one time axis; drawn by the script. */
 record TimelineSection(PageModel picture) {
-  /** So many keys are offered to choose from; any other can be typed. */
+  /** The number of keys suggested in the filter; any other can be typed. */
   private static final int MOST_KEYS = 200;
 
   void write(Html html) {
@@ -36,7 +36,7 @@ record TimelineSection(PageModel picture) {
     html.close();
   }
 
-  /** The canvas, and below it where n and p lead, in words. */
+  /** The canvas and, below it, a description of the operation selected with n or p. */
   private void stage(Html html) {
     html.open(
         "div", "class", "stage", "style", "height:" + TimelineLayout.of(picture).height() + "px");
@@ -68,7 +68,7 @@ record TimelineSection(PageModel picture) {
     html.leaf("span", "", "id", "timeline-shown", "class", "range", "role", "status").close();
   }
 
-  /** The same operations for those who do not look at a picture; filled by the script. */
+  /** An accessible table of the same operations, filled by the script. */
   private static void table(Html html) {
     html.open("details", "id", "timeline-table");
     html.leaf("summary", "The operations in view, as a table");

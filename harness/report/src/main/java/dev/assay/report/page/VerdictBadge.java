@@ -5,7 +5,7 @@ import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.stream.Stream;
 
-/** Draws a verdict as a shape, a mark and a word, so that it can be told without colours. */
+/** Draws a verdict as a shape, a mark and a word, so that it is recognizable without colour. */
 public final class VerdictBadge {
   private VerdictBadge() {}
 
@@ -34,7 +34,7 @@ public final class VerdictBadge {
     html.badge(verdict.word(), Wording.mark(verdict), verdict.word());
   }
 
-  /** The small one for a verdict that is given as a word; what is no such word is unknown. */
+  /** The small badge for a verdict's word; an unrecognized word counts as unknown. */
   public static void word(Html html, String word) {
     Stream<Verdict> named = Stream.of(Verdict.values()).filter(each -> each.word().equals(word));
     small(html, named.findAny().orElse(Verdict.UNKNOWN));

@@ -47,7 +47,7 @@ record VerdictSection(PageModel picture) {
     }
   }
 
-  /** What was promised: the names alone say little to those who do not know them. */
+  /** Explains each violated guarantee, since its name alone may mean little to the reader. */
   private void promises(Html html) {
     for (Guarantee guarantee : picture.input().broken()) {
       String words = meaning(guarantee.name());

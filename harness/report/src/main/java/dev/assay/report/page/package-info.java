@@ -1,7 +1,6 @@
 /**
- * The sections of {@code report.html}, each of which writes finished HTML, and the data that the
- * page's script draws from. {@link dev.assay.report.page.PageModel} holds what several sections
- * need.
+ * The sections of {@code report.html}, each of which writes finished HTML, and the data for the
+ * page's script. {@link dev.assay.report.page.PageModel} holds what the sections share.
  */
 @NullMarked
 package dev.assay.report.page;

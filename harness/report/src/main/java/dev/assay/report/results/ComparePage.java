@@ -26,7 +26,7 @@ public final class ComparePage {
     this.links = links;
   }
 
-  /** Writes the page; the file appears whole or not at all. Its folder is created. */
+  /** Writes the page atomically, creating its folder if needed. */
   public static void write(Comparison comparison, Path file) throws IOException {
     Path folder = file.toAbsolutePath().normalize().getParent();
     if (folder == null) {
@@ -38,11 +38,7 @@ public final class ComparePage {
     Page.write("hunt.html", new ComparePage(comparison, links).parts(), file);
   }
 
-  /**
-   * The page as a text.
-   *
-   * @param links from the page to the folder of a run
-   */
+  /** The page as text; {@code links} maps a run's folder to its path from the page. */
   public static String text(Comparison comparison, Function<Path, String> links) {
     return Page.text("hunt.html", new ComparePage(comparison, links).parts());
   }

@@ -31,19 +31,14 @@ public final class Comparison {
   private final RunFigures second;
   private final List<Row> rows = new ArrayList<>();
 
-  /** How a value is said. */
+  /** How a value is formatted. */
   enum Unit {
     TEXT,
     COUNT,
     MICROS
   }
 
-  /**
-   * One thing.
-   *
-   * @param first of the first run: a text, or a number ({@link Long}); -1 for a number that there
-   *     is not
-   */
+  /** One property. Each value is a string or a {@link Long}; -1 is a missing number. */
   record Row(String group, String name, Object first, Object second, Unit unit) {
     boolean differs() {
       return !first.equals(second);
@@ -59,7 +54,7 @@ public final class Comparison {
       return unit == Unit.MICROS ? Wording.lasting(number * 1000) : Wording.count(number);
     }
 
-    /** The second by the first; empty where that says nothing. */
+    /** The ratio of second to first, or "differs" for text; empty if uninformative. */
     String change() {
       if (first instanceof Long a && second instanceof Long b) {
         return a <= 0 || b <= 0 || a.equals(b)
@@ -81,10 +76,8 @@ public final class Comparison {
   }
 
   /**
-   * Reads two runs.
-   *
-   * @throws IOException when a file of them cannot be read; says which and why
-   * @throws dev.assay.checker.history.HistoryException when a line of a history is broken
+   * Reads two runs. Throws {@code IOException} for an unreadable file, with its name and the
+   * reason, and {@code HistoryException} for a malformed history line.
    */
   public static Comparison read(Path first, Path second) throws IOException {
     return new Comparison(RunFigures.read(first), RunFigures.read(second));
@@ -192,7 +185,7 @@ public final class Comparison {
     rows.add(new Row(group, name, value.apply(first), value.apply(second), unit));
   }
 
-  /** As JSON: maps, lists, texts and numbers. Latencies are microseconds. */
+  /** The comparison as JSON values. Latencies are in microseconds. */
   public Map<String, Object> toMap() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("first", first.run().folder().toString());
@@ -242,12 +235,8 @@ public final class Comparison {
   }
 
   /**
-   * The figures by which two runs are compared: the summary, and times and faults from the history.
-   *
-   * @param run its summary
-   * @param operations by kind and outcome
-   * @param latency in microseconds, of operations that ended ok, by kind
-   * @param faults by kind
+   * The figures that are compared: a run's summary and, by kind, its outcomes, latencies of ok
+   * operations in microseconds, and faults.
    */
   record RunFigures(
       RunSummary run,
@@ -255,12 +244,7 @@ public final class Comparison {
       Map<String, TimeBins.Quantiles> latency,
       Map<String, List<FaultEpisode>> faults) {
 
-    /**
-     * Reads a run's folder.
-     *
-     * @throws IOException when a file of it cannot be read; says which and why
-     * @throws dev.assay.checker.history.HistoryException when a line of the history is broken
-     */
+    /** Reads a run's folder; throws as {@code Comparison.read} does. */
     static RunFigures read(Path folder) throws IOException {
       RunSummary run = RunSummary.read(folder, Standing.OPEN);
       List<Entry> lines = History.read(folder.resolve("history.jsonl")).entries();

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The page of all runs. As {@code index.html} it opens from disk; as what {@code assay serve} shows
- * it also says how runs go that are under way, and compares two of them.
+ * The page of all runs. As {@code index.html} it opens from disk; under {@code assay serve} it also
+ * shows the progress of live runs and compares two runs.
  */
 public final class ResultsPage {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "results");
@@ -39,7 +39,7 @@ public final class ResultsPage {
     this.served = served;
   }
 
-  /** Writes {@code index.html} into the folder of results; it appears whole or not at all. */
+  /** Writes {@code index.html} atomically into the results folder. */
   public static void write(Results results, Path root) throws IOException {
     Page.write(
         "results.html", new ResultsPage(results, root, false).parts(), root.resolve("index.html"));
@@ -163,7 +163,7 @@ public final class ResultsPage {
     return setup.faultWords().isEmpty() ? "no faults" : String.join(", ", setup.faultWords());
   }
 
-  /** {@code 2026-11-20 23:35:55}, in UTC as in the names of the folders. */
+  /** Formats as {@code 2026-11-20 23:35:55}, in UTC like the folder names. */
   static String began(String started) {
     return started.length() < 19 ? started : started.substring(0, 19).replace('T', ' ');
   }
@@ -196,7 +196,7 @@ public final class ResultsPage {
     html.close(4);
   }
 
-  /** From the folder of results, with slashes. */
+  /** The run's path relative to the results folder, with forward slashes. */
   private String path(RunSummary run) {
     return root.relativize(run.folder()).toString().replace('\\', '/');
   }
@@ -207,11 +207,9 @@ public final class ResultsPage {
   }
 
   /**
-   * How the runs of one workload on one system went, from the oldest to the newest: a mark for
-   * each, as high as its throughput, whose shape says the verdict.
-   *
-   * @param runs newest first
-   * @param links to the report of a run
+   * The trend of each workload on each system, oldest to newest: one mark per run, whose height is
+   * the throughput and whose shape is the verdict. {@code runs} are given newest first; {@code
+   * links} yields a run's report.
    */
   record TrendsSection(List<RunSummary> runs, Function<RunSummary, String> links) {
     private static final int SHOWN = 60;

@@ -20,33 +20,25 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Looks through a folder of results: runs lie two folders deep (the committed sample one), suites
- * and hunts one. No symbolic link is followed. What was read once is read again only when its files
- * have changed. Used by one thread at a time.
+ * Scans a results folder: runs are two levels deep; suites, hunts and the committed sample run are
+ * one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by one
+ * thread at a time.
  */
 public final class ResultsScan {
   private final Path results;
   private final Predicate<Path> lives;
   private Map<Path, Known> known = new HashMap<>();
 
-  /** What was read, and of which state of the files. */
+  /** A cached summary and the file state that it was read from. */
   private record Known(String stamp, RunSummary run) {}
 
-  /**
-   * Nothing is read yet.
-   *
-   * @param lives whether the run that has no verdict yet is under way, by its folder
-   */
+  /** {@code lives} tests, by its folder, whether a run without a verdict is still running. */
   public ResultsScan(Path results, Predicate<Path> lives) {
     this.results = results;
     this.lives = lives;
   }
 
-  /**
-   * Looks now. A run that cannot be read is listed with the reason.
-   *
-   * @throws IOException when the folder itself cannot be read
-   */
+  /** Scans now, listing an unreadable run with the reason. Throws if a folder is unreadable. */
   public Results look() throws IOException {
     Map<Path, Known> seen = new HashMap<>();
     List<Batch> suites = new ArrayList<>();
@@ -177,22 +169,16 @@ public final class ResultsScan {
     return folders;
   }
 
-  /**
-   * The contents of a folder of results.
-   *
-   * @param runs newest first
-   * @param suites newest first
-   * @param hunts of seeded bugs, newest first
-   */
+  /** The runs, suites and seeded-bug hunts in a results folder, each newest first. */
   public record Results(List<RunSummary> runs, List<Batch> suites, List<Batch> hunts) {
     /**
-     * Many runs with one page.
+     * A suite or hunt: many runs with one page.
      *
-     * @param page where it lies, from the folder of results
+     * @param page its path relative to the results folder
      * @param verdict {@code valid}, {@code invalid} or {@code unknown}
-     * @param began as an ISO 8601 instant
-     * @param about what it was, in a few words
-     * @param found what came of it, in a sentence
+     * @param began an ISO 8601 instant
+     * @param about a short description
+     * @param found the result, in a sentence
      */
     public record Batch(String page, String verdict, String began, String about, String found) {}
   }

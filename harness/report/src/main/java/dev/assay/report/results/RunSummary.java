@@ -18,18 +18,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The entry of a run in a list of runs, read from {@code run.json} and {@code verdict.json} alone.
- *
- * @param folder of the run, as it was found
- * @param standing its verdict, or why it has none
- * @param setup what was chosen
- * @param findings what came of it; nothing when it was not judged
+ * A run's entry in a list, read from {@code run.json} and {@code verdict.json} alone. The findings
+ * are empty if the run was not checked.
  */
 public record RunSummary(Path folder, Standing standing, Setup setup, Findings findings) {
   private static final Set<String> NOT_LISTED =
       Set.of("plan", "story", "evidence", "details", "leadersSeen", "operationsByKind");
 
-  /** How it stands with a run. */
+  /** A run's verdict, or why it has none. */
   public enum Standing {
     INVALID("invalid", "✕"),
     UNKNOWN("unknown", "?"),
@@ -54,7 +50,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       return mark;
     }
 
-    /** The class of its colours in the style sheet. */
+    /** The CSS class for its colours. */
     String tone() {
       return judged() ? word : "waived";
     }
@@ -65,11 +61,8 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
   }
 
   /**
-   * What was chosen.
-   *
-   * @param started when, as an ISO 8601 instant
-   * @param faultWords the faults as the user named them
-   * @param faults the kinds, groups expanded
+   * A run's settings. {@code started} is an ISO 8601 instant; {@code faultWords} are the faults as
+   * the user named them, {@code faults} the kinds with groups expanded.
    */
   public record Setup(
       String started,
@@ -86,12 +79,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       Map<String, String> settings,
       Map<String, String> versions) {}
 
-  /**
-   * What came of it.
-   *
-   * @param guarantees the verdict's word of each promise, by name
-   * @param anomalies of the promises that were broken
-   */
+  /** A run's results: each guarantee's verdict by name, and the violated ones' anomalies. */
   public record Findings(
       String reason,
       Map<String, String> guarantees,
@@ -99,16 +87,15 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       long ok,
       long leaders) {}
 
-  /** Operations that ended ok, for each second that clients were to work. */
+  /** The number of ok operations per second of the time limit. */
   public double okPerSecond() {
     return setup.timeLimitMillis() == 0 ? 0 : findings.ok() * 1e3 / setup.timeLimitMillis();
   }
 
   /**
-   * Reads a run's files.
+   * Reads a run's files; a run without a verdict gets the standing {@code unjudged}.
    *
-   * @param unjudged what a run without a verdict is
-   * @throws IOException when they cannot be read; says which and why
+   * @throws IOException if a file is unreadable; the message says which and why
    */
   static RunSummary read(Path folder, Standing unjudged) throws IOException {
     Setup setup = setup(LeanJson.read(folder.resolve("run.json"), NOT_LISTED));
@@ -167,18 +154,17 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
   }
 
   /**
-   * The object in a JSON file, without the fields that are not wanted: evidence and plans may be
-   * much longer than all else, and hundreds of files are read for one list.
+   * A JSON file's object without unwanted fields: evidence and plans can dwarf the rest, and one
+   * list reads hundreds of files.
    */
   record LeanJson(JsonNode fields) {
     private static final JsonMapper JSON = new JsonMapper();
     static final LeanJson EMPTY = new LeanJson(JSON.createObjectNode());
 
     /**
-     * Reads a file.
+     * Reads a file, skipping the fields named in {@code leftOut} at any depth.
      *
-     * @param leftOut names of fields that are skipped, at any depth
-     * @throws IOException when it cannot be read or is not one JSON object; says what is wrong
+     * @throws IOException if it is unreadable or not a JSON object; the message says why
      */
     static LeanJson read(Path file, Set<String> leftOut) throws IOException {
       TokenFilter wanted =
@@ -201,12 +187,12 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       }
     }
 
-    /** A text; empty when there is none. */
+    /** A string field; empty if absent. */
     String text(String name) {
       return fields.path(name).stringValue("");
     }
 
-    /** A whole number; 0 when there is none. */
+    /** An integer field; 0 if absent. */
     long number(String name) {
       return fields.path(name).asLong(0);
     }
@@ -215,22 +201,22 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
       return fields.path(name).booleanValue(false);
     }
 
-    /** The texts of a list; empty when there is none. */
+    /** A list of strings; empty if absent. */
     List<String> texts(String name) {
       return fields.path(name).valueStream().map(text -> text.stringValue("")).toList();
     }
 
-    /** The object of that name; an empty one when there is none. */
+    /** A nested object; empty if absent. */
     LeanJson inner(String name) {
       return new LeanJson(fields.path(name));
     }
 
-    /** The objects of a list; empty when there is none. */
+    /** A list of objects; empty if absent. */
     List<LeanJson> list(String name) {
       return fields.path(name).valueStream().map(LeanJson::new).toList();
     }
 
-    /** The texts of an object, by name. */
+    /** An object's fields as strings, by name. */
     Map<String, String> pairs(String name) {
       Map<String, String> pairs = new TreeMap<>();
       fields.path(name).forEachEntry((key, value) -> pairs.put(key, value.asString("")));

@@ -11,11 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a search has tried and found, as {@code explore.json} holds it. Components may be added, but
- * never renamed.
- *
- * @param verdict {@code valid}, {@code invalid} or {@code unknown}
- * @param notes what could not be tried
+ * A search's trials and findings, as in {@code explore.json}. Components may be added, but never
+ * renamed. {@code verdict} is valid, invalid or unknown; {@code notes} list what could not be
+ * tried.
  */
 public record ExploreTable(
     String system,
@@ -31,11 +29,8 @@ public record ExploreTable(
     List<Trial> trials) {
 
   /**
-   * A violation.
-   *
-   * @param status unknown for a missed deadline that did not repeat
-   * @param hits how many trials showed it
-   * @param report the page of its smallest run, from the search's folder
+   * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
+   * not recur. {@code report} is its smallest run's page, relative to the search's folder.
    */
   public record Finding(
       int number,
@@ -51,11 +46,8 @@ public record ExploreTable(
       String report) {}
 
   /**
-   * A crash point.
-   *
-   * @param event empty for the end of the phase
-   * @param tried the result of each fault that was tried there; "not run" if the point did not
-   *     recur
+   * A crash point; {@code event} is empty for the end of the phase. {@code tried} has each fault's
+   * result there, "not run" if the point did not recur.
    */
   public record Point(
       String phase, String role, String event, String previous, Map<String, Status> tried) {
@@ -65,17 +57,13 @@ public record ExploreTable(
   }
 
   /**
-   * One run.
-   *
-   * @param proven whether all its faults were proven
-   * @param coverage the crash points, log templates and role sequences that were known after it
+   * One run. {@code proven} means that all its faults were proven; {@code coverage} counts the
+   * crash points, log templates and role sequences known after it.
    */
   public record Trial(
       String purpose, Status status, boolean proven, long endMillis, int coverage) {}
 
-  /**
-   * A search without findings is valid only if it got past learning, and most trials had a verdict.
-   */
+  /** Without findings, valid only if it got past learning and most trials had a verdict. */
   public static ExploreTable of(
       String system,
       long seed,

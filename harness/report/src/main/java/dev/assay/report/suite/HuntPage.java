@@ -25,7 +25,7 @@ public final class HuntPage {
     this.table = table;
   }
 
-  /** Writes the page; the file appears whole or not at all. */
+  /** Writes the page atomically. */
   public static void write(HuntTable table, Path file) throws IOException {
     String title = "Seeded bugs · " + Wording.title(table.verdict());
     Page.write("hunt.html", Page.parts(title, STYLES, () -> new HuntPage(table).body()), file);

@@ -6,18 +6,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The results of a hunt for seeded bugs, as the page shows them.
+ * The results of a search for seeded bugs, as the page shows them.
  *
- * @param verdict valid when all is as it should be, unknown when something was not done
- * @param began when, as an ISO 8601 instant
- * @param where what ran: the simulator, or processes
- * @param seed where the base seeds come from
- * @param bases the base seeds
- * @param millis how long it took
- * @param runs how many runs there were
- * @param command what repeats it
- * @param rows what was hunted, in any order
- * @param versions what took part
+ * @param verdict valid if all is as expected, unknown if something was not run
+ * @param began an ISO 8601 instant
+ * @param where the cluster type: the simulator, or processes
+ * @param seed the source of the base seeds, {@code bases}
+ * @param command the command that repeats the search
+ * @param rows the bugs and negative controls, in any order
  */
 public record HuntTable(
     Verdict verdict,
@@ -36,7 +32,7 @@ public record HuntTable(
     versions = new TreeMap<>(versions);
   }
 
-  /** In which table of the page a row stands. */
+  /** The table of the page that a row belongs to. */
   public enum Kind {
     BUG("bugs", "Bugs", "Each must be caught. The rate is the share of base seeds that caught it."),
     TWIN(
@@ -60,16 +56,14 @@ public record HuntTable(
   }
 
   /**
-   * One bug or benign twin.
+   * One bug or negative control (benign twin).
    *
-   * @param verdict whether it came out as it should
-   * @param word what came of it, in a word or two
+   * @param verdict whether the result is the expected one
+   * @param word the result, in a word or two
    * @param about what is wrong with the server, or what is unusual about the run
    * @param why for an equivalent bug, why it cannot be seen; else empty
-   * @param facts what else there is to know, names and texts in order
-   * @param seen the classes of anomaly that were seen
-   * @param rate the share of the base seeds from which it was caught or flagged
-   * @param tries what came of it from each base seed
+   * @param seen the anomaly classes that were seen
+   * @param rate the share of base seeds from which it was caught or flagged
    */
   public record Row(
       Kind kind,
@@ -86,12 +80,8 @@ public record HuntTable(
   public record Fact(String name, String text) {}
 
   /**
-   * What came of one base seed.
-   *
-   * @param verdict whether it came out as it should
-   * @param text in a few words
-   * @param reason one sentence of the run that decided, or empty
-   * @param command what repeats that run, or empty
+   * The result from one base seed; {@code verdict} is valid if it is the expected one. {@code
+   * reason} and {@code command} explain and repeat the deciding run, or are empty.
    */
   public record Try(long base, Verdict verdict, String text, String reason, String command) {}
 }

@@ -14,15 +14,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The parts of one sharded command that were found.
- *
- * @param parts by the path of their folders from that of the merged page
- */
+/** The parts found of a sharded command, by their folder's path from the merged page. */
 public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
   private static final int MOST_NAMED = 20;
 
-  /** The numbers of the parts that were not found, or have not ended. */
+  /** The numbers of the parts that were not found or have not finished. */
   public List<Integer> missing() {
     Set<Integer> ended =
         parts.values().stream().filter(Part::finished).map(Part::index).collect(Collectors.toSet());
@@ -36,7 +32,7 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     return parts.values().stream().mapToLong(Part::done).sum();
   }
 
-  /** Those of all parts, and one for each part that is missing; the gravest first. */
+  /** The cases of all parts, plus one for each missing part; worst first. */
   public List<Part.Case> cases() {
     List<Part.Case> cases = new ArrayList<>();
     Map<Integer, Part> found = new TreeMap<>();
@@ -61,7 +57,7 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     return cases;
   }
 
-  /** Whether it leaves the verdict valid. */
+  /** Whether the case leaves the verdict valid. */
   public static boolean passed(Part.Case one) {
     return one.status() == Status.VALID || one.status() == Status.WAIVED;
   }
@@ -80,12 +76,12 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
         "");
   }
 
-  /** What repeats all of it on one machine. */
+  /** The command that repeats all parts on one machine. */
   public String command() {
     return PastedCommand.assay() + " " + whole.command();
   }
 
-  /** A violation counts also in a part that has not ended. */
+  /** The merged verdict; a violation counts even in an unfinished part. */
   public Verdict verdict() {
     return Verdict.merge(
         cases().stream()

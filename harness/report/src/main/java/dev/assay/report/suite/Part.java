@@ -3,11 +3,11 @@ package dev.assay.report.suite;
 import java.util.List;
 
 /**
- * What one part of a sharded command has done so far, as {@code part.json} holds it.
+ * The progress of one part of a sharded command, as {@code part.json} holds it.
  *
- * @param format the version of the file
+ * @param format the file format's version
  * @param index from 1
- * @param planned how many seeds, hunts or runs are its share
+ * @param planned its share of the seeds, hunts or runs
  * @param exitCode {@link #UNFINISHED} until it has ended
  * @param began an ISO 8601 instant
  */
@@ -34,20 +34,17 @@ public record Part(
   }
 
   /**
-   * What all parts have in common.
+   * The fields common to all parts.
    *
-   * @param command without {@code --shard}, and without the name of the program
+   * @param command without {@code --shard} and the program name
    * @param plan a checksum of Assay's version and of all work, which may depend on the machine
-   * @param size how many there are of the unit
-   * @param unit {@code seed}, {@code hunt} or {@code run}
+   * @param unit what {@code size} counts: {@code seed}, {@code hunt} or {@code run}
    */
   public record Whole(String command, String plan, int parts, long size, String unit) {}
 
   /**
-   * A line of the merged page, and a test case of its {@code junit.xml}.
-   *
-   * @param again the command that repeats it, or empty
-   * @param report the path of its page from the part's folder, or empty
+   * A row of the merged page and a case of its {@code junit.xml}. {@code again} is the command that
+   * repeats it, {@code report} its page relative to the part's folder; either may be empty.
    */
   public record Case(
       String name, SuiteTable.Status status, String reason, String again, String report) {}

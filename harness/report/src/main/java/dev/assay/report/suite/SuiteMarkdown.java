@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /** A suite as Markdown, for the page of a CI job. */
 public final class SuiteMarkdown {
-  /** A CI page takes no more than a megabyte; who wants all of it opens the suite's page. */
+  /** A CI page takes at most a megabyte; the suite's page has the full list. */
   private static final int MOST_ROWS = 60;
 
   private static final int MOST_STORIES = 10;

@@ -30,7 +30,7 @@ public final class SuitePage {
     this.table = table;
   }
 
-  /** Writes the page; the file appears whole or not at all. */
+  /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
     Page.write("hunt.html", Page.parts(title, STYLES, () -> new SuitePage(table).body()), file);
@@ -159,8 +159,8 @@ public final class SuitePage {
   }
 
   /**
-   * The workloads by the kinds of fault. A cell stands for all runs of the workload that were asked
-   * for the kind: it shows the gravest of them and leads to its report.
+   * A matrix of workloads by fault kinds. Each cell shows, and links to, the worst of the
+   * workload's runs that requested that kind.
    */
   record SuiteMatrix(SuiteTable table) {
     private static final String NONE = "none";

@@ -9,18 +9,15 @@ import java.util.TreeMap;
 /**
  * The results of a suite, as its page, its summary and its {@code junit.xml} show them.
  *
- * @param verdict over all runs
- * @param reason one sentence: why it is so
+ * @param verdict over all runs, with its one-sentence {@code reason}
  * @param subject what ran: profile, cluster, systems
- * @param began when, as an ISO 8601 instant
- * @param seed where the seeds of all runs come from
- * @param millis how long it took
- * @param budget for how long runs were begun, as the user wrote it
- * @param command what repeats it
- * @param rows the runs, the gravest first
- * @param kinds the kinds of fault that were asked for
- * @param notes what a person should know besides, a sentence each: waivers that have expired, ...
- * @param versions what took part
+ * @param began an ISO 8601 instant
+ * @param seed the source of all runs' seeds
+ * @param budget the time in which runs may start, as the user wrote it
+ * @param command the command that repeats the suite
+ * @param rows the runs, worst first
+ * @param kinds the requested kinds of fault
+ * @param notes further remarks, a sentence each, such as expired waivers
  */
 public record SuiteTable(
     Verdict verdict,
@@ -42,7 +39,7 @@ public record SuiteTable(
     versions = new TreeMap<>(versions);
   }
 
-  /** What a run means for the suite, the gravest first. */
+  /** A run's status within the suite, worst first. */
   public enum Status {
     INVALID("invalid", "✕", "invalid"),
     ERROR("error", "!", "invalid"),
@@ -53,10 +50,10 @@ public record SuiteTable(
 
     private final String word;
 
-    /** So that it does not hang on colour. */
+    /** A symbol, so that the status does not depend on colour. */
     final String mark;
 
-    /** The class that gives it its colours. */
+    /** The CSS class for its colours. */
     final String tone;
 
     Status(String word, String mark, String tone) {
@@ -71,17 +68,15 @@ public record SuiteTable(
   }
 
   /**
-   * A run.
+   * A run of the suite.
    *
-   * @param kinds the kinds of fault that it was asked for
-   * @param failedBefore whether it was done first, since it was invalid in an earlier suite
-   * @param reason one sentence: why it ended so
-   * @param violations the promises that it broke
+   * @param kinds the requested kinds of fault
+   * @param failedBefore whether it ran first because it was invalid in an earlier suite
+   * @param reason one sentence that explains the status
    * @param waiver why it is waived, or empty
-   * @param command what repeats it
-   * @param report its report, as a path from the suite's folder; empty when there is none
-   * @param millis how long it took
-   * @param operations how many operations succeeded
+   * @param command the command that repeats it
+   * @param report its path relative to the suite's folder; empty if there is none
+   * @param operations the number of successful operations
    */
   public record Row(
       Status status,
@@ -101,30 +96,25 @@ public record SuiteTable(
       return kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
     }
 
-    /** What tells it from the other runs of the suite. */
+    /** A name that is unique within the suite. */
     String name() {
       return workload + " on " + system + ", " + faults() + ", seed " + seed;
     }
 
-    /** The classes of what was seen: {@code linearizable: non-linearizable}. */
+    /** The anomaly classes seen, such as {@code linearizable: non-linearizable}. */
     List<String> anomalies() {
       return violations.stream().map(each -> each.name() + ": " + each.anomaly()).toList();
     }
   }
 
-  /**
-   * A kind of fault.
-   *
-   * @param asked in how many runs that were done it was asked for
-   * @param proven in how many of them it was proven to be in effect
-   */
+  /** A fault kind, the number of finished runs that requested it, and how many proved it. */
   public record Kind(String word, int asked, int proven) {}
 
   long count(Status status) {
     return rows.stream().filter(row -> row.status() == status).count();
   }
 
-  /** The kinds that were asked for and not once proven. */
+  /** The kinds that were requested but never proven. */
   public List<String> notProven() {
     return kinds.stream().filter(kind -> kind.proven() == 0).map(Kind::word).toList();
   }

@@ -1,7 +1,4 @@
-/**
- * The files of a suite of runs and of a hunt for seeded bugs: pages, Markdown and {@code
- * junit.xml}.
- */
+/** Pages, Markdown and {@code junit.xml} for suites and for searches for seeded bugs. */
 @NullMarked
 package dev.assay.report.suite;
 

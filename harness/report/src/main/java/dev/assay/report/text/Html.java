@@ -5,15 +5,15 @@ import java.util.Deque;
 import java.util.stream.Stream;
 
 /**
- * Writes HTML. There is no way to write markup from a text: texts and attribute values are always
- * escaped, and characters that would not show are shown by their code.
+ * Writes HTML. Text can never become markup: text and attribute values are always escaped, and
+ * invisible characters are shown by their code.
  */
 public final class Html {
   private final StringBuilder out = new StringBuilder();
   private final Deque<String> open = new ArrayDeque<>();
   private int startTagEnd = -1;
 
-  /** Opens an element. {@code attributes}: names and values in turn. */
+  /** Opens an element; {@code attributes} alternate names and values. */
   public Html open(String tag, String... attributes) {
     open.push(tag);
     return single(tag, attributes);
@@ -39,7 +39,7 @@ public final class Html {
     return this;
   }
 
-  /** Closes as many of them. */
+  /** Closes this number of elements. */
   public Html close(int elements) {
     for (int i = 0; i < elements; i++) {
       close();
@@ -52,7 +52,7 @@ public final class Html {
     return this;
   }
 
-  /** An element with nothing but a text in it. */
+  /** An element that contains only text. */
   public Html leaf(String tag, String text, String... attributes) {
     return open(tag, attributes).text(text).close();
   }
@@ -79,13 +79,13 @@ public final class Html {
     return command(command).close();
   }
 
-  /** An element that has no content and no end, such as a field of a form. */
+  /** A void element, such as a form field. */
   public Html single(String tag, String... attributes) {
     startTagEnd = out.append('<').append(tag).append('>').length();
     return with(attributes);
   }
 
-  /** Text that came from the system under test: set as code, and kept apart from its direction. */
+  /** Text from the system under test, set as code and with its text direction isolated. */
   public Html value(String text) {
     return leaf("bdi", text, "class", "value");
   }
@@ -100,19 +100,19 @@ public final class Html {
     return leaf("td", text, "class", "number");
   }
 
-  /** A name and what it is, in a list of them. */
+  /** A name and its value in a description list. */
   public Html fact(String name, String value) {
     return open("div").leaf("dt", name).leaf("dd", value).close();
   }
 
-  /** A mark and a word in the colours of a class of the style sheet. */
+  /** A mark and a word in the colours of the CSS class {@code tone}. */
   public Html badge(String tone, String mark, String word) {
     open("span", "class", "badge " + tone);
     leaf("span", mark, "class", "mark", "aria-hidden", "true");
     return text(word).close();
   }
 
-  /** The head of a table, and the beginning of its body. */
+  /** Writes a table's head and opens its body. */
   public Html headings(String... headings) {
     open("thead").open("tr");
     for (String heading : headings) {
@@ -121,14 +121,14 @@ public final class Html {
     return close(2).open("tbody");
   }
 
-  /** The line on top of a page, with an open element for the links to its sections. */
+  /** Writes a page's top line, and opens the element for links to its sections. */
   public Html masthead(String subject) {
     open("header", "class", "masthead").open("div", "class", "masthead-line");
     leaf("span", "Assay", "class", "brand").leaf("span", subject, "class", "subject").close();
     return open("nav", "aria-label", "Sections");
   }
 
-  /** A field of a form: any of some words, or one of them. */
+  /** A drop-down list of "any" and the given words. */
   public Html choice(String name, String label, Stream<String> words) {
     open("label")
         .leaf("span", label)

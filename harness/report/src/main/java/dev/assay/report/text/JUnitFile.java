@@ -20,9 +20,8 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.AttributesImpl;
 
 /**
- * The one writer of {@code junit.xml}, which CI systems read: a test suite and its cases. It uses
- * SAX because the JDK's stream writer does not escape line breaks in attributes, so that readers
- * would see blanks in a counterexample.
+ * The only writer of {@code junit.xml}, for CI systems. It uses SAX because the JDK's stream writer
+ * does not escape line breaks in attributes, so a counterexample's would be read as spaces.
  */
 public final class JUnitFile {
   /** Attributes that are left out when they are empty. */
@@ -32,9 +31,7 @@ public final class JUnitFile {
   private final Map<String, String> properties = new LinkedHashMap<>();
   private final List<Case> cases = new ArrayList<>();
 
-  /**
-   * Why a case did not pass. An unknown result is an error, since a skipped test shows as green.
-   */
+  /** Why a case did not pass. Unknown is an error, since a skipped test shows as green. */
   public enum Kind {
     FAILURE,
     ERROR,
@@ -44,11 +41,7 @@ public final class JUnitFile {
   /** An empty type or text is left out. */
   public record Problem(Kind kind, String type, String message, String text) {}
 
-  /**
-   * A test case. An empty time or output is left out.
-   *
-   * @param problem null if it passed
-   */
+  /** A test case; {@code problem} is null if it passed. An empty time or output is left out. */
   public record Case(
       String className, String name, String seconds, @Nullable Problem problem, String output) {}
 
@@ -124,7 +117,7 @@ public final class JUnitFile {
     xml.endElement("", "", "testcase");
   }
 
-  /** {@code attributes}: names and values in turn. */
+  /** Opens an element; {@code attributes} alternate names and values. */
   private static void open(ContentHandler xml, String tag, String... attributes)
       throws SAXException {
     AttributesImpl all = new AttributesImpl();

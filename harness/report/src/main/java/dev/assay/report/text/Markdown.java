@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Writes Markdown for the page of a CI job. Texts of the system under test are hostile: every
- * character that could be markup is written as its HTML entity, which Markdown shows as the
- * character and never obeys.
+ * Writes Markdown for a CI job's page. Text from the system under test is untrusted, so every
+ * character that could be markup is written as an HTML entity, which Markdown shows literally.
  */
 public final class Markdown {
   private static final String PLAIN = " .,;()/'\"=+?%-";
@@ -17,7 +16,7 @@ public final class Markdown {
 
   private final StringBuilder out = new StringBuilder();
 
-  /** A line of Markdown, as it is. */
+  /** Appends a line of Markdown, unescaped. */
   public void line(String line) {
     out.append(line).append('\n');
   }
@@ -33,7 +32,7 @@ public final class Markdown {
     line("");
   }
 
-  /** The story of a broken guarantee as a list; of a long one the begin and the conclusion. */
+  /** Lists a violation's explanation; a long one is cut to its start and conclusion. */
   public void story(Guarantee violation) {
     List<String> sentences =
         violation.story().isEmpty() ? List.of(violation.reason()) : violation.story();
@@ -53,7 +52,7 @@ public final class Markdown {
     return "<code>" + text(text) + "</code>";
   }
 
-  /** The text on one line, with nothing in it that Markdown or HTML would take for markup. */
+  /** The text on one line, escaped for Markdown and HTML. */
   public static String text(String text) {
     String shown = Wording.visible(Wording.shortened(text.strip(), LONGEST));
     return shown

@@ -4,10 +4,7 @@ package dev.assay.report.text;
 public final class TerminalText {
   private TerminalText() {}
 
-  /**
-   * The text on one line, with every character as its code that would not show, would reorder
-   * others or would be obeyed: controls and escapes, marks of direction, half surrogates.
-   */
+  /** The text on one line, with controls, direction marks and lone surrogates escaped. */
   public static String line(String text) {
     int plain = 0;
     while (plain < text.length() && text.charAt(plain) >= ' ' && text.charAt(plain) <= '~') {

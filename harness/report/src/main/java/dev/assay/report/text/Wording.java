@@ -19,7 +19,7 @@ public final class Wording {
 
   private Wording() {}
 
-  /** The text with every character that would not show, or would reorder others, as its code. */
+  /** Replaces invisible characters, and those that reorder others, by their codes. */
   public static String visible(String text) {
     if (text.codePoints().allMatch(Wording::shows)) {
       return text;
@@ -46,12 +46,12 @@ public final class Wording {
         : text.substring(0, length) + "… (" + count(text.length()) + " characters)";
   }
 
-  /** The beginning of a text, where there is little room. */
+  /** Truncates a text to {@code length} characters, including an ellipsis. */
   public static String cut(String text, int length) {
     return text.length() <= length ? text : text.substring(0, length - 1) + "…";
   }
 
-  /** The text in lines of at most so many characters, broken between words where there are any. */
+  /** Wraps the text to at most {@code length} characters per line, at spaces if possible. */
   public static List<String> lines(String text, int length) {
     List<String> lines = new ArrayList<>();
     String left = visible(text).replaceAll("\\s+", " ").strip();
@@ -103,7 +103,7 @@ public final class Wording {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
-  /** A length of time in the unit that suits it: {@code 840 µs}, {@code 3.2 ms}, {@code 4.9 s}. */
+  /** A duration in a suitable unit: {@code 840 µs}, {@code 3.2 ms}, {@code 4.9 s}. */
   public static String lasting(long nanos) {
     if (nanos < 1_000_000) {
       return (nanos + 500) / 1000 + " µs";
@@ -115,7 +115,7 @@ public final class Wording {
     return String.format(Locale.ROOT, nanos < 100_000_000_000L ? "%.1f s" : "%.0f s", nanos / 1e9);
   }
 
-  /** A number with its thousands apart: {@code 18,204}. */
+  /** A number with thousands separators: {@code 18,204}. */
   public static String count(long number) {
     return String.format(Locale.ROOT, "%,d", number);
   }
@@ -133,17 +133,14 @@ public final class Wording {
     };
   }
 
-  /** What an operation asked for: {@code write x 3}. */
+  /** An operation's request: {@code write x 3}. */
   public static String asked(Entry invocation) {
     String key = invocation.key() == null ? "" : " " + shortened(invocation.key(), VALUE_LENGTH);
     String value = invocation.value() == null ? "" : " " + value(invocation.value());
     return invocation.f() + key + value;
   }
 
-  /**
-   * What an operation answered: {@code 3} for a read; empty when it says no more than ok. Of a map
-   * what was not asked like that.
-   */
+  /** An operation's error or result, minus what merely echoes the request; may be empty. */
   public static String answered(Operation operation) {
     Entry completion = operation.completion();
     if (completion == null) {
@@ -171,7 +168,7 @@ public final class Wording {
     };
   }
 
-  /** Where a verdict stands when the worst comes first. */
+  /** The sort rank of a verdict, worst first. */
   public static int badness(Verdict verdict) {
     return switch (verdict) {
       case INVALID -> 0;
@@ -180,7 +177,7 @@ public final class Wording {
     };
   }
 
-  /** The verdict as a mark, so that it does not hang on colour. */
+  /** The verdict as a symbol, so that it does not depend on colour. */
   public static String mark(Verdict verdict) {
     return switch (verdict) {
       case VALID -> "✓";

@@ -1,7 +1,4 @@
-/**
- * Writers of HTML, Markdown and XML that escape every text of the system under test, and the
- * wording that all pages share.
- */
+/** HTML, Markdown and XML writers that escape all text, and wording shared by all pages. */
 @NullMarked
 package dev.assay.report.text;
 
