@@ -7,10 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The actions that a kind of cluster supports on this machine, and why others are not supported.
- *
- * @param actions kinds of {@link dev.assay.core.fault.FaultAction}
- * @param lacking for each kind that the cluster would know, and that does not work here, why
+ * The fault actions that a cluster type supports on this machine ({@code actions}), and the reason
+ * for each one that it implements but cannot perform here ({@code lacking}).
  */
 public record Capabilities(Set<ActionKind> actions, Map<ActionKind, String> lacking) {
   public Capabilities {
@@ -19,7 +17,7 @@ public record Capabilities(Set<ActionKind> actions, Map<ActionKind, String> lack
     actions.removeAll(lacking.keySet());
   }
 
-  /** These kinds; with {@code lack}, when it is not empty, none of them works. */
+  /** Supports {@code kinds}, or none of them if the reason {@code lack} is not empty. */
   public static Capabilities of(Set<ActionKind> kinds, String lack) {
     Map<ActionKind, String> lacking = new TreeMap<>();
     if (!lack.isEmpty()) {
@@ -28,7 +26,7 @@ public record Capabilities(Set<ActionKind> actions, Map<ActionKind, String> lack
     return new Capabilities(kinds, lacking);
   }
 
-  /** What either of the two can do. */
+  /** The union of both capabilities. */
   public Capabilities and(Capabilities other) {
     Set<ActionKind> both = new TreeSet<>(actions);
     both.addAll(other.actions);
@@ -38,7 +36,7 @@ public record Capabilities(Set<ActionKind> actions, Map<ActionKind, String> lack
     return new Capabilities(both, lacks);
   }
 
-  /** Without what something else does not allow. */
+  /** Marks the given kinds as unsupported, each with its reason. */
   public Capabilities without(Map<ActionKind, String> why) {
     Map<ActionKind, String> lacks = new TreeMap<>(lacking);
     why.forEach((kind, reason) -> {

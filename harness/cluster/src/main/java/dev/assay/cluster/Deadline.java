@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A point in time that a wait ends at. */
+/** A point in time at which a wait ends. */
 public final class Deadline {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private final long nanos;
@@ -26,10 +26,8 @@ public final class Deadline {
   }
 
   /**
-   * Asks again and again, 10 ms after each answer, until the answer is yes: for states that are not
-   * announced, such as those in {@code /proc}. It is asked at least once.
-   *
-   * @return whether it was yes in time
+   * Tests the condition at least once, then every 10 ms, and returns whether it held in time. Meant
+   * for state without change notifications, such as that in {@code /proc}.
    */
   public boolean poll(Condition condition) throws InterruptedException, IOException {
     while (!condition.holds()) {
@@ -41,7 +39,6 @@ public final class Deadline {
     return true;
   }
 
-  /** What is waited for. */
   public interface Condition {
     boolean holds() throws InterruptedException, IOException;
   }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.Serial;
 
 /**
- * This machine lacks something, or a port is taken. The message says what, and how to get it; the
- * command line ends with exit code 75.
+ * A prerequisite is missing on this machine, or a port is taken. The message names the problem and
+ * the remedy; the command line exits with 75.
  */
 public final class EnvironmentException extends IOException {
   @Serial private static final long serialVersionUID = 1;

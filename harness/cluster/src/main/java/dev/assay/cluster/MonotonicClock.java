@@ -1,10 +1,10 @@
 package dev.assay.cluster;
 
-/** The real clock, for probes, limits and delays. */
+/** The real clock, for probes, timeouts and delays. */
 public final class MonotonicClock {
   private MonotonicClock() {}
 
-  /** Nanoseconds since some moment; never goes back. */
+  /** Monotonic nanoseconds since an arbitrary origin. */
   public static long nanos() {
     return System.nanoTime();
   }

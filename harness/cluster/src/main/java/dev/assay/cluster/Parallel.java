@@ -9,16 +9,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs blocking tasks side by side. */
+/** Runs blocking tasks concurrently. */
 public final class Parallel {
   private Parallel() {}
 
-  /** The work for one element. */
   public interface Task<T> {
     void run(T one) throws IOException, InterruptedException;
   }
 
-  /** Runs the task for all elements at once, and returns when all have ended. */
+  /** Runs the task for all elements concurrently, and returns when all have finished. */
   public static <T> void each(Collection<? extends T> all, Task<T> task)
       throws IOException, InterruptedException {
     List<Future<Boolean>> running = new ArrayList<>();

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Free ports of 127.0.0.1, held until they are released. They lie below the range that the kernel
- * gives to outgoing connections, so that no program takes one by chance while its node is down.
+ * Reserves free ports of 127.0.0.1 until they are released. They lie below the kernel's ephemeral
+ * range, so that no outgoing connection takes one while its node is down.
  *
- * <p>Until this is closed, the datagram port of the same number is held as well, which no server
- * needs: another harness sees by it that the port has an owner, though its node is down.
+ * <p>The UDP port of the same number, which no server needs, is held until {@code close}. It shows
+ * other harnesses that the port is reserved even while its node is down.
  */
 public final class Ports implements AutoCloseable {
   private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
@@ -27,10 +27,10 @@ public final class Ports implements AutoCloseable {
   private static final int USUAL_END = 32_768;
   private static final int APART = 64;
 
-  /** Multiples of this share of a circle stay as far from each other as they can. */
+  /** The golden ratio: its multiples spread as evenly as possible around a circle. */
   private static final double GOLDEN = 0.618;
 
-  /** How many were opened by this process. */
+  /** The number of searches that this process has started. */
   private static final AtomicInteger OPENED = new AtomicInteger();
 
   private final Map<Integer, ServerSocket> held = new LinkedHashMap<>();
@@ -48,8 +48,9 @@ public final class Ports implements AutoCloseable {
   }
 
   /**
-   * Ports wherever some are free. Each search begins elsewhere, far from those of other processes:
-   * who takes a port and closes this before a server listens there does not get it again.
+   * Allocates any free ports. Each search starts at a new offset, far from those of other
+   * processes, so that a port is not handed out twice if the caller closes this before a server
+   * binds it.
    */
   public static Ports anywhere() throws IOException {
     int low = Files.exists(RANGE) ? lowest(RANGE) : USUAL_END;
@@ -61,7 +62,7 @@ public final class Ports implements AutoCloseable {
     return new Ports(false, start, end, size);
   }
 
-  /** In one read: the kernel answers only the first one, and a file of no size is read in bits. */
+  /** Reads in one call: the kernel answers only the first read of this zero-size file. */
   private static int lowest(Path range) throws IOException {
     byte[] text = new byte[64];
     try (InputStream in = Files.newInputStream(range)) {
@@ -71,12 +72,12 @@ public final class Ports implements AutoCloseable {
     }
   }
 
-  /** The ports from this one on, and no others. */
+  /** Allocates consecutive ports from {@code first}, and no others. */
   public static Ports from(int first) {
     return new Ports(true, first, 1 << 16, (1 << 16) - first);
   }
 
-  /** Takes the next one. */
+  /** Reserves the next port. */
   public synchronized int take() throws IOException {
     while (left > 0) {
       int port = next;
@@ -107,7 +108,7 @@ public final class Ports implements AutoCloseable {
     }
   }
 
-  /** Lets a node listen on a port that was taken for it. */
+  /** Frees a reserved port so that its node can listen on it. */
   public synchronized void release(int port) throws IOException {
     ServerSocket socket = held.remove(port);
     if (socket != null) {

@@ -1,7 +1,7 @@
 /**
- * Where nodes live. {@code process} runs them as local processes, {@code docker} in containers;
- * {@code fault} breaks both; {@code proxy} is the links between them; {@code linux} is what the
- * kernel shows of processes and sockets; {@code reaper} cleans up after runs that were killed.
+ * Clusters of real servers. {@code process} runs nodes as local processes and {@code docker} in
+ * containers; {@code fault} injects faults into both; {@code proxy} carries their links; {@code
+ * linux} reads kernel state; {@code reaper} cleans up after killed runs.
  */
 @NullMarked
 package dev.assay.cluster;

@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Brings what a client answers into the form of a history's values. */
+/** Converts a client's replies to history values. */
 final class Answers {
   private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,18}");
 
   private Answers() {}
 
-  /**
-   * A number in text is that number. Other text stays, for a checker to find that none wrote it.
-   */
+  /** Parses numeric text. Other text stays, so a checker can report it as never written. */
   static Object plain(@Nullable Object answer) {
     return switch (answer) {
       case null -> Nil.NIL;
@@ -40,7 +38,7 @@ final class Answers {
     throw wrong("a number", answer);
   }
 
-  /** What is absent is empty. */
+  /** A null reply is the empty list. */
   static List<?> list(@Nullable Object answer) throws IOException {
     if (plain(answer == null ? List.of() : answer) instanceof List<?> elements) {
       return elements;

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of a user's code, which may hang. */
+/** Calls user code, which may hang, with a timeout. */
 final class BoundedCalls {
   private BoundedCalls() {}
 
-  /** Calls it on a thread of its own, which is interrupted when its time is over. */
+  /** Runs the code on its own thread, which is interrupted on timeout. */
   static <T> T call(Callable<T> code, long millis) throws IOException, InterruptedException {
     FutureTask<T> task = new FutureTask<>(code);
     Thread.ofVirtual().name("bounded").start(task);
@@ -27,7 +27,7 @@ final class BoundedCalls {
     }
   }
 
-  /** What was thrown, in one line. */
+  /** Describes an exception in one line. */
   static String words(@Nullable Throwable thrown) {
     if (thrown == null) {
       return "no reason is given";

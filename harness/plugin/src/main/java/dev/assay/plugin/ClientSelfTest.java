@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Has a client program carry out one operation of each kind before a run begins: one that cannot do
- * so at all is told of at once, and not when the run has waited for it in vain.
+ * Has a client program perform a read, a write and a cas before a run, so that a broken program is
+ * reported at once instead of after the run has timed out waiting for it.
  */
 final class ClientSelfTest {
-  /** Longer than a program needs to start, and its first operation to be over. */
+  /** Enough for a program to start and complete its first operation. */
   static final long MILLIS = 10_000;
 
   private static final long OPERATION_MILLIS = 4_000;
 
-  /** One that goes wrong now and then is part of a run. */
+  /** The number of attempts; an occasional failure is normal in a run. */
   private static final int TIMES = 3;
 
   private ClientSelfTest() {}
 
-  /** Empty, or why the program cannot be used. It has {@code millis} to start. */
+  /** Why the program is unusable, or the empty string. It has {@code millis} to start. */
   static String of(String address, List<String> words, long millis)
       throws IOException, InterruptedException {
     String wrong = "";
@@ -37,7 +37,7 @@ final class ClientSelfTest {
     return wrong;
   }
 
-  /** The server may refuse, and what it answers is for the run to judge. */
+  /** The server may refuse; checking its replies is left to the run. */
   private static void carryOut(ProgramClient client, String key, long millis)
       throws InterruptedException {
     try {
@@ -48,7 +48,7 @@ final class ClientSelfTest {
         var _ = client.cas(key, 1, 2);
       }
     } catch (IOException _) {
-      // After such an answer a program is not used again; whether it is broken, it says itself.
+      // A program is not reused after such a reply; why() reports whether it is broken.
     }
   }
 }

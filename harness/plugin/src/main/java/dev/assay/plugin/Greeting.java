@@ -14,11 +14,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a client program may say of itself and its server in its first line.
- *
- * @param text whether it wants numbers as text
- * @param log as {@link OwnServer#logFiles}
- * @param server as {@link OwnServer#version}
+ * A client program's optional first line, which describes it and its server. {@code text} asks for
+ * numbers as strings; {@code log} is {@link OwnServer#logFiles}; {@code server} is {@link
+ * OwnServer#version}.
  */
 record Greeting(
     Set<String> operations,
@@ -28,17 +26,17 @@ record Greeting(
     long failoverMillis,
     String server,
     boolean keepsData) {
-  /** Of a program that does not greet. */
+  /** The defaults for a program that sends no greeting. */
   static final Greeting NONE =
       new Greeting(WorkloadCalls.REGISTERS, false, "strict-serializable", "", 5_000, "", true);
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long START_MILLIS = 10_000;
 
-  /** A suite asks for each of its runs. */
+  /** A cache, since a suite asks once per run. */
   private static final Map<List<String>, Greeting> ASKED = new ConcurrentHashMap<>();
 
-  /** Empty if the line is something else. */
+  /** Empty if the line is not a greeting. */
   static Optional<Greeting> parse(String line) {
     try {
       JsonNode json = MAPPER.readTree(line);
@@ -61,7 +59,7 @@ record Greeting(
     }
   }
 
-  /** Starts a program without input, and with an address at which nothing can listen. */
+  /** Gets a program's greeting by starting it with no input and an unusable address. */
   static Greeting of(List<String> words) {
     return ASKED.computeIfAbsent(List.copyOf(words), Greeting::ask);
   }
@@ -83,7 +81,7 @@ record Greeting(
         process.destroyForcibly();
       }
     } catch (IOException _) {
-      // What is wrong with the program is told when it gets its first operation.
+      // The program's problem is reported at its first operation.
       return NONE;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -16,16 +16,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * A system whose server is an installed program, and whose clients are {@link OperationClient}s.
- */
+/** A system with an installed server program and {@link OperationClient}s as clients. */
 public abstract class InstalledSystem implements SystemUnderTest {
   protected static final String LOOPBACK = "127.0.0.1";
 
   protected final InstalledServer program;
   private final Set<String> operations;
 
-  /** Its clients know all operations of these workloads, and no others. */
+  /** Its clients support exactly the operations of these workloads. */
   protected InstalledSystem(InstalledServer program, List<String> workloads) {
     this.program = program;
     this.operations =
@@ -34,23 +32,19 @@ public abstract class InstalledSystem implements SystemUnderTest {
             .collect(Collectors.toSet());
   }
 
-  /**
-   * Opens a client of a node. May block.
-   *
-   * @param address where clients reach a node
-   */
+  /** Opens a client of a node; {@code address} maps a node to its address. May block. */
   protected abstract OperationClient open(String node, Function<String, String> address)
       throws Exception;
 
-  /** Writes a node's configuration, and says how to start it so that it listens at this host. */
+  /** Writes a node's configuration, and returns the command that starts it on this host. */
   protected abstract List<String> configure(NodePlan plan, String host) throws IOException;
 
-  /** Whether a key is the one by which the harness sees that a node serves. */
+  /** Whether a key is the one with which the harness checks that a node serves. */
   public static boolean isSetUp(String key) {
     return key.endsWith("-" + WorkloadCalls.SET_UP);
   }
 
-  /** {@link #unsupportedActions}, and those of clocks for this reason. */
+  /** {@link #unsupportedActions} plus the clock faults, with this reason. */
   protected final Map<String, String> withoutClocks(String why) {
     Map<String, String> unsupported = new TreeMap<>(SystemUnderTest.super.unsupportedActions());
     List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Lines of a stream, none of them longer than a bound. */
+/** Reads lines of bounded length from a stream. */
 final class LineReader implements AutoCloseable {
   static final int LONGEST = 16 << 20;
 
@@ -17,11 +17,7 @@ final class LineReader implements AutoCloseable {
     this.in = new BufferedInputStream(in);
   }
 
-  /**
-   * The next line; null at the end. What stands behind the last line break is none.
-   *
-   * @throws IOException when a line is too long
-   */
+  /** The next line, or null at the end. Drops an unterminated one; throws if one is too long. */
   @Nullable String next() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     int next = in.read();

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks and elections. To the checker every acknowledged operation proves that its session lived,
- * but a client vouches for that by {@code alive} alone: a release may well succeed after the lease
- * has run out. So each acquisition or candidacy is a session of its own in the history, which ends
- * before the completion of its release is written.
+ * Locks and elections. The checker takes every acknowledged operation as proof that its session was
+ * alive, but a client vouches for that only with {@code alive}: a release may succeed after the
+ * lease has expired. So each acquisition or candidacy is its own session in the history, which ends
+ * before the completion of its release is recorded.
  */
 final class LockCalls implements WorkloadCalls {
 

@@ -5,19 +5,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A node that is to be started.
+ * A node to be started.
  *
- * @param name {@code n1}, {@code n2}, ...
- * @param number from 1
- * @param host where it shall listen
- * @param port where it shall listen for clients
- * @param folder its own folder, which is there and stays when it is started again
- * @param listen where it shall listen for other nodes: the port of each of {@link
- *     OwnServer#peerPorts}
- * @param peers how it reaches the others, so that faults can come between: for each node's name the
- *     ports, at the host of that node
- * @param hosts the address of each node, by its name
- * @param settings what the user has given by {@code --set}
+ * @param name {@code n1}, {@code n2}, etc.
+ * @param number counted from 1
+ * @param host the address to listen on
+ * @param port the port to listen on for clients
+ * @param folder its own folder, which exists and survives restarts
+ * @param listen the port to listen on for each of {@link OwnServer#peerPorts}
+ * @param peers by node name, the ports to use at that node's host, so that faults can intervene
+ * @param hosts the address of each node, by name
+ * @param settings the user's {@code --set} values
  */
 public record Node(
     String name,

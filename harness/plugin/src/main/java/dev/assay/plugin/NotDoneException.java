@@ -5,10 +5,10 @@ import java.util.Set;
 
 /** The operation had no effect and never will. */
 public final class NotDoneException extends IOException {
-  /** Of {@code cas}: the register held another value, or none. */
+  /** For {@code cas}: the register held another value, or none. */
   public static final String MISMATCH = "mismatch";
 
-  /** Others came first; a transaction was aborted. */
+  /** The operation lost a race, or a transaction was aborted. */
   public static final String CONTENDED = "contended";
 
   /** Another client holds the lock, or leads. */
@@ -17,10 +17,10 @@ public final class NotDoneException extends IOException {
   /** The resource has seen a higher token. */
   public static final String FENCED = "fenced";
 
-  /** The client's lease or connection is over, and with it its lock or candidacy. */
+  /** The client's lease or connection has ended, and with it its lock or candidacy. */
   public static final String EXPIRED = "expired";
 
-  /** The answers of a server that works; any other failure says that it does not. */
+  /** The refusals of a working server; any other failure means that it is not working. */
   static final Set<String> REFUSALS = Set.of(MISMATCH, CONTENDED, HELD, FENCED, EXPIRED);
 
   private static final long serialVersionUID = 1L;

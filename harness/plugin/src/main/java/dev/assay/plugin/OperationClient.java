@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that knows more than registers, or something else: the operations of docs/operations.md
- * that {@link OwnServer#operations} names. Outcomes are those of {@link OwnClient}; a refusal is a
- * {@link NotDoneException} whose message is its word, such as {@link NotDoneException#HELD}.
+ * A client for operations beyond registers: those of docs/operations.md that {@link
+ * OwnServer#operations} lists. Outcomes are as for {@link OwnClient}; a refusal is a {@link
+ * NotDoneException} with a fixed message, such as {@link NotDoneException#HELD}.
  */
 public interface OperationClient extends OwnClient {
   /**
-   * Carries out one operation.
+   * Performs one operation.
    *
    * @param value null, a {@link Long}, or a {@link List}
-   * @return null, a number, a text, or a collection of those; a number may be given as text
+   * @return null, a number, a string, or a collection of those; a number may be given as a string
    */
   @Nullable Object call(String f, String key, @Nullable Object value) throws Exception;
 

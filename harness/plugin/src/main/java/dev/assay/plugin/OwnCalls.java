@@ -17,17 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client of one process: calls the user's blocking client on a virtual thread.
- *
- * <p>What came to nothing is told after a pause: else a node that is down would be asked thousands
- * of times a second, and each time with an unknown outcome.
+ * The client of one process: calls the user's blocking client on a virtual thread. Errors other
+ * than refusals are reported after a pause, or a node that is down would get thousands of
+ * operations a second, each with an unknown outcome.
  */
 final class OwnCalls implements Client {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;
 
-  /** An operation waits so long for its client, and then was not begun. */
+  /** How long an operation waits for its client to open before it fails as not done. */
   private static final long OPEN_MILLIS = 3_000;
 
   private final Supplier<String> notReady;
@@ -38,11 +37,7 @@ final class OwnCalls implements Client {
   private @Nullable Thread calling;
   private boolean closed;
 
-  /**
-   * A client that is opened at its first operation.
-   *
-   * @param notReady says why the node cannot be asked now, or nothing
-   */
+  /** Opens the client lazily. {@code notReady} returns why the node is unusable, or empty. */
   OwnCalls(Supplier<String> notReady, Callable<OwnClient> opener, WorkloadCalls workload) {
     this.notReady = notReady;
     this.opener = opener;
@@ -54,7 +49,7 @@ final class OwnCalls implements Client {
     calling = Thread.ofVirtual().name("own-client").start(() -> call(operation, completion));
   }
 
-  /** The top of a thread: whatever the user's code throws becomes an outcome. */
+  /** The thread's entry point: anything that the user's code throws becomes an outcome. */
   @SuppressWarnings("CatchingUnchecked")
   private void call(Operation operation, Consumer<Outcome> completion) {
     Outcome outcome;
@@ -89,7 +84,7 @@ final class OwnCalls implements Client {
     };
   }
 
-  /** Nothing was asked of the server yet, so that whatever goes wrong here changes nothing. */
+  /** No operation has been sent yet, so any failure here is definite. */
   private OwnClient opened() throws NotDoneException {
     synchronized (this) {
       if (client != null) {
@@ -120,7 +115,7 @@ final class OwnCalls implements Client {
     }
   }
 
-  /** What opens a client, which may take longer than an operation: the next one waits on. */
+  /** A client being opened. If that outlasts an operation, the next one keeps waiting. */
   private record Opening(Thread thread, CompletableFuture<OwnClient> client) {}
 
   private Opening opening() throws NotDoneException {
@@ -144,7 +139,7 @@ final class OwnCalls implements Client {
     }
   }
 
-  /** The top of a thread. */
+  /** The thread's entry point. */
   @SuppressWarnings("CatchingUnchecked")
   private void open(CompletableFuture<OwnClient> opened) {
     try {
@@ -165,7 +160,7 @@ final class OwnCalls implements Client {
     try {
       workload.setUp(asked);
     } catch (NotDoneException failed) {
-      // A lock that an earlier probe has left is held; a node that says so serves.
+      // A previous probe may have left the lock held; a node that reports this is serving.
       if (!failed.is(NotDoneException.HELD)) {
         throw failed;
       }

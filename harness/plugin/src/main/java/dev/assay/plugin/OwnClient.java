@@ -10,19 +10,15 @@ import org.jspecify.annotations.Nullable;
  * that was reported as not done and is read later counts as a violation.
  */
 public interface OwnClient extends AutoCloseable {
-  /** The register's value; null when it was never written. */
+  /** The register's value; null if it was never written. */
   @Nullable Long read(String key) throws Exception;
 
   void write(String key, long value) throws Exception;
 
-  /**
-   * Writes the value if the register holds the expected one.
-   *
-   * @return whether it was written; false if the register held another value, or none
-   */
+  /** Writes the value only if the register holds {@code expected}; returns whether it did. */
   boolean cas(String key, long expected, long value) throws Exception;
 
-  /** Called once, while a call may still be open. Must not block. */
+  /** Called once, possibly during another call. Must not block. */
   @Override
   default void close() throws IOException {}
 }

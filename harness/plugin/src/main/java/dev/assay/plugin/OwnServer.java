@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Your server, as Assay starts and uses it. Found by {@link java.util.ServiceLoader} in the jar
- * file of {@code --plugin}, where the file {@code META-INF/services/dev.assay.plugin.OwnServer}
- * names the class. Methods are called concurrently, on several threads.
+ * Describes how Assay starts and uses your server. It is loaded by {@link java.util.ServiceLoader}
+ * from the {@code --plugin} jar, whose file {@code META-INF/services/dev.assay.plugin.OwnServer}
+ * names the class. Methods are called concurrently.
  */
 public interface OwnServer {
   /** The name in reports: lower-case letters, digits, dashes. */
@@ -28,10 +28,10 @@ public interface OwnServer {
   }
 
   /**
-   * The program and arguments that start a node. It runs in the node's folder and is started again
-   * with the same data after a kill. It should stay in the foreground: the exit status of a daemon
-   * is unknown, and a container needs it. Keep data in the folder {@code data}, so that disk faults
-   * and power losses reach them.
+   * The program and arguments that start a node. It runs in the node's folder and is restarted with
+   * the same data after a kill. It should stay in the foreground: a daemon's exit status is
+   * unknown, and a container needs a foreground process. Keep data in the folder {@code data}, so
+   * that disk faults and power losses affect it.
    */
   List<String> command(Node node) throws Exception;
 
@@ -53,25 +53,17 @@ public interface OwnServer {
     return command(node);
   }
 
-  /**
-   * The settings that start an older version, by another command or another image, for rolling
-   * upgrades. Empty if there is none.
-   */
+  /** The settings that select an older command or image for rolling upgrades; empty if none. */
   default Map<String, String> olderVersion() {
     return Map.of();
   }
 
-  /**
-   * Whether a node serves clients. Called repeatedly; a call is abandoned after one second.
-   *
-   * @param address {@code host:port}
-   */
+  /** Whether the node at {@code host:port} serves clients. Polled with a one-second timeout. */
   boolean ready(String address) throws Exception;
 
   /**
-   * Opens a client of one node. It must not connect to another node or retry an operation.
-   *
-   * @param address {@code host:port} of the harness's proxy, which can break the link
+   * Opens a client of one node, at the {@code host:port} of the harness's fault proxy. The client
+   * must not connect to another node or retry an operation.
    */
   OwnClient open(String address) throws Exception;
 
@@ -86,26 +78,25 @@ public interface OwnServer {
   }
 
   /**
-   * How long a majority of nodes may take to serve again after it has lost the others, including
-   * the leader. {@link Duration#ZERO} if the server promises no failover, for example because one
-   * fixed node decides everything; the verdict then says so.
+   * How long a majority may take to serve again after losing the other nodes, including the leader.
+   * {@link Duration#ZERO} if the server guarantees no failover, for example because it has a fixed
+   * primary; the verdict then notes this.
    */
   default Duration failover() {
     return Duration.ofSeconds(5);
   }
 
   /**
-   * The operations that clients know (docs/operations.md); the server gets the workloads that need
-   * no others. For more than registers {@link #open} returns an {@link OperationClient}.
+   * The operations that clients support (docs/operations.md), which determine the possible
+   * workloads. For more than registers, {@link #open} must return an {@link OperationClient}.
    */
   default Set<String> operations() {
     return WorkloadCalls.REGISTERS;
   }
 
   /**
-   * The workloads that the server promises to pass; by default all that its {@link #operations}
-   * allow. A server whose reads may be stale leaves out {@code register} and keeps {@code
-   * register-local}.
+   * The workloads that the server claims to pass; by default all that its {@link #operations}
+   * allow. A server with stale reads omits {@code register} and keeps {@code register-local}.
    */
   default Set<String> workloads() {
     Set<String> possible = new TreeSet<>(WorkloadCalls.NEEDS.keySet());
@@ -118,24 +109,22 @@ public interface OwnServer {
     return "strict-serializable";
   }
 
-  /** With it, faults can aim at the leader, and the server has recovered once exactly one leads. */
+  /** If present, faults can target the leader, and recovery requires exactly one leader. */
   default Optional<Leadership> leadership() {
     return Optional.empty();
   }
 
-  /** Asks a node that is ready; a call is abandoned after one second. */
+  /** Asks a ready node whether it is the leader. Calls time out after one second. */
   interface Leadership {
     boolean leads(String address) throws Exception;
   }
 
-  /** With it comes the fault {@code membership}. */
+  /** If present, enables the {@code membership} fault. */
   default Optional<Members> members() {
     return Optional.empty();
   }
 
-  /**
-   * Each call asks the node at an address, may be repeated, and is abandoned after five seconds.
-   */
+  /** Each call goes to the node at an address, may be repeated, and times out after 5 s. */
   interface Members {
     /** The names of the members, as in {@link Node#name}. */
     List<String> list(String address) throws Exception;
@@ -148,9 +137,8 @@ public interface OwnServer {
   }
 
   /**
-   * A glob for the files below {@code data} that hold the log, such as {@code wal/*.log}; shorter
-   * and lower names are older. With it come the faults {@code bit-flip} and {@code truncate}, which
-   * the server must notice.
+   * A glob for the log files below {@code data}, such as {@code wal/*.log}; shorter and lower names
+   * are older. It enables {@code bit-flip} and {@code truncate}, which the server must detect.
    */
   default String logFiles() {
     return "";

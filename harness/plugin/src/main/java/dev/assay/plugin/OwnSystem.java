@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/** A server of the user's own, as a system under test. */
+/** Adapts a user's own server to a system under test. */
 public final class OwnSystem implements SystemUnderTest {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -40,25 +40,17 @@ public final class OwnSystem implements SystemUnderTest {
     }
   }
 
-  /** The system of a cluster that runs already, and is known by a client's command line alone. */
+  /** The system for an already running cluster, given only a client's command line. */
   public static OwnSystem ofClient(String command) {
     return ofPrograms("", command);
   }
 
-  /**
-   * The system that two command lines make.
-   *
-   * @param server starts a node; empty if the nodes run already
-   */
+  /** The system of two command lines; {@code server} is empty if the nodes already run. */
   public static OwnSystem ofPrograms(String server, String client) {
     return new OwnSystem(new ProgramServer(server, client));
   }
 
-  /**
-   * Starts a client's command line and has it read, write, and compare and set a register.
-   *
-   * @return empty, or why it cannot be used, in one line
-   */
+  /** Tests a client command with a read, write and cas; returns a one-line problem, or empty. */
   public static String tryClient(String command, String address)
       throws IOException, InterruptedException {
     return ClientSelfTest.of(address, ProgramServer.words(command), ClientSelfTest.MILLIS);
@@ -133,7 +125,7 @@ public final class OwnSystem implements SystemUnderTest {
     }
   }
 
-  /** There is no word by which such a server tells its version: the program that runs does. */
+  /** Such a server reports no version, so the running program proves an upgrade. */
   @Override
   public Map<String, String> olderVersion() {
     return server.olderVersion();
@@ -245,7 +237,7 @@ public final class OwnSystem implements SystemUnderTest {
     }
   }
 
-  /** Empty, or why a node is not ready. */
+  /** Why a node is not ready, or the empty string. */
   private static String notReady(OwnServer server, String address) {
     try {
       return BoundedCalls.call(() -> server.ready(address), READY_MILLIS) ? "" : "not ready";

@@ -23,10 +23,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A client that is a program in any language: it reads operations and writes completions, as lines
- * of JSON on its standard input and output (docs/clients.md). A program that ends, is late, or says
- * what is no completion of the operation that is open is killed, and the outcome is unknown of that
- * operation: what it says can no longer be trusted.
+ * A client that is a program in any language: it reads operations from standard input and writes
+ * completions to standard output, as JSON lines (docs/clients.md). If it exits, times out or writes
+ * anything but the completion of the open operation, it is no longer trusted: it is killed, and
+ * that operation's outcome is unknown.
  */
 public final class ProgramClient implements OwnClient, OperationClient {
   /** The environment variable that holds {@code host:port} of the node. */
@@ -38,10 +38,10 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final int SHOWN = 200;
   private static final int LOGGED_ERRORS = 20;
 
-  /** The last error of a program that has ended arrives within this time. */
+  /** How long to wait for the last error output of a program that has exited. */
   private static final Duration ERRORS_LIMIT = Duration.ofMillis(500);
 
-  /** Many programs may start at once, on a machine that has other things to do. */
+  /** Many programs may start at once on a busy machine. */
   private static final long START_MILLIS = 30_000;
 
   /** A register that is never written. */
@@ -50,7 +50,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final String FLUSH =
       "it must write a line for each operation, and flush its output after it";
 
-  /** What a program has kept back comes within this time of the end of its input. */
+  /** Buffered output arrives within this time after the program's input is closed. */
   private static final long FLUSH_MILLIS = 500;
 
   /** The operations whose completion must have a value, if only null. */
@@ -68,7 +68,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private boolean late;
   private String broken = "";
 
-  /** The operation that a completion is awaited for. */
+  /** The operation that awaits its completion. */
   private record Open(long id, CompletableFuture<Completion> completion) {}
 
   private ProgramClient(Process process, long timeoutMillis, boolean log) {
@@ -78,11 +78,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   }
 
   /**
-   * Starts a program, and waits until it has answered a first read, at most 30 s: what it needs to
-   * start is no time of an operation's.
-   *
-   * @param address the node that it shall speak to
-   * @throws IOException when it cannot be started, or does not answer
+   * Starts a program for the node at {@code address}, and waits up to 30 s for it to answer a first
+   * read, so that startup does not count toward an operation. Throws if either fails.
    */
   public static ProgramClient start(String address, List<String> words) throws IOException {
     ProgramClient client = start(address, words, TIMEOUT_MILLIS, true);
@@ -99,7 +96,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
   }
 
-  /** Whether it can be used is seen by any answer but one after which programs are not used. */
+  /** Any completion but {@code info}, which retires a program, shows that it is usable. */
   void awaitReady(long millis) throws IOException, InterruptedException {
     Completion completion = ask("read", READY, null, millis);
     if (completion.type() == Completion.Type.INFO) {
@@ -115,7 +112,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return client;
   }
 
-  /** The operations that a program says it knows, for {@link OwnServer#operations}. */
+  /** The operations that a program declares, for {@link OwnServer#operations}. */
   public static Set<String> operations(List<String> words) {
     return Greeting.of(words).operations();
   }
@@ -151,7 +148,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     fail(why);
   }
 
-  /** Keeps the last line of the program's standard error, and logs the first ones if asked to. */
+  /** Keeps the last line of the program's standard error, and optionally logs the first ones. */
   private void readErrors(Process program, boolean log) {
     try (LineReader lines = new LineReader(program.getErrorStream())) {
       int count = 0;
@@ -166,7 +163,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
   }
 
-  /** The last error of a program that has ended, in parentheses; or nothing. */
+  /** The last error line of an exited program, in parentheses; empty if there is none. */
   private String lastError() {
     try {
       var _ = errors.join(ERRORS_LIMIT);
@@ -198,7 +195,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     awaited.completion().complete(completion);
   }
 
-  /** From now on nothing that it says counts. */
+  /** Marks the program as broken and kills it; later output is ignored. */
   private synchronized void fail(String why) {
     if (broken.isEmpty()) {
       broken = why;
@@ -225,7 +222,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       process.getOutputStream().write(bytes);
       process.getOutputStream().flush();
     } catch (IOException _) {
-      // It has closed its input; why is told by its end, or by the time that is over.
+      // It closed its input; its exit or the timeout will report why.
       LOG.debug("{} was not read", line);
     }
     try {
@@ -248,7 +245,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return texts;
   }
 
-  /** What to say of a program that is late; one that never answered may do so at its end. */
+  /** Describes a timeout. A program that never answered may flush when its input closes. */
   private String silence(Open asked, long waited) throws InterruptedException {
     String why = "the client program did not answer within " + waited + " ms";
     synchronized (this) {
@@ -256,7 +253,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       if (answered) {
         return why;
       }
-      // Its end, which the end of its input brings about, is not the reason.
+      // Set first, so that the exit caused by closing its input is not taken for the reason.
       broken = why + ": " + FLUSH;
     }
     try {
@@ -272,12 +269,12 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
   }
 
-  /** Whether it has let the time for an operation pass. */
+  /** Whether an operation has timed out. */
   synchronized boolean late() {
     return late;
   }
 
-  /** Why it is no longer used; empty while it is. */
+  /** Why the program is no longer used; empty while it is. */
   synchronized String why() {
     return broken;
   }
@@ -336,9 +333,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   }
 
   /**
-   * The program and what it has started. By its handle: the process itself would close its streams,
-   * and what it said last would be lost. A shell goes before its children, or it would report their
-   * end as an error.
+   * Kills the program and its descendants. Uses the handle, since {@code Process} would close the
+   * streams and lose the last output. A shell dies first, or it would report its children's deaths.
    */
   private void kill() {
     List<ProcessHandle> children = process.descendants().toList();
@@ -353,10 +349,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   }
 
   /**
-   * What a client program says of an operation.
-   *
-   * @param hasValue whether it said a value; {@code null} is one
-   * @param error why it was not done, or is not known to be; empty when it said nothing
+   * A client program's result for an operation. {@code hasValue} is true for an explicit {@code
+   * null} too. {@code error} explains a failure or an unknown outcome, and may be empty.
    */
   record Completion(long id, Type type, boolean hasValue, @Nullable Object value, String error) {
 
@@ -366,11 +360,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       INFO
     }
 
-    /**
-     * Reads a line.
-     *
-     * @throws IllegalArgumentException if it is no completion; says what it is, after "wrote"
-     */
+    /** Parses a line; the {@code IllegalArgumentException}'s message is to follow "wrote". */
     static Completion parse(String line) {
       JsonNode json;
       try {

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A server that is known by two command lines: {@code --server} and {@code --client}. */
+/** A server defined by two command lines: {@code --server} and {@code --client}. */
 final class ProgramServer implements OwnServer, OwnServer.Leadership, OwnServer.Members {
   private static final String PEER = "peer";
   private static final int CONNECT_MILLIS = 500;
@@ -32,14 +32,14 @@ final class ProgramServer implements OwnServer, OwnServer.Leadership, OwnServer.
   private final String server;
   private final List<String> client;
 
-  /** By address. Nodes are asked who leads too often to start a program each time. */
+  /** Idle programs by address; leader queries are too frequent to start one each time. */
   private final Map<String, Idle> idle = new ConcurrentHashMap<>();
 
   private final AtomicLong questions = new AtomicLong();
 
   private record Idle(ProgramClient client, long lastQuestion) {}
 
-  /** {@code server} is empty if the nodes run already. */
+  /** {@code server} is empty if the nodes are already running. */
   ProgramServer(String server, String client) {
     this.server = server;
     this.client = words(client);
@@ -64,7 +64,7 @@ final class ProgramServer implements OwnServer, OwnServer.Leadership, OwnServer.
     return Greeting.of(client).keepsData();
   }
 
-  /** It runs where the user stands, so that the names of files in it mean what was typed. */
+  /** Runs in the user's working directory, so that relative paths mean what was typed. */
   @Override
   public List<String> command(Node node) throws IOException {
     if (server.isEmpty()) {

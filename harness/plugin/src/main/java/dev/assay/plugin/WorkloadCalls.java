@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the operations of a workload into calls of a client. For one process, one at a time. */
+/** Translates a workload's operations into client calls, for one process, one at a time. */
 interface WorkloadCalls {
   String SET_UP = "set-up";
 
-  /** What a client knows that does not say. */
+  /** The operations of a client that declares none. */
   Set<String> REGISTERS = Set.of("read", "write", "cas");
 
-  /** What a client must know for a workload. Of data, the first one reads. */
+  /** The operations that each workload needs. For data workloads the first is the read. */
   Map<String, List<String>> NEEDS =
       Map.ofEntries(
           Map.entry("register", List.of("read", "write", "cas")),
@@ -66,7 +66,7 @@ interface WorkloadCalls {
     return unsupported;
   }
 
-  /** Asks for something that only a node that serves can do, and that the history does not see. */
+  /** Checks that the node serves, with an operation that is not part of the history. */
   void setUp(OperationClient client) throws Exception;
 
   /** Returns the value of the completion; null repeats the invocation's. */
@@ -77,11 +77,7 @@ interface WorkloadCalls {
     return "";
   }
 
-  /**
-   * Registers, sets, counters, lists and queues: each operation is one call.
-   *
-   * @param read the call that reads
-   */
+  /** Registers, sets, counters, lists and queues. {@code read} names the call that reads. */
   record Data(String scope, String read) implements WorkloadCalls {
     @Override
     public void setUp(OperationClient client) throws Exception {
@@ -102,7 +98,7 @@ interface WorkloadCalls {
     }
   }
 
-  /** Transactions: the client gets steps {@code [f, key, value]}, and fills in those that read. */
+  /** Transactions: the client gets steps {@code [f, key, value]} and fills in the reads. */
   record Transactions(String scope, String f) implements WorkloadCalls {
     @Override
     public void setUp(OperationClient client) throws Exception {

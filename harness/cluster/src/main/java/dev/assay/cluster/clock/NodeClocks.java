@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The wall clocks of all nodes of a cluster; none when no fault of clocks is planned. */
+/** The wall clocks of a cluster's nodes; empty unless a clock fault is planned. */
 public final class NodeClocks implements AutoCloseable {
   private final Map<String, NodeClock> clocks = new TreeMap<>();
   private final @Nullable ClockLibrary library;
@@ -52,7 +52,7 @@ public final class NodeClocks implements AutoCloseable {
     return ClockFaults.KINDS;
   }
 
-  /** Empty, or what this machine lacks. */
+  /** The missing prerequisite on this machine, or the empty string. */
   public static String lack() {
     if (ClockLibrary.find().isEmpty()) {
       return "it needs the library libfaketimeMT.so.1 (package libfaketime)";
@@ -60,7 +60,7 @@ public final class NodeClocks implements AutoCloseable {
     return Program.isThere("date") ? "" : "it needs the program date (package coreutils)";
   }
 
-  /** Gives each node a clock, if one of these actions needs it. */
+  /** Gives each node a clock if a planned action needs one. */
   public static NodeClocks open(Set<ActionKind> planned, Collection<NodePlan> plans)
       throws IOException {
     boolean wanted = planned.stream().anyMatch(actions()::contains);
@@ -73,13 +73,13 @@ public final class NodeClocks implements AutoCloseable {
     return all;
   }
 
-  /** What a node's process must find in its environment. */
+  /** The environment variables for a node's process. */
   public Map<String, String> environment(String node) {
     NodeClock clock = clocks.get(node);
     return clock == null || library == null ? Map.of() : library.environment(clock);
   }
 
-  /** What a node's process must be able to load. */
+  /** The library that a node's process must be able to load. */
   public Optional<Path> library() {
     return Optional.ofNullable(library).map(ClockLibrary::file);
   }
@@ -98,9 +98,9 @@ public final class NodeClocks implements AutoCloseable {
     families.forEach(ClockFaults::close);
   }
 
-  /** libfaketime on this machine: a process that has it loaded sees the time that a file says. */
+  /** The local libfaketime, which offsets a process's time by the value in a file. */
   record ClockLibrary(Path file) implements ClockProbe {
-    /** It looks at the file once a second. */
+    /** The library rereads the file once a second. */
     static final Duration DELAY = Duration.ofMillis(1_100);
 
     private static final String NAME = "faketime/libfaketimeMT.so.1";
@@ -116,11 +116,10 @@ public final class NodeClocks implements AutoCloseable {
     }
 
     /**
-     * What a process must find in its environment. It looks at the file again at its first look at
-     * the clock in each second of the true time (an age of 0 in whole seconds; one of 1 is only
-     * passed after up to two seconds); at every look at the clock, all its threads would wait for
-     * each other. Waits by the monotonic clock are left alone: with the library's own correction of
-     * them they end at once, again and again.
+     * The environment that preloads the library. A cache duration of 0 rereads the file at the
+     * first clock call of each real second; 1 would take up to two seconds, and without a cache all
+     * threads would contend on every call. The library's fix for monotonic waits is disabled, since
+     * it makes them return at once and spin.
      */
     Map<String, String> environment(NodeClock clock) {
       Map<String, String> environment = new TreeMap<>();
@@ -137,7 +136,7 @@ public final class NodeClocks implements AutoCloseable {
       return DELAY;
     }
 
-    /** Whether a process has it loaded; one that has ended has not. */
+    /** Whether a process has the library loaded; false if it has exited. */
     @Override
     public boolean has(Life life) throws IOException {
       Path maps = Path.of("/proc", Long.toString(life.pid()), "maps");
@@ -161,7 +160,7 @@ public final class NodeClocks implements AutoCloseable {
       return new ClockReading(seen - after, seen - before, wanted);
     }
 
-    /** What a program sees on its clock that has this environment: milliseconds since 1970. */
+    /** The time that a program with this environment sees, in epoch milliseconds. */
     private static double shown(Map<String, String> environment)
         throws IOException, InterruptedException {
       String said = Program.run("", List.of("date", "+%s.%N"), environment).strip();
@@ -174,18 +173,18 @@ public final class NodeClocks implements AutoCloseable {
   }
 
   /**
-   * {@code clock-jump} and {@code clock-skew} ({@code offsetMillis}), {@code clock-drift} ({@code
-   * ratePermille}): of wall clocks. A program that has the same library loaded, and reads the same
-   * file, shows the time that the node sees; that the node has it loaded stands in {@code /proc}.
+   * Wall-clock faults: {@code clock-jump} and {@code clock-skew} ({@code offsetMillis}), and {@code
+   * clock-drift} ({@code ratePermille}). As proof, a program with the same library and file prints
+   * the node's time, and {@code /proc} shows that the node has loaded the library.
    */
   static final class ClockFaults implements FaultFamily, AutoCloseable {
     static final Set<ActionKind> KINDS =
         Set.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT);
 
-    /** A clock that drifts is set so often. */
+    /** The interval between updates of a drifting clock. */
     private static final long STEP_MILLIS = 50;
 
-    /** A drift that has come to so many milliseconds is plain to see. */
+    /** The drift, in milliseconds, that is large enough to measure. */
     private static final double PLAIN = 40;
 
     private static final Duration LIMIT = Duration.ofSeconds(8);
@@ -278,9 +277,8 @@ public final class NodeClocks implements AutoCloseable {
     }
 
     /**
-     * Looks at the clocks.
-     *
-     * @param wrong whether they must be seen to be wrong; else, to be as far off as they should be
+     * Checks that the clocks have their intended offsets and, if {@code wrong}, that they
+     * measurably differ from the host's.
      */
     private Evidence read(FaultAction action, boolean wrong)
         throws IOException, InterruptedException {
@@ -305,7 +303,7 @@ public final class NodeClocks implements AutoCloseable {
       return new Evidence(proven, String.join(", ", seen), details);
     }
 
-    /** Whether a process of the node runs, and has the library loaded. */
+    /** Whether the node is running and has the library loaded. */
     private boolean sees(String name) throws IOException {
       Optional<? extends Life> life = processes.node(name).running();
       return life.isPresent() && probe.has(life.get());
@@ -316,33 +314,30 @@ public final class NodeClocks implements AutoCloseable {
       ticker.shutdownNow();
     }
 
-    /** Reads the clock of a node's process. Calls block, within a bound. */
+    /** Reads the clock of a node's process. Calls block for a bounded time. */
     interface ClockProbe {
-      /** After this every process has looked at its clock's file again. */
+      /** The time after which every process has reread its clock file. */
       Duration delay();
 
-      /** What a process sees that has this clock. */
+      /** Reads the time as a process with this clock sees it. */
       ClockReading read(NodeClock clock) throws IOException, InterruptedException;
 
-      /** Whether a server has such a clock at all. */
+      /** Whether a server process uses such a clock at all. */
       boolean has(Life life) throws IOException;
     }
 
     /**
-     * A reading of a node's clock, between two readings of this machine's.
-     *
-     * @param least it is at least so many milliseconds ahead
-     * @param most and at most so many
-     * @param wanted so many it should be
+     * A reading of a node's clock between two readings of the host's: it is {@code least} to {@code
+     * most} milliseconds ahead, and should be {@code wanted} ahead.
      */
     record ClockReading(double least, double most, double wanted) {
-      /** Between two settings of a clock that drifts, it is off by so much. */
+      /** The tolerance, in ms, for the error of a drifting clock between two updates. */
       private static final double STEP = 10;
 
-      /** A look that took longer says too little. */
+      /** A reading that took more milliseconds than this is too imprecise. */
       private static final double WIDEST = 1_000;
 
-      /** As it should be; {@code wrong}: and surely not that of this machine. */
+      /** Whether the offset is as intended and, if {@code wrong}, certainly not zero. */
       boolean good(boolean wrong) {
         boolean off = least > 0 || most < 0;
         return wanted >= least - STEP
@@ -361,7 +356,7 @@ public final class NodeClocks implements AutoCloseable {
     }
   }
 
-  /** The offset of one node's wall clock: the sum of what the faults add. */
+  /** The offset of one node's wall clock: the sum of its faults' offsets. */
   static final class NodeClock {
     private static final double MILLIS_PER_SECOND = 1e3;
     private final Path file;
@@ -382,7 +377,7 @@ public final class NodeClocks implements AutoCloseable {
       write();
     }
 
-    /** What a fault adds is another time by now; nothing when the fault is over. */
+    /** Updates a fault's offset; does nothing if the fault is over. */
     synchronized void change(int fault, double offsetMillis) throws IOException {
       if (millis.replace(fault, offsetMillis) != null) {
         write();
@@ -394,7 +389,7 @@ public final class NodeClocks implements AutoCloseable {
       write();
     }
 
-    /** What one fault adds. */
+    /** One fault's offset in milliseconds. */
     synchronized double of(int fault) {
       return millis.getOrDefault(fault, 0.0);
     }
@@ -403,7 +398,7 @@ public final class NodeClocks implements AutoCloseable {
       return millis.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /** Never half of it: who reads it meanwhile must not see another time. */
+    /** Replaces the file atomically, so that no reader sees a partial offset. */
     private void write() throws IOException {
       String text = String.format(Locale.ROOT, "%+.6f%n", offsetMillis() / MILLIS_PER_SECOND);
       Path next = file.resolveSibling("clock.next");

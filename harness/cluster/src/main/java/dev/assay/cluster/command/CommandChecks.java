@@ -33,7 +33,7 @@ public final class CommandChecks {
           + " echo owner: ${s:-none}; case $s in ''|ReplicaSet|ReplicationController|DaemonSet|Job"
           + "|Node) exit 1; esac";
 
-  /** In order: the checks that only look come before those that run a heal command. */
+  /** Ordered: read-only checks come before those that run a heal command. */
   private static final List<Check> CHECKS =
       List.of(
           new Check(
@@ -88,11 +88,8 @@ public final class CommandChecks {
   private CommandChecks() {}
 
   /**
-   * Checks the commands of the planned kinds on every node.
-   *
-   * @param names the nodes' names in the commands
-   * @param limit for each command
-   * @throws EnvironmentException for the first check that fails
+   * Checks the commands of the planned kinds for every node name, with {@code limit} per command,
+   * and throws {@code EnvironmentException} at the first failure.
    */
   public static void require(
       FaultCommands commands, Set<ActionKind> planned, Collection<String> names, Duration limit)

@@ -56,7 +56,7 @@ public final class CommandFaults implements FaultFamily {
   /** The faults that may be in effect, each with the reason why it is not healed. */
   private final Map<Broken, String> broken = new ConcurrentHashMap<>();
 
-  /** Those whose heal command succeeded. It is not run again, since it may start a process. */
+  /** Faults whose heal command succeeded. It is not rerun, since it may start a process. */
   private final Set<Broken> restarted = ConcurrentHashMap.newKeySet();
 
   private record Broken(ActionKind kind, String node, String name) {}
@@ -66,10 +66,10 @@ public final class CommandFaults implements FaultFamily {
   }
 
   /**
-   * Runs nothing yet.
+   * Creates the faults without running a command.
    *
    * @param names each node's name in the commands
-   * @param limit for one command together with its proof
+   * @param limit the timeout for one command together with its proof
    * @param unreachable returns why clients cannot connect to a node, or the empty string
    */
   public CommandFaults(
@@ -146,7 +146,7 @@ public final class CommandFaults implements FaultFamily {
         return failed(node, refused);
       }
       forget(node);
-      // Without a proof, a node that stays away may be the command's fault and not the server's.
+      // Without a proof, the command rather than the server may be why a node stays down.
       Map<String, Object> blame = seen.proven() ? Map.of() : Map.of(Events.HARNESS_FAILED, true);
       return new Evidence(seen.proven(), done + seen.proof(), blame);
     } catch (IOException e) {
@@ -206,7 +206,7 @@ public final class CommandFaults implements FaultFamily {
     return new Evidence(proof.status() == expected, proof.text(), Map.of());
   }
 
-  /** Empty if unknown. Warnings of ssh are no part of it. */
+  /** The server's id, or empty if unknown. Drops stderr, where ssh prints warnings. */
   private String id(Broken node, Deadline deadline) throws IOException, InterruptedException {
     if (!has(node, ID)) {
       return "";
@@ -256,9 +256,7 @@ public final class CommandFaults implements FaultFamily {
     return new Evidence(proven, String.join("; ", seen), details);
   }
 
-  /**
-   * Tries once more to heal every fault that may be in effect, and returns those that still are.
-   */
+  /** Retries healing every fault that may be in effect; returns those that remain. */
   public List<StillBroken> healRemaining() {
     try {
       var _ = atOnce(List.copyOf(broken.keySet()), this::healLast);

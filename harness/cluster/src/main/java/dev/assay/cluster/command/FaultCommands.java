@@ -31,7 +31,7 @@ public record FaultCommands(Map<String, String> commands) {
   /** Readiness probes commonly begin a minute after the pod's start. */
   private static final Duration POD_LIMIT = Duration.ofMinutes(3);
 
-  /** What commands can do. */
+  /** The fault kinds that commands can implement. */
   private static final List<ActionKind> POSSIBLE =
       List.of(ActionKind.KILL, ActionKind.STOP, ActionKind.PAUSE);
 
@@ -100,9 +100,8 @@ public record FaultCommands(Map<String, String> commands) {
   }
 
   /**
-   * A built-in set in which the user's own commands replace those of the same name.
-   *
-   * @throws IllegalArgumentException if there is no set of this name
+   * A built-in set, overridden by the user's commands. Throws {@code IllegalArgumentException} for
+   * an unknown set.
    */
   public static Map<String, String> readySet(String name, Map<String, String> own) {
     String lines =
@@ -122,7 +121,7 @@ public record FaultCommands(Map<String, String> commands) {
     return commands;
   }
 
-  /** What they can do, and how to get the rest. */
+  /** The supported faults, and how to enable the others. */
   public Capabilities capabilities() {
     Map<ActionKind, String> lacking = new TreeMap<>();
     POSSIBLE.stream()
@@ -137,11 +136,7 @@ public record FaultCommands(Map<String, String> commands) {
     return new Capabilities(Set.copyOf(POSSIBLE), lacking);
   }
 
-  /**
-   * How long a command and its proof may take together.
-   *
-   * @param chosenMillis the user's choice; 0 for the default
-   */
+  /** The timeout for a command and its proof: the user's choice, or the default if 0. */
   public Duration limit(long chosenMillis) {
     if (chosenMillis > 0) {
       return Duration.ofMillis(chosenMillis);
@@ -153,7 +148,7 @@ public record FaultCommands(Map<String, String> commands) {
     return commands.values().stream().anyMatch(line -> line.startsWith(DELETE_POD));
   }
 
-  /** Empty if the user has named none. */
+  /** The command line for a node; empty if the user gave none. */
   String line(ActionKind kind, String part, String node) {
     return commands.getOrDefault(kind + part, "").replace("{node}", PastedCommand.quoted(node));
   }

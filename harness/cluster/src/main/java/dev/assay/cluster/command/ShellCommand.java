@@ -8,18 +8,16 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * How a user's command has ended.
- *
- * @param status its exit status; -1 if it was killed for being late
- * @param said the beginning of its output, in one line
+ * The result of a user's command: its exit {@code status} (-1 if it was killed on timeout) and the
+ * start of its output as one line ({@code said}).
  */
 record ShellCommand(String line, int status, String said) {
   private static final int SHOWN_BYTES = 200;
 
-  /** A server that it has started may keep the output open for ever. */
+  /** A server that the command started may keep the output open forever. */
   private static final Duration OUTPUT_LIMIT = Duration.ofMillis(200);
 
-  /** In a session of its own, so that Ctrl-C does not end a command that heals. */
+  /** Runs it in its own session, so that Ctrl-C does not interrupt a heal command. */
   static ShellCommand run(String line, Duration limit) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder("setsid", "-w", "sh", "-c", line).redirectErrorStream(true).start();
@@ -48,7 +46,7 @@ record ShellCommand(String line, int status, String said) {
               .replaceAll("\\s+", " "));
       in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException _) {
-      // The exit status says what counts.
+      // Only the exit status matters.
     }
   }
 

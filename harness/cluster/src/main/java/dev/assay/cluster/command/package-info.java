@@ -1,6 +1,6 @@
 /**
- * Faults of a cluster that runs already, by commands that its user names: {@link
- * dev.assay.cluster.command.FaultCommands} holds them, {@link
+ * Faults for an already running cluster, injected by the user's shell commands. {@link
+ * dev.assay.cluster.command.FaultCommands} holds the commands, {@link
  * dev.assay.cluster.command.CommandChecks} checks them before the first fault, and {@link
  * dev.assay.cluster.command.CommandFaults} runs and proves them.
  */

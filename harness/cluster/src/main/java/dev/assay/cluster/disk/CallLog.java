@@ -20,7 +20,7 @@ public final class CallLog {
   private static final long MOST_BYTES = 4 << 20;
   private static final int MOST_PAIRS = 1_000;
 
-  /** A call that follows the same call again within this time is not logged. */
+  /** A call is not logged again within this time if it follows the same predecessor. */
   private static final long QUIET_MILLIS = 300;
 
   private static final Pattern NUMBER =
@@ -60,12 +60,12 @@ public final class CallLog {
     try {
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException _) {
-      // The node's call must not fail for this. The run reports a folder that cannot be written.
+      // The node's call must not fail for this. The run reports an unwritable folder.
       bytes = Long.MAX_VALUE;
     }
   }
 
-  /** The calls of a new process are logged in full. */
+  /** Resets the thinning, so that a new process's calls are logged in full. */
   void reset() {
     logged.clear();
     previous = "";

@@ -23,10 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code bit-flip} and {@code truncate}: a node is killed, a file of it is {@linkplain Damage
- * damaged} where it must notice it, and it is started on that. Healing kills it, ends the damage,
- * and starts it again. What the node itself has done to the file meanwhile stays; where that leaves
- * something of the damage, the fault goes on being to blame for the node's end.
+ * {@code bit-flip} and {@code truncate}: kills a node, {@linkplain Damage damages} a file where the
+ * node must detect it, and restarts the node. Healing kills it, removes the damage and restarts it.
+ * The node's own changes to the file stay; if they preserve part of the damage, the fault continues
+ * to excuse the node's exit.
  */
 final class DamageFaults implements FaultFamily {
   static final Set<ActionKind> KINDS = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
@@ -70,7 +70,7 @@ final class DamageFaults implements FaultFamily {
     return new Evidence(proven, String.join(", ", seen), details);
   }
 
-  /** Whether a file of the node was damaged, and the node was started on it. */
+  /** Damages a file of the node and starts the node on it; returns whether both happened. */
   private boolean damaged(
       FaultAction action,
       String name,
@@ -141,12 +141,10 @@ final class DamageFaults implements FaultFamily {
   }
 
   /**
-   * A damage to what was durable on the disk of a node that does not run, where the node must
-   * notice it. In the newest file of a log a crash may leave any part of what was written last; so
-   * there a flipped bit counts only where something durable follows, and a cut does not count at
-   * all. A snapshot counts once it is whole.
-   *
-   * @param details its location, so that a later run can repeat it
+   * Damage to durable data of a stopped node, placed where the node must detect it. A crash may
+   * tear the tail of the newest log file, so that file is never truncated, and a bit is flipped in
+   * it only where durable data follows. A snapshot is eligible once it is complete. {@code details}
+   * holds the location, so that a later run can repeat it.
    */
   record Damage(NodeDisk disk, int fault, String what, Map<String, Object> details, Sign sign) {
     private record Place(String name, long end) {}
@@ -156,7 +154,7 @@ final class DamageFaults implements FaultFamily {
       boolean seen() throws IOException;
     }
 
-    /** Damages one of the files, if there is one that can be. */
+    /** Damages one of the files; empty if none is eligible. */
     static Optional<Damage> to(NodeDisk disk, DurableFiles files, FaultAction action)
         throws IOException {
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
@@ -185,7 +183,7 @@ final class DamageFaults implements FaultFamily {
               : cut(disk, action, place.name(), 1 + (place.end() - 1) * millionths / 1_000_000));
     }
 
-    /** The place that is most like the one that was damaged in an earlier run. */
+    /** The offset that best matches the one damaged in the run being repeated. */
     private static long found(NodeDisk disk, Place place, DamagedPlace then) throws IOException {
       long from = Math.clamp(then.offset() - DamagedPlace.WINDOW, 0, place.end() - 1);
       int length = (int) Math.min(2L * DamagedPlace.WINDOW, place.end() - from);
@@ -248,25 +246,22 @@ final class DamageFaults implements FaultFamily {
     }
 
     /**
-     * Where a bit was flipped, so that a later run can find the place that means the same: files
-     * are of another length then, but the same field of a record has the same neighbours.
-     *
-     * @param file the file's name
-     * @param offset the byte's
-     * @param beside the bytes around it, as many before it as behind it, without itself
+     * The location of a flipped bit, from which a later run finds the equivalent offset: file
+     * lengths differ between runs, but the same field of a record has the same neighbours. {@code
+     * beside} holds equally many bytes before and after {@code offset}, without that byte.
      */
     record DamagedPlace(String file, long offset, byte[] beside) {
-      /** How many bytes are looked at on each side. */
+      /** The number of bytes compared on each side. */
       static final int REACH = 8;
 
-      /** So much of a file is searched on each side of the old offset. */
+      /** The number of bytes searched on each side of the old offset. */
       static final int WINDOW = 1 << 20;
 
       private static final String FILE = "damagedFile";
       private static final String OFFSET = "damagedByte";
       private static final String BESIDE = "damagedBeside";
 
-      /** The place that an earlier run tells of, or null. */
+      /** The location that the run being repeated recorded, or null. */
       static @Nullable DamagedPlace of(FaultAction action) {
         Map<String, Object> told = action.parameters();
         if (told.get(FILE) instanceof String file
@@ -278,15 +273,13 @@ final class DamageFaults implements FaultFamily {
         return null;
       }
 
-      /** What the nemesis writes down of it. */
+      /** The details that the nemesis records. */
       Map<String, Object> details() {
         return new TreeMap<>(
             Map.of(FILE, file, OFFSET, offset, BESIDE, HexFormat.of().formatHex(beside)));
       }
 
-      /**
-       * The bytes around one. There are none before the first and behind the last: they count as 0.
-       */
+      /** The bytes around {@code at}, padded with zeros beyond the content. */
       static byte[] beside(byte[] content, int at) {
         byte[] beside = new byte[2 * REACH];
         for (int i = 0; i < beside.length; i++) {
@@ -297,11 +290,8 @@ final class DamageFaults implements FaultFamily {
       }
 
       /**
-       * The byte with the most equal neighbours, of several the one next to the old offset.
-       *
-       * @param content a part of the file
-       * @param from where in the file that part begins
-       * @return an offset in the file
+       * The file offset with the most matching neighbours; ties go to the one nearest the old
+       * offset. {@code content} is the part of the file that starts at {@code from}.
        */
       long find(byte[] content, long from) {
         long best = Math.clamp(offset, from, from + content.length - 1);

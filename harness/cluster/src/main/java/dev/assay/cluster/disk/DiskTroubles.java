@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The faults that affect a disk now, by their numbers. Thread-safe. */
+/** The faults currently affecting a disk, by fault id. Thread-safe. */
 final class DiskTroubles {
   /** Calls that a disk can refuse. */
   enum Call {
@@ -12,15 +12,15 @@ final class DiskTroubles {
     SYNC
   }
 
-  /** {@code errno} as Linux has it. */
+  /** Linux {@code errno} values. */
   static final int EIO = 5;
 
   static final int ENOSPC = 28;
   static final int EROFS = 30;
 
   /**
-   * How long a sync takes when nothing is wrong, as on a disk that turns. In no time nothing would
-   * ever be about to be synced when the power goes.
+   * The duration of a healthy sync, as on a spinning disk. If syncs were instant, a power loss
+   * would never catch one in progress.
    */
   private static final long USUAL_NANOS = 8_000_000;
 
@@ -35,27 +35,27 @@ final class DiskTroubles {
     return named;
   }
 
-  /** Every change is refused. */
+  /** Refuses every change with {@code errno}. */
   void refuse(int fault, int errno) {
     refusing.put(fault, errno);
   }
 
-  /** A sync takes so much longer. */
+  /** Adds {@code nanos} to every sync. */
   void slowDown(int fault, long nanos) {
     slow.put(fault, nanos);
   }
 
-  /** The next such call of the node fails, once. */
+  /** Fails the node's next such call, once. */
   void failNext(int fault, Call call) {
     failing.put(fault, call);
   }
 
-  /** Whether the failure of a fault waits for its call. */
+  /** Whether a fault is still waiting for its call. */
   boolean pends(int fault) {
     return failing.containsKey(fault) || named.pends(fault);
   }
 
-  /** Whether nothing is wrong. */
+  /** Whether no fault is active. */
   boolean none() {
     return refusing.isEmpty() && slow.isEmpty() && failing.isEmpty() && named.none();
   }
@@ -67,7 +67,6 @@ final class DiskTroubles {
     named.end(fault);
   }
 
-  /** How long a sync takes. */
   long syncNanos() {
     return slow.values().stream().mapToLong(Long::longValue).max().orElse(0) + USUAL_NANOS;
   }
@@ -76,16 +75,12 @@ final class DiskTroubles {
     return !slow.isEmpty();
   }
 
-  /** How many calls of the node have failed. */
+  /** The number of the node's calls that were refused. */
   long refusals() {
     return refusals.get();
   }
 
-  /**
-   * What a call of the node gets.
-   *
-   * @return 0, or an error
-   */
+  /** The errno for a call of the node, or 0 for success. */
   int ask(Call call) {
     int errno = fails(call) ? EIO : refusing(call);
     if (errno != 0) {
@@ -103,13 +98,13 @@ final class DiskTroubles {
     return passes;
   }
 
-  /** Each fault fails a call of its own. */
+  /** Each pending fault fails a separate call. */
   private boolean fails(Call call) {
     return failing.entrySet().stream()
         .anyMatch(each -> each.getValue() == call && failing.remove(each.getKey(), call));
   }
 
-  /** What the harness's own calls get: lasting troubles alone. */
+  /** The errno for the harness's own calls, which only lasting faults affect. */
   int refusing(Call call) {
     return call == Call.SYNC ? 0 : refusing.values().stream().findFirst().orElse(0);
   }

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The calls of a node to its disk, as libfuse hands them on. Answers are negative errors. */
+/** Serves a node's file system calls from libfuse. Errors are returned as negative errnos. */
 final class FaultyDisk implements FuseOperations {
-  /** A file of the harness's own: it is not listed, and only lasting faults affect it. */
+  /** The harness's probe file: it is not listed, and only lasting faults affect it. */
   static final String PROBE = ".assay-probe";
 
   private static final String PROBE_PATH = "/" + PROBE;
@@ -100,7 +100,7 @@ final class FaultyDisk implements FuseOperations {
     return names.path(name(path));
   }
 
-  /** What is done when it does not fail. */
+  /** Wraps a change so that it returns 0 on success. */
   private static Deed done(FileNames.Change change) {
     return () -> {
       change.run();
@@ -125,14 +125,14 @@ final class FaultyDisk implements FuseOperations {
     }
   }
 
-  /** A change, unless the disk refuses it. */
+  /** Applies a change unless the disk refuses it. */
   private int change(String path, Deed deed) {
     int refused =
         path.equals(PROBE_PATH) ? troubles.refusing(Call.WRITE) : troubles.ask(Call.WRITE);
     return refused != 0 ? -refused : attempt(deed);
   }
 
-  /** A change that a fault may wait for by its name. */
+  /** Applies a change that a fault may intercept by call and file name. */
   private int change(String call, String path, Deed deed) {
     return passes(call, path) ? change(path, deed) : -DiskTroubles.EIO;
   }
@@ -141,16 +141,12 @@ final class FaultyDisk implements FuseOperations {
     return path.equals(PROBE_PATH) || troubles.passes(call, path);
   }
 
-  /**
-   * Loses the power. No file may be open.
-   *
-   * @param dice decides what survives of what had been appended
-   */
+  /** Simulates a power loss; {@code dice} picks the surviving appends. No file may be open. */
   synchronized FileNames.Loss lose(RandomGenerator dice) throws IOException {
     return names.lose(dice);
   }
 
-  /** Whether the node has ever made a file on it. */
+  /** Whether the node has ever created a file on this disk. */
   synchronized boolean used() {
     return used;
   }
@@ -159,19 +155,19 @@ final class FaultyDisk implements FuseOperations {
     return names.unsynced();
   }
 
-  /** Of a file, how many bytes are durable, and how many of them are known to have been. */
+  /** A file's durable size, and its durable size before the last sync that extended it. */
   synchronized Extent extent(String name) throws IOException {
     UnsyncedBlocks file = names.file(name);
     FileDamages damages = file.damages();
     return new Extent(damages.size(file.durable()), damages.size(file.settled()));
   }
 
-  /** Damages a file of a node that does not run. */
+  /** Damages a file of a stopped node. */
   synchronized void damage(String name, Consumer<FileDamages> damage) throws IOException {
     damage.accept(names.file(name).damages());
   }
 
-  /** Ends what a fault has damaged. */
+  /** Removes a fault's damage. */
   synchronized FileDamages.State mend(int fault) {
     return names.mend(fault);
   }
@@ -224,7 +220,7 @@ final class FaultyDisk implements FuseOperations {
     return change(path, done(() -> FileAttributes.owner(file(path), uid, gid)));
   }
 
-  /** A mere touch changes nothing: no server looks at that time. */
+  /** Ignores a plain touch, since no server reads that timestamp. */
   @Override
   public int utimens(String path, TimeSpec atime, TimeSpec mtime, @Nullable FileInfo info) {
     return change(
@@ -334,7 +330,7 @@ final class FaultyDisk implements FuseOperations {
     return -refused;
   }
 
-  /** The harness's own disk need not have the bytes: only this one's power is ever lost. */
+  /** Does not sync the backing disk, since only this simulated disk loses power. */
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
     boolean goesOn = passes(NamedCalls.SYNC, path) && power.staysOn(troubles.syncNanos());
@@ -394,22 +390,17 @@ final class FaultyDisk implements FuseOperations {
     });
   }
 
-  /**
-   * An open file.
-   *
-   * @param syncs whether every write is durable at once
-   * @param probe whether it is the harness's own
-   */
+  /** An open file. With {@code syncs} each write is durable; a {@code probe} is the harness's. */
   record OpenFile(FileChannel channel, UnsyncedBlocks file, boolean syncs, boolean probe) {
-    /** What is not durable is kept twice, and not without end. */
+    /** Bounds the copies of old blocks that unsynced writes require. */
     private static final long MOST_KEPT = 512L << 20;
 
-    /** How long the disk says that the file is. */
+    /** The file size as the node sees it. */
     private long shown() throws IOException {
       return file.damages().size(channel.size());
     }
 
-    /** Fills the buffer as far as the file reaches; returns how many bytes that was. */
+    /** Fills the buffer up to the end of the file, and returns the number of bytes read. */
     int read(ByteBuffer to, long size, long offset) throws IOException {
       long most = Math.clamp(shown() - offset, 0, Math.min(size, to.remaining()));
       ByteBuffer part = to.slice(to.position(), (int) most);
@@ -418,7 +409,7 @@ final class FaultyDisk implements FuseOperations {
       return part.position();
     }
 
-    /** Writes all; returns whether there was room for it. */
+    /** Writes all the bytes, or returns false if there is no room. */
     boolean write(ByteBuffer from, long size, long offset) throws IOException {
       ByteBuffer part = from.slice(from.position(), (int) size);
       if (offset + size > shown()) {
@@ -435,7 +426,7 @@ final class FaultyDisk implements FuseOperations {
       return true;
     }
 
-    /** What lies behind the end that a node sees must not come up again when it makes it longer. */
+    /** Drops the bytes that a truncation hides, lest they reappear when the file grows. */
     private void goOnFromShownEnd() throws IOException {
       long end = shown();
       if (end < channel.size()) {
@@ -460,7 +451,7 @@ final class FaultyDisk implements FuseOperations {
     }
   }
 
-  /** What the host's file system says of files, in the words of libfuse. */
+  /** Translates the host's file attributes to and from libfuse's structures. */
   static final class FileAttributes {
     private static final int PERMISSIONS = 07777;
     private static final long BLOCK = 4096;
@@ -492,7 +483,7 @@ final class FaultyDisk implements FuseOperations {
       Files.setAttribute(file, "unix:mode", mode & PERMISSIONS);
     }
 
-    /** Negative numbers change nothing. */
+    /** A negative id leaves that attribute unchanged. */
     static void owner(Path file, int uid, int gid) throws IOException {
       if (uid >= 0) {
         Files.setAttribute(file, "unix:uid", uid);

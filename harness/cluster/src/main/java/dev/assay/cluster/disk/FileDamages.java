@@ -5,23 +5,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The damages of one file, by the numbers of their faults. The file itself stays as its node left
- * it, and the disk says something else of it: so whatever happens to the file meanwhile, a damage
- * is healed by forgetting it. Where the node writes itself, it gets what it wrote; should the power
- * go before that is synced, the damage is back, as it would be on a disk. Not for several threads.
+ * The damage to one file, by fault id. It is an overlay on reads: the backing file stays as the
+ * node left it, so healing just drops the overlay. The node's writes replace the damage, but it
+ * returns if the power fails before they are synced, as on a real disk. Not thread-safe.
  */
 final class FileDamages {
-  /** What became of a damage. */
   enum State {
-    /** The disk said it until now. */
+    /** The damage is still visible. */
     SHOWN,
-    /** The node has put something else in its place. */
+    /** The node has overwritten it. */
     REPLACED,
-    /** The node went on behind the end of a file that was cut off: what it lacks has no place. */
+    /** The node kept writing after the truncation, so the lost bytes cannot be restored. */
     CONTINUED
   }
 
-  /** A flipped bit, or the end of a file that was cut off. */
+  /** A flipped bit, or a truncation if {@code mask} is 0. */
   private static final class Damage {
     private final long place;
     private final int mask;
@@ -50,12 +48,12 @@ final class FileDamages {
     all.put(fault, new Damage(offset, 1 << bit));
   }
 
-  /** From now on the file seems to end there, which is not behind its end. */
+  /** Makes the file appear to end at {@code end}, which must not exceed its size. */
   void cut(int fault, long end) {
     all.put(fault, new Damage(end, 0));
   }
 
-  /** How long a file seems to be that has so many bytes. */
+  /** The apparent size of a file with the given real size. */
   long size(long size) {
     return all.values().stream()
         .filter(Damage::cuts)
@@ -63,7 +61,7 @@ final class FileDamages {
         .reduce(size, Math::min);
   }
 
-  /** Damages what was read from there, up to the position. Two faults may have flipped one bit. */
+  /** Damages the buffer, up to its position. A bit that two faults flip is flipped once. */
   void show(ByteBuffer read, long offset) {
     Map<Integer, Integer> masks = new TreeMap<>();
     for (Damage damage : all.values()) {
@@ -75,7 +73,7 @@ final class FileDamages {
     masks.forEach((at, mask) -> read.put(at, (byte) (read.get(at) ^ mask)));
   }
 
-  /** The node has written there. */
+  /** Records a write by the node. */
   void written(long offset, long length) {
     for (Damage damage : all.values()) {
       if (damage.mask != 0 && damage.place >= offset && damage.place < offset + length) {
@@ -84,7 +82,7 @@ final class FileDamages {
     }
   }
 
-  /** The node has cut the file off there, or goes on from there. */
+  /** Records that the node truncated the file to this size, or continues from it. */
   void resized(long size) {
     for (Damage damage : all.values()) {
       if (damage.mask == 0) {
@@ -95,12 +93,12 @@ final class FileDamages {
     }
   }
 
-  /** What the node has written is durable. */
+  /** Records that the node's writes are durable. */
   void synced() {
     all.values().forEach(damage -> damage.synced = damage.state != State.SHOWN);
   }
 
-  /** What the node has written since the last sync is gone. */
+  /** Records that the node's writes since the last sync were lost. */
   void lost() {
     for (Damage damage : all.values()) {
       if (!damage.synced) {
@@ -109,7 +107,7 @@ final class FileDamages {
     }
   }
 
-  /** Ends the damage of a fault; without one, it counts as replaced. */
+  /** Removes a fault's damage and returns its state; {@code REPLACED} if there was none. */
   State end(int fault) {
     Damage damage = all.remove(fault);
     return damage == null ? State.REPLACED : damage.state;

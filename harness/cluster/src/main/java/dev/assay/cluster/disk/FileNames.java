@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * The files of a disk by their names, and what to undo when the power goes before the next sync.
- * Names are relative, with slashes. Not for several threads.
+ * A disk's files by name, with the undo log for a power loss before the next sync. Names are
+ * relative and use slashes. Not thread-safe.
  */
 final class FileNames {
   private final Path root;
@@ -25,23 +25,18 @@ final class FileNames {
   private final Map<String, UnsyncedBlocks> files = new TreeMap<>();
   private final Deque<Change> undos = new ArrayDeque<>();
 
-  /** Files that were removed or replaced, and that may come back. */
+  /** Removed or replaced files that a power loss would bring back. */
   private final Map<Path, UnsyncedBlocks> held = new TreeMap<>();
 
   private final List<Path> gone = new ArrayList<>();
 
   private long number;
 
-  /** A change to the files that may fail. */
   interface Change {
     void run() throws IOException;
   }
 
-  /**
-   * The names below a folder.
-   *
-   * @param removed a folder beside it, for what was removed and may come back
-   */
+  /** Tracks {@code root}; deleted files wait in its sibling {@code removed} until a sync. */
   FileNames(Path root, Path removed) {
     this.root = root;
     this.removed = removed;
@@ -51,7 +46,7 @@ final class FileNames {
     return root.resolve(name);
   }
 
-  /** A file that is there; all that it held when it was first seen counts as durable. */
+  /** The state of an existing file. Its content when first seen counts as durable. */
   UnsyncedBlocks file(String name) throws IOException {
     UnsyncedBlocks known = files.get(name);
     if (known == null) {
@@ -61,13 +56,13 @@ final class FileNames {
     return known;
   }
 
-  /** How long the disk says that a file or a folder is. */
+  /** The size of a file or folder as the node sees it. */
   long shownSize(String name, long size) {
     UnsyncedBlocks known = files.get(name);
     return known == null ? size : known.damages().size(size);
   }
 
-  /** Ends what a fault has damaged, in files too that are gone and may come back. */
+  /** Removes a fault's damage, also from deleted files that may come back. */
   FileDamages.State mend(int fault) {
     held.values().forEach(file -> file.damages().end(fault));
     return files.values().stream()
@@ -77,7 +72,7 @@ final class FileNames {
         .orElse(FileDamages.State.REPLACED);
   }
 
-  /** A file was just made there. */
+  /** Records that a file was just created. */
   UnsyncedBlocks created(String name) {
     UnsyncedBlocks file = new UnsyncedBlocks(0);
     files.put(name, file);
@@ -116,7 +111,7 @@ final class FileNames {
     });
   }
 
-  /** Moves a file or a folder; a file that is there already is replaced. */
+  /** Moves a file or a folder, replacing an existing file. */
   void rename(String from, String to) throws IOException {
     if (Files.isRegularFile(path(to))) {
       remove(to);
@@ -139,7 +134,7 @@ final class FileNames {
     files.putAll(moved);
   }
 
-  /** All names are durable as they are. */
+  /** Makes all name changes durable. */
   void synced() throws IOException {
     undos.clear();
     held.clear();
@@ -149,12 +144,12 @@ final class FileNames {
     gone.clear();
   }
 
-  /** Whether anything would be taken back. */
+  /** Whether a power loss would undo anything. */
   boolean unsynced() {
     return !undos.isEmpty() || files.values().stream().anyMatch(UnsyncedBlocks::dirty);
   }
 
-  /** Every file that has something that is not durable, by where it is now. */
+  /** The files with unsynced changes, by current path. */
   private Map<Path, UnsyncedBlocks> dirty() {
     Map<Path, UnsyncedBlocks> dirty = new TreeMap<>();
     files.forEach((name, file) -> dirty.put(path(name), file));
@@ -163,18 +158,10 @@ final class FileNames {
     return dirty;
   }
 
-  /**
-   * What was gone with the power.
-   *
-   * @param names how many changes of names were taken back
-   */
+  /** What a power loss discarded; {@code names} counts the undone name changes. */
   record Loss(long bytes, int files, int names) {}
 
-  /**
-   * Takes back what is not durable: first the bytes, then the names, the last change first.
-   *
-   * @param dice decides what survives of what had been appended
-   */
+  /** Undoes unsynced data, then names, newest first; {@code dice} picks surviving appends. */
   Loss lose(RandomGenerator dice) throws IOException {
     long bytes = 0;
     int count = 0;

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults of a disk that wait for one call on a named file, such as {@code rename:epoch.tmp} or
- * {@code write:log.*}. Each meets the first such call, and fails it or holds it. Thread-safe.
+ * Disk faults that wait for a call on a named file, such as {@code rename:epoch.tmp} or {@code
+ * write:log.*}. Each fails or holds the first matching call. Thread-safe.
  */
 final class NamedCalls {
   static final String CREATE = "create";
@@ -29,7 +29,7 @@ final class NamedCalls {
 
   private static final List<String> CALLS = List.of(CREATE, WRITE, SYNC, RENAME, TRUNCATE, DELETE);
 
-  /** A call does not hang for longer, whatever becomes of its fault. */
+  /** The longest that a call is held, even if its fault never ends. */
   private static final Duration MOST_HELD = Duration.ofSeconds(30);
 
   private final Map<Integer, Awaited> awaited = new TreeMap<>();
@@ -50,15 +50,13 @@ final class NamedCalls {
     }
   }
 
-  /** The last of the calls is hit, once the others have passed in this order. */
+  /** The fault hits the last call, after the others have passed in this order. */
   private record Awaited(Deque<Pattern> calls, boolean holds) {}
 
   /**
-   * Lets a fault wait for a call.
-   *
-   * @param calls each a call, a colon, and a glob for the last part of the file's name
-   * @param holds whether the last call hangs until the fault ends; else it fails
-   * @throws IllegalArgumentException for an unknown call
+   * Makes a fault wait for {@code calls}, each {@code CALL:GLOB} with a glob for the base name. The
+   * last call hangs until the fault ends if {@code holds}, and otherwise fails. Throws {@code
+   * IllegalArgumentException} for an unknown call.
    */
   synchronized void await(int fault, List<String> calls, boolean holds) {
     awaited.put(
@@ -69,7 +67,7 @@ final class NamedCalls {
     log = calls;
   }
 
-  /** While the harness writes the node's configuration, calls are not the node's. */
+  /** Ignores calls while the harness writes the node's configuration. */
   synchronized void ignore(boolean calls) {
     ignored = calls;
   }
@@ -87,14 +85,14 @@ final class NamedCalls {
     return awaited.isEmpty() && holding.isEmpty();
   }
 
-  /** A call that the fault holds goes on. */
+  /** Ends a fault and releases the call that it holds. */
   synchronized void end(int fault) {
     awaited.remove(fault);
     holding.remove(fault);
     notifyAll();
   }
 
-  /** The node was killed, and cannot end before its held calls do: they are never carried out. */
+  /** Aborts held calls, since a killed node cannot exit before they return. */
   synchronized void nodeKilled() {
     kills++;
     if (log != null) {

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's data, on a disk that can fail: {@code data} in the node's folder is a mount, and what
- * is in it lies in {@code disk} beside it until it is closed.
+ * A fault-injecting disk for one node. Until it is closed, {@code data} in the node's folder is a
+ * mount, backed by the sibling folder {@code disk}.
  */
 public final class NodeDisk implements AutoCloseable {
-  /** Where a node's data are, below its folder. */
+  /** The name of the data directory in a node's folder. */
   public static final String DATA = "data";
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeDisk.class);
@@ -37,8 +37,8 @@ public final class NodeDisk implements AutoCloseable {
   private static final Path DEVICE = Path.of("/dev/fuse");
 
   /**
-   * The same functions under two names: version 3.17 took the second one, since the layout of some
-   * structures had changed before, in parts that are not used here.
+   * libfuse 3.17 bumped the soname because the layout of some structures had changed. Those parts
+   * are not used here, so both work.
    */
   private static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
 
@@ -49,7 +49,7 @@ public final class NodeDisk implements AutoCloseable {
   private final FaultyDisk disk;
   private final DiskAccess access;
 
-  /** Makes the way to a disk that is ready to be used. */
+  /** Provides access to a prepared disk, usually by mounting it. */
   interface Opening {
     DiskAccess open(FaultyDisk disk, Path mount) throws IOException;
   }
@@ -66,9 +66,8 @@ public final class NodeDisk implements AutoCloseable {
   }
 
   /**
-   * Empty, or what this machine lacks.
-   *
-   * @param others whether processes of other users shall see such a disk, as an engine's daemon
+   * The missing prerequisite on this machine, or the empty string. {@code others}: whether other
+   * users' processes, such as a container engine, must see the disk.
    */
   public static String lack(boolean others) {
     if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
@@ -101,13 +100,7 @@ public final class NodeDisk implements AutoCloseable {
         .findFirst();
   }
 
-  /**
-   * Makes a disk for a node that has never run.
-   *
-   * @param folder the node's
-   * @param mark the run's
-   * @param others as in {@link #lack}
-   */
+  /** Mounts a disk for a new node of the run {@code mark}; {@code others} as in {@link #lack}. */
   public static NodeDisk mount(Path folder, String mark, boolean others) throws IOException {
     FuseBuilder builder = Fuse.builder();
     Path library = library().orElseThrow(() -> new EnvironmentException(lack(others)));
@@ -138,17 +131,12 @@ public final class NodeDisk implements AutoCloseable {
     return power;
   }
 
-  /** What its node's calls lead to. */
+  /** The handler of the node's calls. */
   FaultyDisk calls() {
     return disk;
   }
 
-  /**
-   * Writes something and syncs it, as the node does.
-   *
-   * @return how long that took, in nanoseconds
-   * @throws IOException what a node would get
-   */
+  /** Writes and syncs as the node does; returns the nanoseconds, or throws the node's error. */
   long probe() throws IOException {
     while (true) {
       int outages = power.outages();
@@ -160,7 +148,7 @@ public final class NodeDisk implements AutoCloseable {
         if (power.outages() == outages) {
           throw e;
         }
-        // The power went under it, which says nothing of the disk.
+        // A power loss interrupted the probe, which proves nothing about the disk: retry.
       }
     }
   }
@@ -170,7 +158,6 @@ public final class NodeDisk implements AutoCloseable {
     return access;
   }
 
-  /** The names of all files. */
   List<String> files() throws IOException {
     Path root = names.path("");
     try (Stream<Path> tree = Files.walk(root)) {
@@ -182,12 +169,12 @@ public final class NodeDisk implements AutoCloseable {
     }
   }
 
-  /** How the mounts of a run are named in {@code /proc/mounts}. */
+  /** The source name of a run's mounts in {@code /proc/mounts}. */
   public static String source(String mark) {
     return "assay-" + mark;
   }
 
-  /** What lay behind a mount that is no more is put where it seemed to be. */
+  /** Moves the backing files to the mount point after it has been unmounted. */
   public static void putBack(Path mount) throws IOException {
     Path backing = mount.resolveSibling(BACKING);
     Path files = backing.resolve(FILES);
@@ -197,7 +184,7 @@ public final class NodeDisk implements AutoCloseable {
     RunFiles.delete(backing);
   }
 
-  /** Ends the disk after its last use. The data then lie where the node saw them. */
+  /** Unmounts the disk after its last use, leaving the data where the node saw it. */
   @Override
   public void close() {
     try {
@@ -208,7 +195,7 @@ public final class NodeDisk implements AutoCloseable {
     }
   }
 
-  /** A disk that is mounted: the kernel leads all calls to it. */
+  /** Access through the mount, so that all calls pass through the kernel. */
   record MountedAccess(Path mount, Fuse fuse) implements DiskAccess {
     @Override
     public void touch(String name) throws IOException {
@@ -238,18 +225,17 @@ public final class NodeDisk implements AutoCloseable {
     }
   }
 
-  /** The power of a disk. For several threads. */
+  /** The simulated power supply of a disk. Thread-safe. */
   static final class DiskPower {
-    /** A disk does not hang for longer, whatever becomes of who has asked for it. */
+    /** The longest that a fade blocks a sync, even if the fade is never ended. */
     private static final Duration MOST_FADING = Duration.ofSeconds(2);
 
     private int outages;
     private boolean fading;
 
     /**
-     * Waits so long, and no longer when the power goes; while it fades, until then.
-     *
-     * @return whether it stayed on
+     * Waits {@code nanos}, or during a fade until the fade ends. Returns false as soon as the power
+     * is cut, and otherwise true.
      */
     synchronized boolean staysOn(long nanos) {
       int before = outages;
@@ -265,12 +251,12 @@ public final class NodeDisk implements AutoCloseable {
       return outages == before;
     }
 
-    /** How often it has gone. */
+    /** The number of power cuts so far. */
     synchronized int outages() {
       return outages;
     }
 
-    /** What is synced from now on is not durable before the power is steady again or has gone. */
+    /** Blocks syncs from now until the power is steady again or cut. */
     synchronized void fade() {
       fading = true;
       notifyAll();
@@ -281,7 +267,7 @@ public final class NodeDisk implements AutoCloseable {
       notifyAll();
     }
 
-    /** What waits now learns of it. */
+    /** Cuts the power, which fails the waiting syncs. */
     synchronized void cut() {
       outages++;
       fading = false;
@@ -289,18 +275,17 @@ public final class NodeDisk implements AutoCloseable {
     }
   }
 
-  /** Reads and writes a node's disk as the node does, for the harness's own probes. Calls block. */
+  /** Accesses a node's disk as the node does, for the harness's probes. Calls block. */
   interface DiskAccess {
-    /** Writes a byte into a file that is there, and syncs it; fails with what a node would get. */
+    /** Writes and syncs a byte in an existing file; throws the error that a node would get. */
     void touch(String name) throws IOException;
 
-    /** What the disk says that a file holds there; fewer bytes where it ends before. */
+    /** Reads a file as the node sees it; returns fewer bytes at the end of the file. */
     byte[] read(String name, long offset, int length) throws IOException;
 
-    /** How long the disk says that a file is. */
+    /** The file size as the node sees it. */
     long size(String name) throws IOException;
 
-    /** Ends the access after its last use. */
     void close() throws TimeoutException;
   }
 }

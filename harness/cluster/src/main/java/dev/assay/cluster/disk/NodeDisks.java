@@ -29,13 +29,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The disks of all nodes of a cluster; none when no fault of disks is planned. */
+/** The disks of a cluster's nodes; empty unless a disk fault is planned. */
 public final class NodeDisks implements AutoCloseable {
   private final Map<String, NodeDisk> disks = new TreeMap<>();
 
   private NodeDisks() {}
 
-  /** What can be done to disks, where there are some. */
+  /** The actions that need these disks. */
   public static Set<ActionKind> actions() {
     Set<ActionKind> actions = new TreeSet<>(DiskFaults.KINDS);
     actions.addAll(DamageFaults.KINDS);
@@ -43,10 +43,8 @@ public final class NodeDisks implements AutoCloseable {
   }
 
   /**
-   * Makes a disk for each node, if one of these actions needs it.
-   *
-   * @param mark the run's
-   * @param others whether processes of other users shall see them
+   * Mounts a disk for each node of the run {@code mark} if a planned action needs one. {@code
+   * others}: whether other users' processes must see the disks.
    */
   public static NodeDisks open(
       Set<ActionKind> planned, Collection<NodePlan> plans, String mark, boolean others)
@@ -65,7 +63,7 @@ public final class NodeDisks implements AutoCloseable {
     return all;
   }
 
-  /** Runs what writes a node's configuration. No fault that waits for a call meets these writes. */
+  /** Writes a node's configuration, hidden from the faults that wait for a named call. */
   public <T> T configuring(String node, Supplier<T> writes) {
     Optional<NamedCalls> calls =
         Optional.ofNullable(disks.get(node)).map(disk -> disk.troubles().named());
@@ -77,14 +75,13 @@ public final class NodeDisks implements AutoCloseable {
     }
   }
 
-  /** The faults of these disks. */
   public List<FaultFamily> faults(SystemUnderTest system, NodeFaults processes) {
     return disks.isEmpty()
         ? List.of()
         : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes, system));
   }
 
-  /** The nodes have ended. */
+  /** Unmounts the disks. The nodes must have exited. */
   @Override
   public void close() {
     disks.values().forEach(NodeDisk::close);
@@ -92,16 +89,15 @@ public final class NodeDisks implements AutoCloseable {
 
   /**
    * {@code disk-slow} (every sync takes longer), {@code disk-full} and {@code disk-readonly} (every
-   * change fails as long as it lasts), {@code disk-error} (the next write or sync of the node
-   * fails, once), {@code power-loss} (the process is killed, and what it had not synced is gone).
+   * change fails), {@code disk-error} (the node's next write or sync fails, once), and {@code
+   * power-loss} (the process is killed and its unsynced data is lost).
    *
-   * <p>A process that has been told of an error may end itself, and then it did not die unprovoked.
-   * Healing gives each such node a new process, whether it ended or not; with {@code restart=false}
-   * only if it ended.
+   * <p>A process that received an error may exit, and that exit is excused. Healing restarts each
+   * such node whether it exited or not; with {@code restart=false} only if it exited.
    *
-   * <p>With {@code at=CALL:FILE} a {@code disk-error} fails the node's next {@linkplain NamedCalls
-   * such call}, and a {@code disk-slow} holds it until the fault ends or the node is killed. The
-   * node may be down when they begin.
+   * <p>With {@code at=CALL:FILE}, {@code disk-error} fails the node's next {@linkplain NamedCalls
+   * matching call}, and {@code disk-slow} holds it until the fault ends or the node is killed.
+   * These may start while the node is down.
    */
   static final class DiskFaults implements FaultFamily {
     static final Set<ActionKind> KINDS =
@@ -112,29 +108,29 @@ public final class NodeDisks implements AutoCloseable {
             ActionKind.DISK_ERROR,
             ActionKind.POWER_LOSS);
 
-    /** How long a failure may wait for a call of the node's. */
+    /** How long a fault waits for the node's call by default. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** So long it is looked whether a disk is as it was. */
+    /** How long healing waits for a disk to be fast again. */
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** So long it may take until something is written. */
+    /** How long a power loss waits for unsynced writes. */
     private static final Duration UNSYNCED_LIMIT = Duration.ofMillis(300);
 
-    /** So long an answer may be on its way to a client. */
+    /** The time allowed for a reply to reach its client. */
     private static final Duration ANSWER = Duration.ofMillis(50);
 
-    /** What takes less is not slow. */
+    /** A probe that takes less is not slow. */
     private static final long PROMPT_NANOS = 100_000_000;
 
-    /** How much longer a sync takes when the plan does not say it. */
+    /** The default extra latency of a sync. */
     private static final long USUAL_MILLIS = 100;
 
     private static final double NANOS_PER_MILLI = 1e6;
     private final Map<String, NodeDisk> disks;
     private final NodeFaults processes;
 
-    /** The refusals of each disk before a fault, by the fault and the node. */
+    /** Each disk's refusal count before a fault, by fault id and node. */
     private final Map<Integer, Map<String, Long>> before = new ConcurrentHashMap<>();
 
     DiskFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
@@ -195,7 +191,7 @@ public final class NodeDisks implements AutoCloseable {
                   (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
                       || processes.node(node).running().isEmpty())
               .toList();
-      // Before they are started: another fault may end what was started, and has to start the next.
+      // Allow starts first: another fault may kill the new process and must start the next.
       action.nodes().forEach(name -> processes.allow(name, action.id()));
       Evidence again = processes.replace(action.on(told));
       action.nodes().forEach(name -> processes.node(name).endExcuse(action.id()));
@@ -206,9 +202,8 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     /**
-     * A loss of power that finds all synced takes nothing back. So it strikes in the middle of a
-     * sync of every node that writes, when those who did not wait for it have said that all is
-     * done.
+     * A power loss discards nothing if all is synced. So this cuts the power during a sync of every
+     * writing node, after a node that does not wait for its sync has had time to acknowledge.
      */
     private Evidence cutPower(FaultAction action) throws IOException, InterruptedException {
       List<String> running =
@@ -296,7 +291,7 @@ public final class NodeDisks implements AutoCloseable {
       return new Evidence(proven, String.join(", ", seen), Map.of());
     }
 
-    /** What a write gets; empty when it is done. */
+    /** The error message of a probe write; empty if it succeeds. */
     private String refused(String name) {
       try {
         var _ = disk(name).probe();
@@ -332,7 +327,7 @@ public final class NodeDisks implements AutoCloseable {
       return met(action, "call " + at, holds ? "is held" : "failed with an I/O error");
     }
 
-    /** Waits until the fault has met a call of each of its nodes. */
+    /** Waits until the fault has hit a call on each of its nodes. */
     private Evidence met(FaultAction action, String call, String fate)
         throws IOException, InterruptedException {
       long millis = action.figure(PlanStep.WAIT_MILLIS, PATIENCE.toMillis());
@@ -350,7 +345,7 @@ public final class NodeDisks implements AutoCloseable {
           Map.of());
     }
 
-    /** A machine that has too much to do is late now and then, and a slow disk each time. */
+    /** The fastest probe: a busy machine is slow at times, but a slow disk always is. */
     private long shortest(String name) throws IOException {
       Deadline deadline = Deadline.in(LIMIT);
       long shortest = disk(name).probe();

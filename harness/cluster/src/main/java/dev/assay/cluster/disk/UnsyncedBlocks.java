@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * One file: what of it is durable. While it is not all, the blocks that were changed since are kept
- * as they were. Not for several threads.
+ * Tracks the durable state of one file by keeping the old contents of blocks changed since the last
+ * sync. Not thread-safe.
  */
 final class UnsyncedBlocks {
-  /** What a disk writes at once, or not at all. */
+  /** The unit that a disk writes atomically. */
   static final int SECTOR = 512;
 
   private static final int BLOCK = 4096;
 
-  /** Blocks below the durable size, as they were, by their places. */
+  /** The old contents of changed blocks below the durable size, by block number. */
   private final Map<Long, byte[]> blocks = new TreeMap<>();
 
   private final FileDamages damages = new FileDamages();
@@ -25,20 +25,19 @@ final class UnsyncedBlocks {
   private long settled;
   private boolean dirty;
 
-  /** A file of which so much is durable. */
   UnsyncedBlocks(long durable) {
     this.durable = durable;
     this.settled = durable;
   }
 
-  /** So many bytes, from the beginning on, are durable. */
+  /** The length of the file's durable prefix. */
   long durable() {
     return durable;
   }
 
   /**
-   * So many bytes were durable before the last sync that made it longer: what came after them says
-   * to readers of the file that they were there.
+   * The durable size before the last sync that extended the file. The data after it proves to a
+   * reader that this prefix had been synced.
    */
   long settled() {
     return settled;
@@ -52,18 +51,18 @@ final class UnsyncedBlocks {
     return dirty;
   }
 
-  /** How many bytes are kept. */
+  /** The number of bytes in the kept blocks. */
   long kept() {
     return blocks.values().stream().mapToLong(block -> block.length).sum();
   }
 
-  /** Call it before anything is written there. */
+  /** Must be called before each write. */
   void aboutToWrite(FileChannel file, long offset, long length) throws IOException {
     dirty = true;
     keep(file, offset, Math.min(offset + length, durable));
   }
 
-  /** Call it before the file is cut off, or made longer. */
+  /** Must be called before the file is truncated or extended. */
   void aboutToResize(FileChannel file, long size) throws IOException {
     dirty = true;
     keep(file, size, durable);
@@ -88,7 +87,7 @@ final class UnsyncedBlocks {
     }
   }
 
-  /** All of it is durable now. */
+  /** Marks the whole file as durable. */
   void synced(long size) {
     blocks.clear();
     if (size > durable) {
@@ -101,10 +100,8 @@ final class UnsyncedBlocks {
   }
 
   /**
-   * The power is gone: the file is again as it was synced, and perhaps some sectors longer.
-   *
-   * @param dice decides how much of what had been appended survives
-   * @return how many bytes are gone or changed
+   * Simulates a power loss: restores the synced contents, plus a random number of appended sectors.
+   * Returns the number of bytes lost or reverted.
    */
   long lose(FileChannel file, RandomGenerator dice) throws IOException {
     if (!dirty) {

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The user's containers for the time of a run. The engine may give a container another address at
- * each start, and a peer that remembers the old one would look broken. So nodes without fixed
- * addresses move to a network of the run, under their names, and back at its end.
+ * The user's containers, borrowed for one run. The engine may change a container's address at each
+ * start, and a peer that cached the old one would look broken. So nodes without fixed addresses
+ * move to the run's own network, keeping their aliases, and move back afterwards.
  */
 final class BorrowedContainers implements NodeContainers {
   private static final Logger LOG = LoggerFactory.getLogger(BorrowedContainers.class);
@@ -47,23 +47,19 @@ final class BorrowedContainers implements NodeContainers {
   private final List<NodePlan> plans = new ArrayList<>();
   private final Ports ports = Ports.anywhere();
 
-  /** What undoes each step, the latest first. */
+  /** The undo action of each step, newest first. */
   private final Deque<Undo> undo = new ArrayDeque<>();
 
   private final LinkProxy proxy;
 
-  /** No fault touches it: nodes are asked how they are on 127.0.0.1. */
+  /** A proxy without faults, for status queries to the nodes via 127.0.0.1. */
   private final LinkProxy direct;
 
   interface Undo {
     void run() throws IOException, InterruptedException;
   }
 
-  /**
-   * Leaves the containers stopped, or as they were if it fails.
-   *
-   * @param last runs when they have been given back
-   */
+  /** Stops the containers, or restores them on failure. {@code last} runs after their return. */
   BorrowedContainers(UsersContainers users, Path folder, Undo last)
       throws IOException, InterruptedException {
     this.users = users;
@@ -107,7 +103,7 @@ final class BorrowedContainers implements NodeContainers {
     return routes;
   }
 
-  /** Stops the nodes, and answers the addresses that they will have from now on. */
+  /** Stops the nodes, and returns the addresses that they will have from now on. */
   private List<String> stopped(String mark) throws IOException, InterruptedException {
     List<ContainerNetwork> places = new ArrayList<>();
     for (String id : users.ids()) {
@@ -157,9 +153,7 @@ final class BorrowedContainers implements NodeContainers {
         && Objects.equals(place.getIpamConfig().getIpv4Address(), place.getIpAddress());
   }
 
-  /**
-   * Nodes still reach the other containers of a network that the user has made, such as a database.
-   */
+  /** Keeps the other containers of a user-defined network, such as a database, reachable. */
   private void bringNeighbours(String network, RunNetwork own) throws IOException {
     Network theirs = engine.network(network);
     if (theirs.getName().equals("bridge")) {
@@ -237,7 +231,7 @@ final class BorrowedContainers implements NodeContainers {
         engine, plan, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);
   }
 
-  /** Gives the containers back: running, on their own network. */
+  /** Returns the containers to the user: running, on their original network. */
   @Override
   public void close(Collection<ContainerNode> nodes) {
     boolean interrupted = Thread.interrupted();

@@ -34,11 +34,7 @@ public final class ComposeFile {
     this.project = project;
   }
 
-  /**
-   * Reads a file through Docker Compose.
-   *
-   * @throws IllegalArgumentException if Compose refuses it
-   */
+  /** Reads a file through Compose; throws {@code IllegalArgumentException} if it is invalid. */
   public static ComposeFile read(Path file) throws IOException, InterruptedException {
     List<String> compose = program();
     Path resolved = Files.createTempFile("assay-compose-", ".json");
@@ -60,7 +56,7 @@ public final class ComposeFile {
           return compose;
         }
       } catch (IOException _) {
-        // The next one is tried.
+        // Try the next one.
       }
     }
     throw new EnvironmentException("--compose needs Docker Compose 2 or later: install it");
@@ -91,7 +87,7 @@ public final class ComposeFile {
     return project.path("services").path(name);
   }
 
-  /** How many containers are nodes. */
+  /** The number of containers that are nodes. */
   public int nodes() {
     return nodeServices().stream()
         .map(this::service)
@@ -119,7 +115,7 @@ public final class ComposeFile {
     return Integer.parseInt(ports.iterator().next());
   }
 
-  /** The project without what it would share with another copy, and with labels for the reaper. */
+  /** The project without anything that copies would share, and with labels for the reaper. */
   JsonNode privateCopy(Map<String, String> labels) {
     ObjectNode copy = (ObjectNode) project.deepCopy();
     copy.remove("name");
@@ -164,9 +160,8 @@ public final class ComposeFile {
   }
 
   /**
-   * Starts a private copy of the project, which is removed when the cluster is closed.
-   *
-   * @throws IllegalArgumentException if faults could not work on its containers
+   * Starts a private copy of the project, which is removed when the cluster is closed. Throws
+   * {@code IllegalArgumentException} if faults could not work on its containers.
    */
   public DockerCluster open(SystemUnderTest system, Path runFolder)
       throws IOException, InterruptedException {

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 
-/** The container engine. Whatever goes wrong with it comes as an {@link IOException}. */
+/** A client of the container engine that reports every failure as an {@link IOException}. */
 public final class ContainerEngine implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
 
-  /** Why an engine may lack control groups. */
+  /** The likely reason why an engine lacks a feature. */
   private static final String HINT = " (it runs without control groups of its own)";
 
   private final DockerClient client;
@@ -39,10 +39,9 @@ public final class ContainerEngine implements AutoCloseable {
   }
 
   /**
-   * The engine that {@code DOCKER_HOST} or Docker's current context names, or else the first one of
-   * this machine that answers.
-   *
-   * @throws EnvironmentException when none answers; says what to do
+   * Connects to the engine that {@code DOCKER_HOST} or Docker's current context names, or else to
+   * the first local one that responds. If none does, throws {@code EnvironmentException} with
+   * advice.
    */
   public static ContainerEngine open() throws IOException {
     Set<URI> silent = new LinkedHashSet<>();
@@ -83,7 +82,7 @@ public final class ContainerEngine implements AutoCloseable {
                 .build()));
   }
 
-  /** The kinds of action that the engine does not allow, and why not. */
+  /** The action kinds that the engine does not support, with the reasons. */
   Map<ActionKind, String> ruledOut() throws IOException {
     Info info = ask(client -> client.infoCmd().exec());
     Map<ActionKind, String> ruledOut = new TreeMap<>();
@@ -99,17 +98,17 @@ public final class ContainerEngine implements AutoCloseable {
     return ruledOut;
   }
 
-  /** A request; blocks until it is answered. */
+  /** Sends a request and blocks for the response. */
   <T> T ask(Function<DockerClient, T> request) throws IOException {
     try {
       return request.apply(client);
     } catch (RuntimeException e) {
-      // The library's own exceptions have no type in common but this one.
+      // The library's exceptions have no narrower common supertype.
       throw new IOException("the container engine: " + e.getMessage(), e);
     }
   }
 
-  /** Executes a command whose answer is not needed. */
+  /** Executes a command and discards the response. */
   void run(Function<DockerClient, SyncDockerCmd<?>> command) throws IOException {
     var _ = ask(docker -> command.apply(docker).exec());
   }
@@ -131,27 +130,27 @@ public final class ContainerEngine implements AutoCloseable {
     try {
       client.close();
     } catch (IOException _) {
-      // Its connections are gone with the process.
+      // The connections close when the process exits.
     }
   }
 
   /**
-   * Where the container engine may be. Testcontainers knows the places, so that what works for a
-   * user's other tests works here, too. Nothing else of it is used: no image is pulled, and no
-   * container of its own is started.
+   * Finds the container engine through Testcontainers, so that the setup of a user's other tests
+   * works here too. Testcontainers is used for nothing else: it pulls no image and starts no
+   * container.
    */
   static final class EngineSearch {
     private static final URI USUAL = URI.create("unix:///var/run/docker.sock");
 
-    /** So begins the name of the way to an engine on Windows. */
+    /** The class name prefix of the strategy for Windows named pipes. */
     private static final String PIPES = "Npipe";
 
     private EngineSearch() {}
 
     /**
-     * The places to try, the first one first, each looked for when it is needed. An engine that
-     * {@code DOCKER_HOST} or the current context of Docker names is the only one. Pipes of Windows
-     * are left out: trying them needs a library of that system.
+     * The endpoints to try, in order and resolved lazily; only the one that {@code DOCKER_HOST} or
+     * Docker's current context names, if any. Windows pipes are skipped: they need a native
+     * library.
      */
     static Stream<TransportConfig> places() {
       DefaultDockerClientConfig config =
@@ -174,7 +173,7 @@ public final class ContainerEngine implements AutoCloseable {
       try {
         return Stream.of(way.get().getTransportConfig());
       } catch (RuntimeException | LinkageError _) {
-        // This way to an engine does not exist on this machine.
+        // This strategy is not available on this machine.
         return Stream.empty();
       }
     }

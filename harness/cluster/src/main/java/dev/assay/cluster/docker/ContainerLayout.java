@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a run has of the engine, and of this machine: its network, image, ports, proxy. */
+/** A run's resources in the engine and on the host: network, images, ports and proxy. */
 record ContainerLayout(
     SystemUnderTest system,
     ContainerEngine engine,
@@ -99,7 +99,7 @@ record ContainerLayout(
         engine, plan, first, port, ports, (made, at) -> make(made, at, clocks, disks), events);
   }
 
-  /** The server runs as the harness's user, who then owns the files in its folder. */
+  /** Creates a container. It runs as the harness's user, who thus owns the node's files. */
   private String make(NodePlan plan, int port, NodeClocks clocks, NodeDisks disks)
       throws IOException {
     Command command = disks.configuring(plan.name(), () -> system.commandInImage(plan));
@@ -149,7 +149,7 @@ record ContainerLayout(
         : create.withEntrypoint(words.getFirst()).withCmd(words.subList(1, words.size()));
   }
 
-  /** Removes all that the run has of the engine; what cannot be removed is left to the reaper. */
+  /** Removes the run's containers and network; the reaper handles any leftovers. */
   @Override
   public void close(Collection<ContainerNode> nodes) {
     try {
@@ -178,17 +178,14 @@ record ContainerLayout(
   }
 
   /**
-   * The run's own network. Its addresses come from 198.18.0.0/15, which is set apart for trials of
-   * this kind (RFC 2544) and is not routed anywhere.
-   *
-   * @param network its id
-   * @param prefix the first three numbers of every address in it
+   * The run's own network: its id, and the first three octets of its addresses. They come from
+   * 198.18.0.0/15, which is reserved for tests (RFC 2544) and is not routed.
    */
   record RunNetwork(String network, String prefix) {
     private static final int SUBNETS = 512;
     private static final int FIRST_NODE = 10;
 
-    /** Takes the first range that no other network of the engine has, from a place of its own. */
+    /** Uses the first subnet that no other network has, searching from a pid-based offset. */
     static RunNetwork create(ContainerEngine engine, String name, Map<String, String> labels)
         throws IOException {
       int start = (int) (ProcessHandle.current().pid() % SUBNETS);
@@ -224,7 +221,7 @@ record ContainerLayout(
       return "198." + (18 + subnet / 256) + "." + subnet % 256;
     }
 
-    /** The address of a node, counted from 1. */
+    /** The address of a node, numbered from 1. */
     String of(int number) {
       return prefix + "." + (FIRST_NODE + number);
     }

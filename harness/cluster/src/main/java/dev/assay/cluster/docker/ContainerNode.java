@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One node: its container, once it has been made, and the process in it. */
+/** One node: its container, once created, and the process in it. */
 final class ContainerNode implements FaultyNode, NetworkedNode {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
 
   private final ContainerEngine engine;
   private final NodePlan plan;
 
-  /** As its next container is made. */
+  /** The plan from which the next container is created. */
   private NodePlan version;
 
   private final int published;
@@ -44,7 +44,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   private final Set<Integer> excuses = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String container;
 
-  /** Volatile, since it is read under other locks, and without waiting for a start. */
+  /** Volatile because it is read under other locks and must not wait for a start. */
   private volatile @Nullable Life life;
 
   private boolean retired;
@@ -63,12 +63,12 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     }
   }
 
-  /** Makes a node's container; answers its id. */
+  /** Creates a node's container and returns its id. */
   interface Recipe {
     String make(NodePlan plan, int published) throws IOException;
   }
 
-  /** The node has no container yet. {@code first} is its plan until it is upgraded. */
+  /** Creates no container yet. {@code first} is the node's plan until it is upgraded. */
   ContainerNode(
       ContainerEngine engine,
       NodePlan plan,
@@ -130,7 +130,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     return latest().filter(Life::running);
   }
 
-  /** It is never started again. */
+  /** Prevents any further start. */
   synchronized void retire() {
     retired = true;
   }
@@ -154,7 +154,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     }
   }
 
-  /** Its container goes, with the command in it; the next start makes another one. */
+  /** Removes the container, which fixes the command; the next start creates a new one. */
   @Override
   public synchronized void renew() throws IOException {
     if (running().isPresent()) {
@@ -189,7 +189,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     return started;
   }
 
-  /** What it will write goes to its log on this machine, as it comes. */
+  /** Streams the container's future output to the node's log on the host. */
   private void collect(String id) throws IOException {
     var _ =
         engine.ask(client ->
@@ -219,7 +219,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     }
   }
 
-  /** Appends what a container prints to a file. */
+  /** Appends a container's output to a file. */
   private static final class LogWriter extends ResultCallback.Adapter<Frame> {
     private final Path file;
 

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Removes containers and networks whose harness is dead. Those of a run that lives stay. */
+/** Removes the containers and networks of dead harnesses. Those of live runs stay. */
 public final class ContainerReaper {
-  /** What everything of a run carries: the run's mark. */
+  /** The label that holds the run's mark. */
   private static final String RUN = "dev.assay.run";
 
-  /** The harness: its process namespace, its pid, its start in clock ticks since boot. */
+  /** The label that identifies the harness: pid namespace, pid, start in ticks since boot. */
   private static final String OWNER = "dev.assay.owner";
 
   private static final Path NAMESPACE = Path.of("/proc/self/ns/pid");
@@ -29,13 +29,13 @@ public final class ContainerReaper {
 
   private ContainerReaper() {}
 
-  /** What everything of a run carries, so that it can be found and judged. */
+  /** The labels on all of a run's resources, by which the reaper finds them and their owner. */
   static Map<String, String> labels(String mark) throws IOException {
     long pid = ProcessHandle.current().pid();
     return Map.of(RUN, mark, OWNER, namespace() + " " + pid + " " + ProcessTable.ownStartTicks());
   }
 
-  /** A pid means nothing in another namespace: whether its owner is dead cannot be known there. */
+  /** This pid namespace. Whether an owner in another one is dead cannot be determined. */
   private static String namespace() throws IOException {
     return Files.readSymbolicLink(NAMESPACE).toString();
   }
@@ -55,7 +55,7 @@ public final class ContainerReaper {
     void remove(ContainerEngine engine, String id) throws IOException;
   }
 
-  /** Whether the harness that made something is surely gone. */
+  /** Whether the harness that created the item is certainly dead. */
   private static boolean ownerIsDead(Item item) throws IOException {
     String[] fields = item.owner().split(" ", -1);
     if (fields.length != FIELDS || !fields[0].equals(namespace())) {
@@ -69,10 +69,8 @@ public final class ContainerReaper {
   }
 
   /**
-   * Removes what dead runs have left of this machine's engine.
-   *
-   * @param needed whether it is an error that there is no engine
-   * @return a sentence for each thing that it did
+   * Removes the leftovers of dead runs from the engine, and returns a message for each. A missing
+   * engine is an error only if {@code needed}.
    */
   public static List<String> clean(boolean needed) throws IOException {
     List<String> done = new ArrayList<>();
@@ -107,8 +105,8 @@ public final class ContainerReaper {
   }
 
   /**
-   * Removes a thing that another run may be removing at the same time. The engine refuses the
-   * second one, which is a failure only if the thing stays.
+   * Removes a resource that another run may be removing concurrently. The engine refuses the second
+   * request, which is a failure only if the resource remains.
    */
   static void beside(Removal removal, Deadline.Condition gone, Duration patience)
       throws IOException {
@@ -126,7 +124,7 @@ public final class ContainerReaper {
     }
   }
 
-  /** The names of all containers and networks that a harness on this machine has now. */
+  /** The names of the containers and networks that a local harness currently owns. */
   public static List<String> ownedBy(ContainerEngine engine, long pid) throws IOException {
     String owner = namespace() + " " + pid + " ";
     return Stream.concat(containers(engine).stream(), networks(engine).stream())
@@ -165,7 +163,7 @@ public final class ContainerReaper {
     engine.run(client -> client.removeVolumeCmd(name));
   }
 
-  /** With its anonymous volumes, whatever state it is in. */
+  /** Removes a container in any state, with its anonymous volumes. */
   static void remove(ContainerEngine engine, String container) throws IOException {
     engine.run(
         client -> client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true));
@@ -175,7 +173,7 @@ public final class ContainerReaper {
     engine.run(client -> client.removeNetworkCmd(network));
   }
 
-  /** Containers that a run had borrowed are not its to remove. */
+  /** Disconnects borrowed containers, which must stay, and removes the network. */
   private static void releaseAndRemove(ContainerEngine engine, String network) throws IOException {
     for (String container : engine.network(network).getContainers().keySet()) {
       disconnect(engine, container, network);
@@ -185,7 +183,7 @@ public final class ContainerReaper {
 
   static void disconnect(ContainerEngine engine, String container, String network)
       throws IOException {
-    // Of a stopped container the engine knows the networks by name only.
+    // The engine knows a stopped container's networks only by name.
     String name = engine.network(network).getName();
     engine.run(
         client -> client.disconnectFromNetworkCmd().withContainerId(container).withNetworkId(name));

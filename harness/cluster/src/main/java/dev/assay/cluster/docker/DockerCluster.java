@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Nodes as containers of this machine's engine. Each has a folder {@code nodes/<name>} in the run's
- * folder, with its {@code server.log}, and keeps its address and its port for the whole run.
+ * A cluster whose nodes are local containers. Each has a folder {@code nodes/<name>} in the run's
+ * folder, with its {@code server.log}, and keeps its address and port for the whole run.
  */
 public final class DockerCluster extends StartedCluster<ContainerNode> {
   private static final Logger LOG = LoggerFactory.getLogger(DockerCluster.class);
@@ -104,14 +104,13 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   /**
-   * Lays a cluster out, and builds the image if it is not there; nothing is started yet.
+   * Lays out a cluster of {@code count} nodes, creating the run's folder and the image if
+   * necessary. Starts nothing yet.
    *
-   * @param count how many nodes
-   * @param runFolder the run's folder, which is created if need be
-   * @param settings settings of the server
-   * @param planned the kinds of action that will be asked for
-   * @throws dev.assay.cluster.EnvironmentException when there is no engine, or no free port
-   * @throws IOException when the folder cannot be written, or the engine refuses
+   * @param settings the server's settings
+   * @param planned the action kinds that the run will request
+   * @throws dev.assay.cluster.EnvironmentException if there is no engine or no free port
+   * @throws IOException if the folder cannot be written or the engine refuses
    */
   public static DockerCluster open(
       SystemUnderTest system,
@@ -143,9 +142,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   /**
-   * Takes the user's containers until it is closed; they are stopped now.
-   *
-   * @throws IllegalArgumentException if faults could not work on them; says why
+   * Stops the user's containers and controls them until the cluster is closed. Throws {@code
+   * IllegalArgumentException} with the reason if faults could not work on them.
    */
   public static DockerCluster borrow(SystemUnderTest system, UsersContainers users, Path runFolder)
       throws IOException, InterruptedException {
@@ -167,7 +165,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     }
   }
 
-  /** The names of those that its nodes are made of, also before they are upgraded. */
+  /** The names of the nodes' images, both before and after an upgrade. */
   private static Map<Image, String> images(
       ContainerEngine engine,
       SystemUnderTest system,
@@ -193,7 +191,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
             : missing);
   }
 
-  /** A node that is started again has a new network namespace, without the rules in force. */
+  /** Reapplies the active link rules, since a restarted node has a new network namespace. */
   @Override
   protected void tell(NodeEvent event) {
     if (event.kind().equals("started") || event.kind().equals("died")) {
@@ -228,12 +226,12 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     network.close();
   }
 
-  /** The kinds of action, and why those that do not work here do not. */
+  /** The supported action kinds, and the reasons for the unsupported ones. */
   public static Capabilities capabilities() {
     try (ContainerEngine engine = ContainerEngine.open()) {
       return ofMachine().without(engine.ruledOut());
     } catch (IOException _) {
-      // Without an engine no cluster can be opened; that is reported then.
+      // A missing engine is reported when a cluster is opened.
       return ofMachine();
     }
   }
@@ -261,8 +259,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   /**
-   * The engine keeps a container's limits, and puts them on again when it is started again. It
-   * knows no word for memory without a limit.
+   * Sets limits through the engine, which reapplies them when a container restarts. The engine has
+   * no value for unlimited memory.
    */
   private record ContainerLimiter(ContainerEngine engine, Map<String, ContainerNode> nodes)
       implements ResourceLimiter {
@@ -287,7 +285,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       if (id.isEmpty()) {
         throw new IOException(node + " has no container");
       }
-      // The engine refuses an update between a container's death and the moment it learns of it.
+      // The engine refuses updates while it has not yet noticed a container's death.
       Deadline deadline = Deadline.in(DYING);
       try {
         var _ = Deadline.in(DYING.multipliedBy(2)).poll(() -> updated(id, limits, deadline));
@@ -311,10 +309,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     }
   }
 
-  /**
-   * SIGKILL, SIGTERM, and the engine's pause, which freezes a container's processes by their
-   * cgroup.
-   */
+  /** Sends SIGKILL and SIGTERM, and pauses through the engine's cgroup freezer. */
   private record ContainerControl(ContainerEngine engine) implements ProcessControl {
 
     private static String container(Life life) {
@@ -342,10 +337,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
           });
     }
 
-    /**
-     * The engine refuses this for one that has just ended by itself; the caller sees its exit
-     * status.
-     */
+    /** Ignores the refusal for a container that just exited; the caller sees its status. */
     private void end(Life life, String signal) throws IOException {
       try {
         engine.run(client -> client.killContainerCmd(container(life)).withSignal(signal));
@@ -356,7 +348,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       }
     }
 
-    /** Held only if the kernel and the engine agree. */
+    /** Counts as paused only if the kernel and the engine agree. */
     @Override
     public Held look(Life life) throws IOException {
       int threads = ProcessTable.threadsOfGroup(life.pid()).size();

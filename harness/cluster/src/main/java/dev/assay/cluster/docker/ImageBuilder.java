@@ -34,14 +34,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Images of this machine's own making: no registry is asked. */
+/** Builds images from local files, without a registry. */
 public final class ImageBuilder {
-  /** Changes when {@link RootFileSystem} writes something else from the same parts. */
+  /** Must change whenever {@link RootFileSystem} writes different output for the same input. */
   private static final String FORM = "3";
 
   private static final int TAG_DIGITS = 12;
 
-  /** So many images of a name stay. */
+  /** The number of images kept per name. */
   private static final int KEPT = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(ImageBuilder.class);
@@ -49,10 +49,8 @@ public final class ImageBuilder {
   private ImageBuilder() {}
 
   /**
-   * The image's name with its tag; it is built if it is not there yet.
-   *
-   * @throws EnvironmentException when it should be there and is not
-   * @param parent where the folder of the build is, which is deleted again
+   * Returns the image's tagged name, building it in a temporary folder under {@code parent} if
+   * necessary. Throws {@code EnvironmentException} if a prebuilt image is missing.
    */
   public static String ensure(ContainerEngine engine, Image image, Path parent)
       throws IOException, InterruptedException {
@@ -83,7 +81,7 @@ public final class ImageBuilder {
     return name;
   }
 
-  /** No container of the build stays behind, whether it succeeds or not. */
+  /** Leaves no build container behind, even on failure. */
   private static void build(ContainerEngine engine, Path tar, String name) throws IOException {
     Output output = new Output();
     try (InputStream in = Files.newInputStream(tar)) {
@@ -102,7 +100,7 @@ public final class ImageBuilder {
     }
   }
 
-  /** Hears what the commands of a build print. */
+  /** Keeps the tail of a build's output. */
   private static final class Output extends BuildImageResultCallback {
     private static final int MOST = 600;
     private volatile String end = "";
@@ -115,7 +113,7 @@ public final class ImageBuilder {
     }
   }
 
-  /** Each build of the server makes an image; the newest stay, and those that are in use. */
+  /** Each build of the server adds an image; keeps only the newest and those in use. */
   private static void removeOld(ContainerEngine engine, String name) throws IOException {
     var all = engine.ask(client -> client.listImagesCmd().withReferenceFilter(name).exec());
     for (var each :
@@ -141,7 +139,7 @@ public final class ImageBuilder {
     });
   }
 
-  /** The same for the same jars, modules and Java, and the same programs in the same places. */
+  /** A hash of the jars, modules, Java version, and programs with their paths. */
   static String tag(Image image, String java) throws IOException {
     MessageDigest digest = sha256();
     String modules = String.join(",", image.modules());
@@ -170,35 +168,31 @@ public final class ImageBuilder {
   }
 
   /**
-   * All the files of an image: a Java runtime and the server's jars, or its program, and the C
-   * library with its loader. They are written as the engine's builder wants them. (The import of a
-   * bare tar file over its API ends in "unexpected EOF".)
+   * The files of an image: a Java runtime and the server's jars, or its program, and the C library
+   * with its loader. They are written as a build context, because importing a bare tar file through
+   * the engine's API fails with "unexpected EOF".
    */
   record RootFileSystem(Image image, Path runtime) {
-    /** A library that the loader has found: {@code => /lib/libc.so.6 (0x...)}, or alone. */
+    /** A library that ldd resolved: {@code /lib/libc.so.6 (0x...)}, with or without arrow. */
     private static final Pattern FOUND = Pattern.compile("(/\\S+) \\(0x[0-9a-f]+\\)");
 
     private static final String DOCKERFILE = "FROM scratch\nCOPY root/ /\n";
     private static final String ROOT = "root";
 
-    /** The second of two archives of classes; it serves heaps of more than 32 GB. */
+    /** The second CDS archive, which only heaps over 32 GB need. */
     private static final String NOT_NEEDED = "classes_nocoops.jsa";
 
     private static final int EXECUTABLE = 0755;
     private static final int STICKY = 01777;
 
-    /**
-     * Writes it as a tar file, with the recipe beside it.
-     *
-     * @param folder an empty one, for what is made on the way
-     */
+    /** Writes the files and a Dockerfile as a tar file, in an empty scratch folder. */
     static Path write(Image image, Path folder) throws IOException, InterruptedException {
       Path runtime = Files.createDirectories(folder.resolve("runtime")).resolve("java");
       Path own = Path.of(System.getProperty("java.home"));
       if (!image.modules().isEmpty() && Files.exists(own.resolve("bin", "jlink"))) {
         link(image, runtime);
       } else if (!image.modules().isEmpty()) {
-        // The runtime of a release cannot make a smaller one.
+        // A release's runtime has no jlink to make a smaller one.
         runtime = own;
       }
       Path tar = folder.resolve("image.tar");
@@ -210,7 +204,7 @@ public final class ImageBuilder {
       return tar;
     }
 
-    /** A rehearsal leaves Java's own classes prepared too: then they need not be there twice. */
+    /** Runs jlink. A training run caches the JDK's classes too, so it needs no CDS archive. */
     private static void link(Image image, Path runtime) throws IOException, InterruptedException {
       List<String> words = new ArrayList<>();
       words.add(Path.of(System.getProperty("java.home"), "bin", "jlink").toString());
@@ -252,7 +246,7 @@ public final class ImageBuilder {
       }
     }
 
-    /** The rehearsal is given as words: there is no shell inside. */
+    /** The training run uses the exec form, since the image has no shell. */
     static String dockerfile(Image image) {
       return image.rehearsal().isEmpty()
           ? DOCKERFILE
@@ -262,7 +256,7 @@ public final class ImageBuilder {
                   .collect(Collectors.joining(", ", "RUN [", "]\n"));
     }
 
-    /** All files below a folder, or the file. */
+    /** All files below a folder, or the file itself. */
     static List<Path> files(Path folder) throws IOException {
       try (Stream<Path> tree = Files.walk(folder)) {
         return tree.filter(file -> Files.isRegularFile(file) && !file.endsWith(NOT_NEEDED))
@@ -273,7 +267,7 @@ public final class ImageBuilder {
       }
     }
 
-    /** What the programs load of this machine's, and the runtime's programs and libraries. */
+    /** The host libraries that the programs and the Java runtime load. */
     private Set<String> libraries(List<Path> own) throws IOException, InterruptedException {
       List<String> words = new ArrayList<>(List.of("ldd"));
       own.stream()
@@ -291,7 +285,7 @@ public final class ImageBuilder {
       return found(Program.run("", words), runtime.toString());
     }
 
-    /** The libraries that {@code ldd} says were found, but for those below a folder. */
+    /** The libraries that {@code ldd} reports as found, except those below a folder. */
     static Set<String> found(String said, String except) {
       return FOUND
           .matcher(said)
@@ -314,11 +308,11 @@ public final class ImageBuilder {
       archive.closeArchiveEntry();
     }
 
-    /** What a program's file says of how it is started (ELF). */
+    /** Reads a program's ELF headers. */
     static final class ProgramFile {
       private static final int MAGIC = 0x7f454c46;
 
-      /** The headers stand at the beginning of the file. */
+      /** The headers are at the start of the file. */
       private static final int LOOKED_AT = 8 << 10;
 
       private static final int LOADER = 3;
@@ -326,10 +320,8 @@ public final class ImageBuilder {
       private ProgramFile() {}
 
       /**
-       * Whether it names a loader, which looks for its libraries. One that is linked statically, as
-       * etcd's official builds are, needs nothing but itself.
-       *
-       * @throws IOException also when it is a script: an image has no shell
+       * Whether the program names a dynamic loader; static ones, like etcd's official builds, do
+       * not. Throws {@code IOException} for a script, since an image has no shell.
        */
       static boolean needsLoader(Path program) throws IOException {
         ByteBuffer file;

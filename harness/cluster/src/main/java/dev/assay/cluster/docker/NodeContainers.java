@@ -9,20 +9,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Where the containers of a cluster come from, and what becomes of them at its end. */
+/** Supplies a cluster's containers and disposes of them at the end. */
 interface NodeContainers {
   ContainerEngine engine();
 
-  /** Stands between clients and nodes. */
+  /** The proxy between clients and nodes. */
   LinkProxy proxy();
 
   List<NodePlan> plans();
 
-  /**
-   * A node that does not run yet.
-   *
-   * @param first its plan until it is upgraded
-   */
+  /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   ContainerNode node(
       NodePlan plan,
       NodePlan first,

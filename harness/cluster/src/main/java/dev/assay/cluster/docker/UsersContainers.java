@@ -11,17 +11,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Containers that the user has started, and lends to a run as its nodes.
- *
- * @param ids the engine's, in the order of the nodes
- * @param clientPort where each takes clients, inside
+ * Containers that the user has started and lends to a run as its nodes: their engine {@code ids} in
+ * node order, and the {@code clientPort} inside each container.
  */
 public record UsersContainers(List<String> ids, int clientPort) {
   public UsersContainers {
     ids = List.copyOf(ids);
   }
 
-  /** What can be done to containers that the harness has not made. */
+  /** The faults that work on containers that the harness did not create. */
   public static Capabilities capabilities() {
     Map<ActionKind, String> why = new TreeMap<>();
     Stream.of(

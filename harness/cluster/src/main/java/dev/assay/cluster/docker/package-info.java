@@ -1,28 +1,25 @@
 /**
- * A cluster of containers: one for each node, in one network of the run's own.
+ * A cluster with one container per node, on a private network for each run.
  *
- * <p>The <em>engine</em> is Docker's daemon or one with the same interface, found by Testcontainers
- * and spoken to by docker-java. An <em>image</em> is built from nothing but the JDK and the C
- * library of this machine, and named by a hash of what it holds. Each node has a fixed
- * <em>address</em> in the network, and a port of 127.0.0.1 that is published and stays the same
- * when it is started again; clients come through the link proxy. The node's folder is mounted at
- * its own path, so that its configuration, data and log are there at any moment. Everything carries
- * <em>labels</em>: which run it belongs to, and which harness owns it.
+ * <p>The <em>engine</em> is Docker's daemon or a compatible one, found by Testcontainers and driven
+ * by docker-java. An <em>image</em> is built from the local JDK and C library, without a base
+ * image, and tagged with a hash of its contents. Each node has a fixed address from 198.18.0.0/15,
+ * which is reserved for tests, and a published port on 127.0.0.1 that survives restarts; clients
+ * connect through the link proxy. The node's folder is mounted at its host path, so its
+ * configuration, data and log are always accessible. <em>Labels</em> on every resource name its run
+ * and the harness that owns it.
  *
- * <p>Links between nodes are cut by <em>rules</em> in the receiving node's network namespace. They
- * are proven by <em>link probes</em>: connections of the harness's own, whose sockets it makes
- * inside the namespaces of both ends. A node that is started again has a new namespace, and gets
- * the rules that are in force.
+ * <p>Links between nodes are cut by packet <em>rules</em> in the receiver's network namespace.
+ * <em>Link probes</em> prove a cut: the harness connects sockets that it creates inside the
+ * namespaces of both ends. A restarted node has a new namespace and gets the active rules again.
  *
- * <p>A plain drop in one direction would stop the other one after a while, since acknowledgements
- * are lost as well. So where the other direction shall live, only segments with data are dropped. A
- * rule leads packets that shall be late, or pass slowly, to a queue of the kernel (NFQUEUE), and a
- * thread of the harness lets them go when they are due; when that thread is gone, packets pass.
- * Connections share a narrow link by bytes, so that a new one gets through beside a flood.
+ * <p>Dropping all packets in one direction would soon stall the other, since its ACKs are lost too.
+ * So a one-way cut drops only segments with data. Packets to delay or throttle go to a kernel queue
+ * (NFQUEUE), from which a harness thread releases them when due; if that thread is gone, they pass.
+ * Connections share a throttled link by bytes, so a flood does not starve a new one.
  *
- * <p>Addresses come from 198.18.0.0/15, which is reserved for tests. The image also holds the
- * classes as a rehearsal loaded and linked them (JEP 514): three nodes that start at once on two
- * cores serve after 0.7 s.
+ * <p>The image also holds an AOT cache from a training run (JEP 514): three nodes that start
+ * together on two cores serve after 0.7 s.
  */
 @NullMarked
 package dev.assay.cluster.docker;

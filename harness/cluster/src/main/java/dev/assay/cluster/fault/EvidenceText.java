@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Puts evidence into words and figures. */
+/** Formats the evidence of faults. */
 public final class EvidenceText {
   private static final double NANOS_PER_MILLI = 1e6;
 
   private EvidenceText() {}
 
-  /** The time that something took over a link; -1 when nothing arrived. */
+  /** A latency measured over a link; -1 if nothing arrived. */
   public interface Timed {
     Link link();
 
@@ -26,18 +26,17 @@ public final class EvidenceText {
       return nanos() >= 0;
     }
 
-    /** The link in words. */
     default String words() {
       return link().from() + " to " + link().to();
     }
 
-    /** The link among the details of evidence. */
+    /** The link's key in the evidence details. */
     default String name() {
       return link().from() + "->" + link().to();
     }
   }
 
-  /** {@code n1 to n2, n3; n2 to n1}. */
+  /** Formats links as {@code n1 to n2, n3; n2 to n1}. */
   public static String links(Collection<Link> links) {
     Map<String, TreeSet<String>> targets = new TreeMap<>();
     links.forEach(
@@ -47,7 +46,7 @@ public final class EvidenceText {
         .collect(Collectors.joining("; "));
   }
 
-  /** What the links that were left alone did meanwhile. */
+  /** Describes the control probes over the links that were not cut. */
   static String control(List<LinkProbes.Result> control) {
     if (control.isEmpty()) {
       return "; every link is cut, so there is none to compare with";
@@ -59,7 +58,7 @@ public final class EvidenceText {
         : ", but neither from " + links(dead) + ", which are not cut";
   }
 
-  /** What became of a server that was to end. */
+  /** Describes the outcome for a server that should have exited. */
   static String end(FaultyNode.Life life, boolean gone) {
     if (!gone) {
       return "still runs";
@@ -69,7 +68,7 @@ public final class EvidenceText {
         : "ended, and no process of it is left";
   }
 
-  /** {@code (at most 0.4 ms)}, or nothing. */
+  /** Formats the highest latency as {@code (at most 0.4 ms)}; empty if nothing arrived. */
   public static String slowest(Collection<? extends Timed> seen) {
     return seen.stream()
         .filter(Timed::arrived)
@@ -78,7 +77,7 @@ public final class EvidenceText {
         .orElse("");
   }
 
-  /** What was measured before and after, link by link. */
+  /** Describes the latency of the links before and after a change. */
   static String times(
       List<Link> links, List<LinkProbes.Result> before, List<LinkProbes.Result> after, String now) {
     if (links.isEmpty()) {
@@ -92,7 +91,7 @@ public final class EvidenceText {
             now);
   }
 
-  /** For each link the milliseconds, or that nothing arrived. */
+  /** Maps each link to its latency in milliseconds, or to "nothing" if nothing arrived. */
   public static Map<String, Object> matrix(Collection<? extends Timed> seen) {
     Map<String, Object> matrix = new TreeMap<>();
     seen.forEach(
@@ -100,7 +99,7 @@ public final class EvidenceText {
     return matrix;
   }
 
-  /** In milliseconds; of what did not arrive, for ever. */
+  /** Formats a latency in milliseconds; a negative one as "for ever". */
   public static String millis(long nanos) {
     return nanos < 0 ? "for ever" : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
   }

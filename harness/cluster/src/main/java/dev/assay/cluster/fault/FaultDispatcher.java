@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out each action on a thread of its own, by the family of faults that supports it. An
- * error becomes evidence that proves nothing.
+ * Runs each action on its own thread, in the fault family that supports it. An exception becomes
+ * unproven evidence.
  */
 public final class FaultDispatcher implements AutoCloseable {
-  /** What is said to those who come after the end. */
+  /** The result of requests that arrive after {@code close}. */
   public static final String CLOSED = "the cluster is closed";
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
@@ -34,7 +34,7 @@ public final class FaultDispatcher implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Map<Integer, CompletableFuture<Evidence>> injections = new ConcurrentHashMap<>();
 
-  /** Faults that were queued, or are part of a rolling restart, must not start after it either. */
+  /** After a failed heal no fault starts, not even a queued one or a rolling restart's. */
   private volatile boolean healFailed;
 
   public FaultDispatcher(List<FaultFamily> families) {
@@ -51,7 +51,7 @@ public final class FaultDispatcher implements AutoCloseable {
     return kinds;
   }
 
-  /** Runs something on a thread of its own, or {@code refused} when it is too late. */
+  /** Runs the task on its own thread, or runs {@code refused} if this is closed. */
   public void execute(Runnable task, Runnable refused) {
     try {
       threads.execute(task);
@@ -70,7 +70,7 @@ public final class FaultDispatcher implements AutoCloseable {
     var _ = injected.thenAccept(done);
   }
 
-  /** A fault whose injection is still under way is healed after it, and not passed by it. */
+  /** Heals a fault, waiting for its injection if that is still in progress. */
   public void heal(FaultAction action, Consumer<Evidence> done) {
     FaultFamily family = family(action);
     CompletableFuture<Evidence> injected = injections.remove(action.id());
@@ -115,7 +115,7 @@ public final class FaultDispatcher implements AutoCloseable {
     }
   }
 
-  /** Interrupts what is under way; nothing new is begun. */
+  /** Interrupts running actions and refuses new ones. */
   @Override
   public void close() {
     threads.shutdownNow();

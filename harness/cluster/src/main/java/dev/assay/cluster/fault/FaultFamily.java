@@ -6,9 +6,8 @@ import dev.assay.core.fault.FaultAction;
 import java.io.IOException;
 import java.util.Set;
 
-/** A family of faults. Calls block, within a bound of their own. */
+/** Injects and heals a group of related faults. Calls block for a bounded time. */
 public interface FaultFamily {
-  /** The kinds of action that it knows. */
   Set<ActionKind> kinds();
 
   Evidence inject(FaultAction action) throws IOException, InterruptedException;

@@ -11,97 +11,89 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A node, as faults of nodes see it. Calls block, within a bound. */
+/** A node as node faults see it. Calls block for a bounded time. */
 public interface FaultyNode {
   default String name() {
     return statusPlan().name();
   }
 
-  /** Its plan, with the client port by which it is asked on 127.0.0.1, past every fault. */
+  /** Its plan, with a client port on 127.0.0.1 for status queries that bypass all faults. */
   NodePlan statusPlan();
 
-  /** False if it is known not to listen for clients, so that asking it is pointless. */
+  /** False if it is known not to listen for clients, so that a status query is pointless. */
   default boolean listens() {
     return true;
   }
 
-  /** What it wrote on its output. */
+  /** The file that holds its output. */
   default Path log() {
     return statusPlan().folder().resolve("server.log");
   }
 
-  /** Its process, if it has one. */
+  /** Its running process, if any. */
   Optional<? extends Life> running();
 
-  /**
-   * The faults under which it may end by itself: as long as there is one, its end does not count as
-   * unprovoked. For several threads.
-   */
+  /** The ids of the faults that excuse its exit, which then counts as provoked. Thread-safe. */
   Set<Integer> excuses();
 
-  /** Its latest server, whether it runs or has ended. */
+  /** Its latest process, running or not. */
   Optional<? extends Life> latest();
 
-  /** Whether a fault is to blame for the end of a server; asked once it has ended. */
+  /** Whether a fault is to blame for a server's exit; called after the exit. */
   default boolean provoked(Life ended) {
     // In this order: settle() blames the fault before endExcuse() forgets it.
     return !excuses().isEmpty() || ended.provoked().get();
   }
 
-  /** Records that a server that ended under a fault ended because of it. */
+  /** Blames a server's exit on the fault during which it exited. */
   default void settle() {
     if (!excuses().isEmpty()) {
       latest().filter(life -> !life.running()).ifPresent(life -> life.provoked().set(true));
     }
   }
 
-  /** What ends from now on does so no more for this fault. */
+  /** Stops excusing future exits by this fault. */
   default void endExcuse(int fault) {
     settle();
     excuses().remove(fault);
   }
 
-  /** Starts it; returns when the server's own program runs (or has ended already). */
+  /** Starts the node; returns once the server's own program runs or has already exited. */
   Life start() throws IOException, InterruptedException;
 
-  /** What runs as it, as this machine tells it: image and command; empty when nothing does. */
+  /** The running image and command, as the host reports them; empty if the node is down. */
   String program() throws IOException;
 
-  /** From its next start on it is of the present version of the server. */
+  /** Switches to the version under test at the next start. */
   void upgrade() throws IOException;
 
-  /**
-   * It does not run, and its next start shall look at its plan and its folder as if it were new.
-   */
+  /** Makes a stopped node's next start read its plan and folder afresh. */
   void renew() throws IOException;
 
-  /** A server of the node, from its start to its end. */
+  /** One server process of the node, from start to exit. */
   interface Life {
-    /** The number of its process on this machine. */
+    /** The process id on the host. */
     long pid();
 
     boolean running();
 
-    /** Its exit status, once it has ended; empty when it {@link #leftItsProcess}. */
+    /** Its exit status once it has exited; empty if it {@link #leftItsProcess}. */
     OptionalInt exit();
 
-    /**
-     * Whether it lives on, or did so, without the process that it was started as: the exit status
-     * of a daemon is not known.
-     */
+    /** Whether it daemonized, outliving the started process. Its exit status is then unknown. */
     default boolean leftItsProcess() {
       return false;
     }
 
-    /** Called when it has answered for the first time, and perhaps again. */
+    /** Called when it first responds, and possibly again. */
     default void served() {}
 
-    /** All its living processes: when it was killed, none is left. */
+    /** Its live processes; none remains after a kill. */
     default List<ProcessState> processes() {
       return ProcessTable.group(pid());
     }
 
-    /** Whether the harness ended it. */
+    /** Whether the harness caused its exit. */
     AtomicBoolean provoked();
   }
 }

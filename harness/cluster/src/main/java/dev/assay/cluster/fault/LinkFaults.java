@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code cut}, {@code delay} ({@code delayMillis}, {@code jitterMillis}), {@code loss} ({@code
- * lossPercent}, {@code lifeMillis}), {@code bandwidth} ({@code bytesPerSecond}) and {@code reset},
- * of directed links. A fault is in effect at once; the proofs take their turn.
+ * Faults of directed links: {@code cut}, {@code delay} ({@code delayMillis}, {@code jitterMillis}),
+ * {@code loss} ({@code lossPercent}, {@code lifeMillis}), {@code bandwidth} ({@code
+ * bytesPerSecond}) and {@code reset}. A cut takes effect at once; proofs run one at a time.
  */
 public final class LinkFaults implements FaultFamily {
   public static final Set<ActionKind> KINDS =
@@ -48,7 +48,7 @@ public final class LinkFaults implements FaultFamily {
   /** The limit for measuring a link before a fault; a busy machine may need this long. */
   private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
 
-  /** Of so many measured times the shortest counts. */
+  /** The number of measurements, of which the shortest counts. */
   private static final int ROUNDS = 3;
 
   private final LinkProxy proxy;
@@ -156,7 +156,7 @@ public final class LinkFaults implements FaultFamily {
     }
   }
 
-  /** After a cut or a reset: whether new connections get through. */
+  /** Checks that new connections get through after a cut or a reset. */
   private synchronized Evidence joined(FaultAction action)
       throws IOException, InterruptedException {
     List<Link> open = open(action);
@@ -192,7 +192,7 @@ public final class LinkFaults implements FaultFamily {
         EvidenceText.matrix(after));
   }
 
-  /** After a delay: whether measured times are below it again. */
+  /** Checks that the latency has fallen below a healed delay. */
   private synchronized Evidence prompt(FaultAction action)
       throws IOException, InterruptedException {
     LinkDelay delay = delayOf(action);
@@ -233,7 +233,7 @@ public final class LinkFaults implements FaultFamily {
     }
   }
 
-  /** The ends that are left on this machine: of a node that is elsewhere only the proxy's own. */
+  /** Counts the ends still established on this host; for a remote node only the proxy's. */
   private static long established(List<LinkProxy.Ends> ends) throws IOException {
     Set<SocketTable.Pair> table = SocketTable.established();
     return ends.stream()
@@ -245,7 +245,7 @@ public final class LinkFaults implements FaultFamily {
         .count();
   }
 
-  /** What an action says of a delay. */
+  /** The delay that an action specifies. */
   public static LinkDelay delayOf(FaultAction action) {
     return new LinkDelay(
         TimeUnit.MILLISECONDS.toNanos(action.figure("delayMillis", 50)),
@@ -266,13 +266,12 @@ public final class LinkFaults implements FaultFamily {
   }
 
   /**
-   * {@code loss} ({@code lossPercent}, {@code lifeMillis}) of links through the proxy. The harness
-   * sends tokens over each link until it sees one that comes as late as one that had to be sent
-   * again, or the connection is reset; afterwards so many tokens come in time that a lossy link
-   * would not do that.
+   * {@code loss} ({@code lossPercent}, {@code lifeMillis}) on proxied links. As proof, the harness
+   * sends tokens over each link until one is as late as a retransmission or the connection is
+   * reset. After healing, more tokens must arrive in time than a lossy link would allow.
    */
   private final class LossyLinks {
-    /** Of these at least one is lost even at 5 %, 95 times in 100, on each of several links. */
+    /** Even at 5 % loss, a link loses one of this many tokens with a probability of 95 %. */
     private static final int CALM = 60;
 
     Evidence inject(FaultAction action, List<Link> open) throws IOException, InterruptedException {
@@ -304,7 +303,7 @@ public final class LinkFaults implements FaultFamily {
       return new Evidence(each && calm, proof, details(proxy.lost(action.id())));
     }
 
-    /** Whether links are sound again. */
+    /** Checks that the links no longer lose tokens. */
     Evidence calm(Lost lost, List<Link> open) throws IOException, InterruptedException {
       List<Link> sound = open.stream().filter(link -> !proxy.gate(link).lossy()).toList();
       List<LinkProbes.Trial> tried = trials.of(sound, LIMIT);
@@ -332,7 +331,7 @@ public final class LinkFaults implements FaultFamily {
       return new Evidence(calm, proof, details(lost));
     }
 
-    /** What has not come by then was sent again. */
+    /** The latency above which a token counts as retransmitted. */
     private Duration late(LinkProbes.Trial trial) {
       return Duration.ofNanos(PacketLoss.TIMEOUT_NANOS + proxy.gate(trial.link()).mostDelayNanos());
     }
@@ -343,8 +342,8 @@ public final class LinkFaults implements FaultFamily {
   }
 
   /**
-   * {@code bandwidth} ({@code bytesPerSecond}) of links through the proxy: measured by how long a
-   * twentieth of a second's worth of bytes takes, beside all else that is under way.
+   * {@code bandwidth} ({@code bytesPerSecond}) on proxied links. The proof times a transfer of 50
+   * ms worth of bytes alongside the other traffic.
    */
   private final class NarrowLinks {
     private static final int ROUNDS = 2;
@@ -358,7 +357,7 @@ public final class LinkFaults implements FaultFamily {
       return Math.clamp(rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
     }
 
-    /** What the bytes take at the least: some pass at once. */
+    /** The minimum transfer time in nanoseconds, allowing for the initial burst. */
     private static long least(FaultAction action) {
       return TokenBucket.nanos(size(action) - LinkProxy.atOnce(rate(action)), rate(action));
     }
@@ -384,7 +383,7 @@ public final class LinkFaults implements FaultFamily {
       return new Evidence(proven, proof, EvidenceText.matrix(after));
     }
 
-    /** Whether links carry as much as before. */
+    /** Checks that the links are no longer throttled. */
     Evidence wide(FaultAction action, List<Link> open) throws IOException, InterruptedException {
       List<Link> wide = open.stream().filter(link -> !proxy.gate(link).narrow()).toList();
       long own = Math.max(least(action), TimeUnit.MILLISECONDS.toNanos(2));

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.ToLongFunction;
 
-/** Probes links by connections of the harness's own, many at a time. */
+/** Probes links concurrently over the harness's own connections. */
 final class LinkProbes {
   private static final int CONTROLS = 6;
   private final LinkProxy proxy;
@@ -26,11 +26,9 @@ final class LinkProbes {
   }
 
   /**
-   * One link through one port.
-   *
-   * @param answer whether it is tried by the answer to what was sent over the route: connections
-   *     are opened by clients, so the links to them carry answers alone
-   * @param padding so many bytes more are sent each time
+   * A probe of one link through one port, with {@code padding} extra bytes per token. With {@code
+   * answer} it tests the reply on the route: clients open the connections, so the links to them
+   * carry only replies.
    */
   record Trial(Link link, Route route, boolean answer, Duration limit, int padding) {
     Trial padded(int bytes) {
@@ -38,7 +36,7 @@ final class LinkProbes {
     }
   }
 
-  /** What came of it: the time until something arrived, -1 when nothing did. */
+  /** A trial's latency; -1 if nothing arrived. */
   record Result(Trial trial, long nanos) implements EvidenceText.Timed {
     @Override
     public Link link() {
@@ -52,11 +50,8 @@ final class LinkProbes {
   }
 
   /**
-   * What tokens that were sent one after the other showed of a link.
-   *
-   * @param tokens how many were sent
-   * @param late whether one was so late that it must have been sent again
-   * @param reset whether the connection ended
+   * The outcome of sending {@code tokens} tokens in sequence: whether one was {@code late} enough
+   * to have been retransmitted, and whether the connection was {@code reset}.
    */
   record Watch(int tokens, boolean late, boolean reset) {
     boolean lost() {
@@ -84,7 +79,7 @@ final class LinkProbes {
     return found;
   }
 
-  /** A few links that no fault cuts now or makes lossy, and that are none of these. */
+  /** Control trials on a few other links that are neither cut nor lossy. */
   List<Trial> controls(Collection<Link> links, Duration limit) {
     List<Link> open =
         proxy.routes().stream()
@@ -97,17 +92,14 @@ final class LinkProbes {
     return of(open, limit);
   }
 
-  /** Tries all at once, each so many times; the shortest time counts. */
+  /** Runs all trials concurrently, {@code rounds} times each; the shortest time counts. */
   List<Result> tryAll(List<Trial> trials, int rounds) throws InterruptedException {
     return each(trials, trial -> attempt(trial, rounds));
   }
 
   /**
-   * Tries all at once, again and again until each was prompt once or it is time: a machine that has
-   * too much to do is late now and then, and not with all each time.
-   *
-   * @param nanos what is prompt, for each trial
-   * @return the shortest of each
+   * Repeats all trials until each was below its bound once or time runs out, since a busy machine
+   * is late at times. Returns the shortest result of each.
    */
   List<Result> tryUntilBelow(
       List<Trial> trials, int rounds, ToLongFunction<Trial> nanos, Duration limit)
@@ -128,12 +120,11 @@ final class LinkProbes {
     return keep ? one : other;
   }
 
-  /** One way to try a link. */
   interface Way<T> {
     T of(Trial trial) throws InterruptedException;
   }
 
-  /** Tries all at once. */
+  /** Runs all trials concurrently. */
   <T> List<T> each(List<Trial> trials, Way<T> way) throws InterruptedException {
     List<T> results = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -149,8 +140,8 @@ final class LinkProbes {
   }
 
   /**
-   * Sends so many tokens, or fewer if one is late or the connection ends, or it is time. Does not
-   * wait for a token that is late: it may never come, if the connection has ended.
+   * Sends up to {@code most} tokens, until one is late, the connection ends or the deadline passes.
+   * Does not wait for a late token, which never arrives if the connection has ended.
    */
   Watch watch(Trial trial, Duration late, int most, Deadline deadline) throws InterruptedException {
     int tokens = 0;
@@ -189,7 +180,7 @@ final class LinkProbes {
     return new Result(trial, best);
   }
 
-  /** Probes that have reached their far end. Close them after use. */
+  /** Returns probes that have reached their far end. The caller must close them. */
   List<Probe> connect(List<Trial> trials) throws InterruptedException {
     List<Probe> probes = new ArrayList<>();
     for (Route route : trials.stream().map(Trial::route).distinct().toList()) {
@@ -201,7 +192,7 @@ final class LinkProbes {
           probe.close();
         }
       } catch (IOException _) {
-        // The cluster is being closed: fewer probes prove less.
+        // The cluster is closing; the proof just has fewer probes.
       }
     }
     return probes;
@@ -212,7 +203,7 @@ final class LinkProbes {
         .allMatch(result -> result.arrived() && result.nanos() < nanos.applyAsLong(result.trial()));
   }
 
-  /** The most that what is on the way is held by faults: an answer comes over two links. */
+  /** The longest delay that faults add to a trial; a reply crosses two links. */
   long mostDelayNanos(Trial trial) {
     Link link = trial.link();
     return proxy.gate(link).mostDelayNanos()

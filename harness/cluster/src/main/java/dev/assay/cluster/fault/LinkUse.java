@@ -20,16 +20,12 @@ public final class LinkUse {
     return !link.from().equals(FaultAction.CLIENTS) && !link.to().equals(FaultAction.CLIENTS);
   }
 
-  /** The evidence of the probes, with a path between nodes that the fault does not reach. */
+  /** Adds to the probes' evidence a path between nodes that the fault does not affect. */
   static Evidence bypassed(Evidence probes, boolean proven, String path) {
     return with(probes, proven, path + ", bypassing the proxy", Events.BYPASS, path);
   }
 
-  /**
-   * The evidence of a cut, withdrawn if none of its links was ever used.
-   *
-   * @param all the links of the cluster
-   */
+  /** A cut's evidence, unproven if none of its links was used; {@code all} lists every link. */
   public static Evidence requireUsed(
       Evidence probes, Collection<Link> cut, Collection<Link> all, Predicate<Link> used) {
     if (cut.stream().anyMatch(used)) {

@@ -19,13 +19,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code membership}: a member is taken out of the cluster, stopped, and its data are thrown away;
- * healing adds it as a new member, which starts without any. Both are proven by the list of members
- * that another one gives.
+ * {@code membership}: removes a member from the cluster, stops it and deletes its data; healing
+ * adds it back as a new, empty member. Another node's member list proves both.
  */
 public final class MembershipFaults implements FaultFamily {
 
-  /** A change of members needs a majority, and another fault may be in the way. */
+  /** A membership change needs a majority, which another fault may prevent for a while. */
   private static final Duration LEAVE_LIMIT = Duration.ofSeconds(8);
 
   private static final Duration JOIN_LIMIT = Duration.ofSeconds(15);
@@ -44,12 +43,12 @@ public final class MembershipFaults implements FaultFamily {
     return Set.of(ActionKind.MEMBERSHIP);
   }
 
-  /** Something that one of several nodes can do, if it is up. */
+  /** A request that any running node can serve. */
   private interface Request<T> {
     T ask(NodePlan node) throws IOException, InterruptedException;
   }
 
-  /** What the first of the other nodes says that answers; null when none does in time. */
+  /** The reply of the first other node that responds; null if none does in time. */
   private <T> @Nullable T askOthers(String except, Duration limit, Request<T> request)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(limit);
@@ -62,7 +61,7 @@ public final class MembershipFaults implements FaultFamily {
                 said.add(request.ask(other.statusPlan()));
                 return true;
               } catch (IOException _) {
-                // The next one may know more.
+                // Try the next node.
               }
             }
           }
@@ -103,7 +102,7 @@ public final class MembershipFaults implements FaultFamily {
       if (processes.node(name).running().isPresent()) {
         var _ = processes.kill(action);
       }
-      // It may have ended by itself, when it was told late that it is no member.
+      // It may have exited by itself on learning late of its removal.
       forget(name);
       var _ =
           askOthers(
@@ -129,7 +128,7 @@ public final class MembershipFaults implements FaultFamily {
         started.details());
   }
 
-  /** The list, once it has that member. */
+  /** The member list; throws unless it contains {@code name}. */
   private List<String> complete(NodePlan other, String name)
       throws IOException, InterruptedException {
     List<String> members = membership.members(other);
@@ -139,14 +138,14 @@ public final class MembershipFaults implements FaultFamily {
     return members;
   }
 
-  /** Empties the folder of a node's data; it may be a mount, and stays. */
+  /** Empties a node's data directory but keeps it, since it may be a mount. */
   private void forget(String name) throws IOException {
     Path data = processes.node(name).statusPlan().folder().resolve(DATA);
     if (!Files.isDirectory(data)) {
       return;
     }
     RunFiles.empty(data);
-    // No loss of power shall bring them back.
+    // A power loss must not bring the files back.
     try (FileChannel names = FileChannel.open(data)) {
       names.force(true);
     }

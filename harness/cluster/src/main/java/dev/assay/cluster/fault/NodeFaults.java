@@ -28,18 +28,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@code kill} and {@code stop} (SIGTERM), healed by a restart, and {@code pause}, as the {@link
- * ProcessControl} has it. Faults may overlap: a node comes back when the last of those that hold it
- * has been healed.
+ * ProcessControl} implements it. Faults may overlap: a node comes back when the last fault that
+ * holds it is healed.
  */
 public final class NodeFaults implements FaultFamily {
 
-  /** How long nodes are waited for that are down for another fault, or cannot be started. */
+  /** How long to wait for nodes that another fault holds down, or that fail to start. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(200);
   private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(5);
 
-  /** What a shell calls the exit status of a process that SIGKILL (9) ended. */
+  /** The exit status of a process killed by SIGKILL (9), as a shell reports it. */
   private static final int KILLED_STATUS = 128 + 9;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFaults.class);
@@ -61,7 +61,7 @@ public final class NodeFaults implements FaultFamily {
     this(nodes, health, control, PATIENCE);
   }
 
-  /** As usual, but for how long it waits for what does not come. */
+  /** Takes a custom timeout for events that may never come. */
   NodeFaults(
       Map<String, ? extends FaultyNode> nodes,
       NodeHealth health,
@@ -89,18 +89,16 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /**
-   * Kills the nodes of an action of any kind; they stay down until {@link #restart} of the same
-   * action, unless they are {@linkplain #tryStart tried} before.
+   * Kills the nodes of an action of any kind. They stay down until {@link #restart} of the same
+   * action, or {@link #tryStart}.
    */
   public Evidence kill(FaultAction action) throws IOException, InterruptedException {
     return kill(action, () -> {});
   }
 
   /**
-   * As {@link #kill(FaultAction)}; nothing is proven unless at least one process was killed. If all
-   * are down, one is waited for.
-   *
-   * @param signalled called when the signal is sent, and before anything is waited for
+   * Like {@link #kill(FaultAction)}, but unproven unless a process was killed; if all are down,
+   * waits for one. Calls {@code signalled} right after the signal, before waiting for the exits.
    */
   public Evidence killRunning(FaultAction action, Runnable signalled)
       throws IOException, InterruptedException {
@@ -112,11 +110,7 @@ public final class NodeFaults implements FaultFamily {
     return deed ? killed : new Evidence(false, killed.proof(), Map.of());
   }
 
-  /**
-   * Waits until all nodes of an action run, no longer than a fault may wait.
-   *
-   * @return those that do not
-   */
+  /** Waits a bounded time until all of an action's nodes run; returns those that do not. */
   public List<String> awaitRunning(FaultAction action) throws IOException, InterruptedException {
     var _ = Deadline.in(patience).poll(() -> down(action).isEmpty());
     return down(action);
@@ -171,12 +165,12 @@ public final class NodeFaults implements FaultFamily {
     killListeners.add(listener);
   }
 
-  /** Registers the test whether a fault keeps a running node from answering, by its name. */
+  /** Registers a test, by node name, of whether a fault stalls a running node. */
   public void stalledIf(Predicate<String> test) {
     stalled = test;
   }
 
-  /** Until {@link #allow} a node is not started, but by the healing of this very fault. */
+  /** Until {@link #allow}, only the healing of this fault may start the node. */
   public synchronized void forbid(String node, int fault) {
     faults(forbidden, node).add(fault);
   }
@@ -185,7 +179,7 @@ public final class NodeFaults implements FaultFamily {
     faults(forbidden, node).remove(fault);
   }
 
-  /** Gives each of these nodes a new process, whether it has one or ended for this very fault. */
+  /** Restarts each of the action's nodes, whether it runs or exited because of this fault. */
   public Evidence replace(FaultAction action) throws IOException, InterruptedException {
     if (action.nodes().isEmpty()) {
       return new Evidence(true, "", Map.of());
@@ -198,17 +192,16 @@ public final class NodeFaults implements FaultFamily {
         started.details());
   }
 
-  /** What came of a try to start a node. */
+  /** The outcome of an attempt to start a node. */
   public enum Tried {
-    /** It answers. */
     ANSWERS,
-    /** It was started, and does not answer, or has ended. */
+    /** It was started, but does not respond or has exited. */
     DOES_NOT_ANSWER,
     /** Another fault holds it down, so it was not started. */
     HELD
   }
 
-  /** Starts a node that a fault holds down, and waits until it answers or has ended. */
+  /** Starts a node that {@code fault} holds down, and waits until it responds or exits. */
   public Tried tryStart(String name, int fault) throws IOException, InterruptedException {
     FaultyNode node = node(name);
     FaultyNode.Life life;
@@ -238,8 +231,8 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /**
-   * Whether a node has no server that was told to end and still runs. One that was stopped or that
-   * is asked for much may heed that at any time, and the next one would not be started.
+   * Kills a server that was signalled to exit but still runs, and returns whether none is left. A
+   * paused or busy one could exit at any later time, and would then not be replaced.
    */
   private boolean ended(FaultyNode node) throws IOException, InterruptedException {
     Optional<? extends FaultyNode.Life> told = node.running().filter(life -> life.provoked().get());
@@ -247,11 +240,11 @@ public final class NodeFaults implements FaultFamily {
       return true;
     }
     control.signal(Signal.KILL, List.of(told.get()));
-    // This surely comes: only what may not come is waited for as long as one likes.
+    // SIGKILL always works, so this ignores the custom timeout.
     return Deadline.in(PATIENCE).poll(() -> !told.get().running());
   }
 
-  /** The machine may be short of something for a moment, and that is no fault of the node's. */
+  /** Starts a node, with retries: a brief shortage on the host is not the node's fault. */
   private FaultyNode.Life begin(FaultyNode node) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(patience);
     node.settle();
@@ -329,7 +322,7 @@ public final class NodeFaults implements FaultFamily {
     return 2 * running > nodes.size();
   }
 
-  /** Whether another fault has ended it meanwhile: it was killed, or starved. */
+  /** Whether another fault has killed or starved it meanwhile. */
   private static boolean endedAgain(FaultyNode node, FaultyNode.Life life) {
     return life.provoked().get() || (!life.running() && !node.excuses().isEmpty());
   }
@@ -343,7 +336,7 @@ public final class NodeFaults implements FaultFamily {
         : " and does not answer";
   }
 
-  /** A node that is down for another fault is waited for. */
+  /** Waits first for nodes that another fault holds down. */
   private Evidence pause(FaultAction action) throws IOException, InterruptedException {
     var _ = awaitRunning(action);
     Map<FaultyNode, FaultyNode.Life> victims;
@@ -379,9 +372,8 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /**
-   * Adds an action to the faults that hold down those of its nodes that are down.
-   *
-   * @return these nodes, and whether a fault holds them down or they ended for one
+   * Adds an action to the holders of those of its nodes that are down already. Returns these nodes,
+   * each with whether a fault holds it down or caused its exit.
    */
   private Map<FaultyNode, Boolean> joined(FaultAction action, Set<FaultyNode> running) {
     Map<FaultyNode, Boolean> joined = new LinkedHashMap<>();
@@ -398,7 +390,7 @@ public final class NodeFaults implements FaultFamily {
     return joined;
   }
 
-  /** Throws {@link IllegalArgumentException} if there is none of this name. */
+  /** Throws {@link IllegalArgumentException} for an unknown name. */
   public FaultyNode node(String name) {
     FaultyNode node = nodes.get(name);
     if (node == null) {
@@ -417,18 +409,15 @@ public final class NodeFaults implements FaultFamily {
     return table.computeIfAbsent(name, _ -> new HashSet<>());
   }
 
-  /** Whether servers stand still, or go on: what the kernel says of each of their threads. */
+  /** Proves that servers are paused or resumed from the kernel's state of their threads. */
   static final class HeldThreads {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private HeldThreads() {}
 
     /**
-     * Looks until it is so, or it is time.
-     *
-     * @param lives the servers that were told to stand still, or to go on
-     * @param named the nodes that were meant
-     * @param stopped which of the two
+     * Polls until the signalled {@code lives} are all paused (if {@code stopped}) or all running,
+     * or time runs out. {@code named} lists all the action's nodes.
      */
     static Evidence of(
         ProcessControl control,

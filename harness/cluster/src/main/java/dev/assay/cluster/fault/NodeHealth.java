@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
-/** Asks nodes how they are, on their own ports. Calls block, within a bound. */
+/** Queries the status of nodes on their own ports. Calls block for a bounded time. */
 public final class NodeHealth {
   private static final int LOG_LINES = 3;
   private static final int LOG_BYTES = 1_000;
@@ -36,10 +36,8 @@ public final class NodeHealth {
   }
 
   /**
-   * Bootstraps a cluster whose nodes were just started, and waits until each serves, for the
-   * system's recovery time at most. A node that has exited is reported at once.
-   *
-   * @return empty, or what is wrong
+   * Bootstraps a freshly started cluster and waits up to the system's recovery time for each node
+   * to serve. Returns the problem, or the empty string. An exit is reported at once.
    */
   public String awaitStart(List<FaultyNode> nodes) throws IOException, InterruptedException {
     try {
@@ -93,23 +91,18 @@ public final class NodeHealth {
     return "ended with exit status " + exit.getAsInt() + (exit.getAsInt() == 0 ? FOREGROUND : "");
   }
 
-  /** What came of a node that was started. */
+  /** The outcome of a node's start. */
   public enum Started {
-    /** It answers. */
     ANSWERS,
-    /** It runs, and cannot answer before others do. */
+    /** It runs, but cannot respond until others run. */
     ALONE,
-    /** It runs, and a fault holds it. */
+    /** It runs, but a fault stalls it. */
     STALLED,
-    /** It ended, or does not answer. */
+    /** It exited, or does not respond. */
     NOT
   }
 
-  /**
-   * Waits until a node that was started answers, or shows that it does not, or cannot yet.
-   *
-   * @param majority whether more than half of the nodes run
-   */
+  /** Waits for the outcome of a start. {@code majority} tests whether most nodes run. */
   Started started(
       FaultyNode node, FaultyNode.Life life, Deadline.Condition majority, Predicate<String> stalled)
       throws IOException, InterruptedException {

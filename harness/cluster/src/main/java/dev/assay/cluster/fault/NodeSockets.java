@@ -16,19 +16,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The sockets that some samples have shown, and the nodes that own them. */
+/** The sockets seen in a series of samples, and the nodes that own them. */
 final class NodeSockets {
   /** The owner of the sockets of the harness and of its client programs. */
   static final String HARNESS = "the harness";
 
-  /** No name, or one that the kernel chose for a sender, such as a client of the system's log. */
+  /** No name, or one that the kernel chose for a sender, such as a syslog client. */
   private static final String UNNAMED = "(@[0-9a-f]{5})?";
 
   private final Set<Integer> assigned;
   private final Map<Long, Owned> owners = new HashMap<>();
   private final Map<Long, KernelSocket> sockets = new HashMap<>();
 
-  /** By inode, the Unix socket that has named it as its peer. */
+  /** For each inode, the Unix socket that lists it as its peer. */
   private final Map<Long, Unix> unixPeers = new HashMap<>();
 
   private List<Inet> sidePorts = List.of();
@@ -41,7 +41,7 @@ final class NodeSockets {
     this.assigned = assigned;
   }
 
-  /** Adds all that is open now. */
+  /** Samples all open sockets. */
   void sampleAll(Map<String, List<Long>> processes) throws IOException {
     add(SocketDiag.udp(), Map.of());
     add(SocketDiag.unix(), Map.of());
@@ -54,7 +54,7 @@ final class NodeSockets {
     unixListener = ofNodes(Unix.class).anyMatch(socket -> socket.state() == State.LISTENING);
   }
 
-  /** Adds only what may be a short connection, which is quicker. */
+  /** Samples only the sockets that may be short connections, which is faster. */
   void sampleStreams(Map<String, List<Long>> processes) throws IOException {
     add(SocketDiag.tcp(), processes);
     if (unixListener) {
@@ -62,7 +62,7 @@ final class NodeSockets {
     }
   }
 
-  /** A socket must be seen in the kernel's list and among open files, though not at one time. */
+  /** A socket must appear in the kernel's list and among open files, in any two samples. */
   private void add(List<? extends KernelSocket> listed, Map<String, List<Long>> processes) {
     processes.forEach((owner, pids) ->
         pids.stream()
@@ -108,7 +108,7 @@ final class NodeSockets {
     return !sidePorts.isEmpty() || unixListener;
   }
 
-  /** Describes a connection from one node to another; the same one for the same sockets. */
+  /** Describes a connection between two nodes, chosen deterministically. */
   Optional<String> path() {
     List<Inet> inet = ofNodes(Inet.class).toList();
     List<Inet> targets =
@@ -172,9 +172,8 @@ final class NodeSockets {
   }
 
   /**
-   * Describes the nodes that receive datagrams from senders that the kernel does not name. The
-   * proxy carries no datagrams, and clients get only a TCP address, so the sender is taken to be a
-   * node.
+   * Describes the nodes that receive datagrams from unknown senders. The proxy carries no
+   * datagrams, and clients get only a TCP address, so the sender is assumed to be a node.
    */
   Optional<String> datagramReceiver() {
     List<String> receivers =

@@ -7,15 +7,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The settings of the two versions between which nodes are upgraded. A setting whose name begins
- * with {@value #OLDER} is one of the older version alone, and without such ones the system says
- * what makes an older version.
- *
- * @param present those of the version that is tested
- * @param older what the older version has besides, or instead; empty when there is none
+ * The settings of the two versions in an upgrade: {@code present} for the version under test, and
+ * the overrides for the {@code older} one (empty if there is none). The overrides are the settings
+ * prefixed with {@value #OLDER}, or else the system's defaults.
  */
 public record NodeVersions(Map<String, String> present, Map<String, String> older) {
-  /** How the names of settings begin that are those of the older version. */
+  /** The prefix of settings that apply only to the older version. */
   public static final String OLDER = "older.";
 
   public NodeVersions {
@@ -23,11 +20,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     older = new TreeMap<>(older);
   }
 
-  /**
-   * Those that follow from what the user has set.
-   *
-   * @throws IllegalArgumentException for a setting without a name
-   */
+  /** Splits the user's settings; throws {@code IllegalArgumentException} for a bare prefix. */
   public static NodeVersions of(Map<String, String> settings, SystemUnderTest system) {
     Map<String, String> present = new TreeMap<>();
     Map<String, String> named = new TreeMap<>();
@@ -45,9 +38,8 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
   }
 
   /**
-   * Nothing when the user has not set for all nodes what the system makes its older version by.
-   *
-   * @throws IllegalArgumentException when he has, and nodes shall be upgraded
+   * Throws {@code IllegalArgumentException} if an upgrade is planned and the user has set, for all
+   * nodes, a setting by which the system selects its older version.
    */
   public void requireApart(Set<ActionKind> planned, SystemUnderTest system) {
     if (!planned.contains(ActionKind.UPGRADE) || !older.equals(system.olderVersion())) {
@@ -61,12 +53,12 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     }
   }
 
-  /** Whether the user has said what makes an older version. */
+  /** Whether the user has defined an older version. */
   public static boolean namedIn(Map<String, String> settings) {
     return settings.keySet().stream().anyMatch(name -> name.startsWith(OLDER));
   }
 
-  /** What cannot be done to the nodes of a system that has these settings, and why not. */
+  /** The actions that a system with these settings does not support, with the reasons. */
   public static Map<ActionKind, String> unsupportedActions(
       Map<String, String> settings, SystemUnderTest system) {
     Map<ActionKind, String> unsupported = new TreeMap<>();
@@ -79,7 +71,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     return unsupported;
   }
 
-  /** The settings that nodes begin with: of the older version when they shall be upgraded. */
+  /** The nodes' initial settings: the older version's if an upgrade is planned. */
   public Map<String, String> first(Set<ActionKind> planned) {
     Map<String, String> first = new TreeMap<>(present);
     if (planned.contains(ActionKind.UPGRADE)) {

@@ -7,20 +7,13 @@ import java.util.Collection;
 
 /** Kills, pauses and resumes the processes of nodes. */
 public interface ProcessControl {
-  /**
-   * Ends them ({@code KILL}), asks them to end ({@code TERM}), or has them do nothing until they
-   * are told to go on ({@code STOP}, {@code CONT}); all at once.
-   */
+  /** Signals all the servers at once: kill, terminate, pause or resume. */
   void signal(Signal signal, Collection<? extends Life> lives)
       throws IOException, InterruptedException;
 
-  /** What the kernel says of a process. */
+  /** The kernel's view of whether a process is paused. */
   Held look(Life life) throws IOException;
 
-  /**
-   * How much of a process is held.
-   *
-   * @param how in a few words: {@code in state T}
-   */
+  /** How many of a process's threads are paused, and how, such as {@code in state T}. */
   record Held(long held, long threads, String how) {}
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * itself or the harness makes such connections.
  */
 public final class ProxyBypass {
-  /** Samples are counted, not timed, so that a busy machine does not look less closely. */
+  /** Samples are counted, not timed, so that a busy machine is checked as thoroughly. */
   private static final int SAMPLES = 100;
 
   private static final int FEW_SAMPLES = 8;
@@ -41,7 +41,7 @@ public final class ProxyBypass {
   private final Set<Integer> assigned;
   private final Consumer<String> askStatus;
 
-  /** Connections that were closed before the nodes started: an earlier run's, on the same port. */
+  /** Connections closed before the nodes started, left by another run on the same port. */
   private final Set<Inet> earlier;
 
   /** Side ports whose short connections are known to come from no other node. */
@@ -53,9 +53,9 @@ public final class ProxyBypass {
   /**
    * Must be created before the nodes start.
    *
-   * @param processes the living processes of each node
+   * @param processes the live processes of each node
    * @param assigned the ports that the proxy forwards to
-   * @param askStatus asks a node for its status and waits for the answer
+   * @param askStatus queries a node's status and waits for the reply
    */
   public ProxyBypass(
       Supplier<Map<String, List<Long>>> processes,
@@ -68,7 +68,7 @@ public final class ProxyBypass {
     this.earlier = Set.copyOf(SocketDiag.closed());
   }
 
-  /** Describes a bypass, such as {@code n2 reaches n1 on TCP port 8300}. Once found, it stays. */
+  /** Describes a bypass, such as {@code n2 reaches n1 on TCP port 8300}. A hit is cached. */
   public synchronized Optional<String> find() throws IOException, InterruptedException {
     if (found.isEmpty()) {
       deadline = Deadline.in(LIMIT);
@@ -113,7 +113,7 @@ public final class ProxyBypass {
         .toList();
   }
 
-  /** The harness's status queries may be the origin: many of them are easier to catch. */
+  /** The harness's status queries may be the origin, so this sends many to catch one. */
   private void trace(NodeSockets seen, Inet listener) throws IOException, InterruptedException {
     AtomicBoolean asking = new AtomicBoolean(true);
     String node = seen.owner(listener);

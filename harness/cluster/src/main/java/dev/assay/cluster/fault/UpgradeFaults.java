@@ -15,26 +15,22 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * {@code upgrade}: a node of an older version of the server is killed, and started again as one of
- * the present version. What it says of itself, or what runs, must tell the two apart.
+ * {@code upgrade}: kills a node that runs an older version and restarts it on the version under
+ * test. As proof, its reported version or its running program must change.
  */
 public final class UpgradeFaults implements FaultFamily {
 
-  /** How long a node is waited for that another fault holds down. */
+  /** How long to wait for a node that another fault holds down. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** So many characters of a version are shown. */
+  /** The most characters shown of a version. */
   private static final int MOST = 200;
 
   private final NodeFaults processes;
   private final NodeHealth health;
   private final String line;
 
-  /**
-   * Upgrades of nodes.
-   *
-   * @param line as {@link SystemUnderTest#versionLine} says
-   */
+  /** {@code line} is the system's {@link SystemUnderTest#versionLine}. */
   public UpgradeFaults(NodeFaults processes, NodeHealth health, String line) {
     this.processes = processes;
     this.health = health;
@@ -75,10 +71,7 @@ public final class UpgradeFaults implements FaultFamily {
     return version.length() <= MOST ? version : version.substring(0, MOST) + "…";
   }
 
-  /**
-   * Another fault may keep the node down, before or after; its end starts the version that is set
-   * here.
-   */
+  /** Waits, since another fault may hold the node down; its heal starts the version set here. */
   private String awaitVersion(String name) throws IOException, InterruptedException {
     AtomicReference<String> told = new AtomicReference<>("");
     var _ =
@@ -90,7 +83,7 @@ public final class UpgradeFaults implements FaultFamily {
     return told.get();
   }
 
-  /** What a node says of its version, or what runs; empty when it does not answer. */
+  /** The version that a node reports, or its running program; empty if it does not respond. */
   private String version(String name) throws IOException {
     if (line.isEmpty()) {
       return processes.node(name).program();

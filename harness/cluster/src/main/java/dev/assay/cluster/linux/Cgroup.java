@@ -13,16 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The control group of some processes, as far as processor time and memory go; of either version
- * (Documentation/admin-guide/cgroup-v1 and cgroup-v2.rst of the kernel). In the first version the
- * two are in hierarchies of their own.
- *
- * @param cpu its folder for processor time
- * @param memory its folder for memory
- * @param unified whether it is of the second version, and the two folders are the same one
+ * The CPU and memory controllers of a cgroup, v1 or v2 (see the kernel's
+ * Documentation/admin-guide/cgroup-v1 and cgroup-v2.rst). In v1 each has its own hierarchy; in v2
+ * ({@code unified}) the folders {@code cpu} and {@code memory} are the same.
  */
 public record Cgroup(Path cpu, Path memory, boolean unified) {
-  /** For a limit that is none. */
+  /** No limit. */
   public static final long NONE = -1;
 
   private static final Duration REMOVAL_LIMIT = Duration.ofSeconds(2);
@@ -33,10 +29,10 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
   private static final String PROCESSES = "cgroup.procs";
   private static final long PERIOD_MICROS = 100_000;
 
-  /** A limit of memory, in bytes, that is none; in the first version none is a number too. */
+  /** A memory limit, in bytes, that counts as none; v1 reports no limit as a number too. */
   public static final long PRACTICALLY_NONE = 1L << 60;
 
-  /** The group that a process is in; empty when it has ended, or there are no such groups here. */
+  /** A process's cgroup; empty if it has exited or the host has no such groups. */
   public static Optional<Cgroup> of(long pid) {
     Optional<Path> cpu = folder(pid, CPU);
     Optional<Path> memory = folder(pid, MEMORY);
@@ -45,7 +41,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         : folder(pid, "").map(at -> new Cgroup(at, at, true));
   }
 
-  /** Whether the kernel has frozen the group of a process; false as well when it has ended. */
+  /** Whether the kernel has frozen a process's cgroup; false if it has exited. */
   public static boolean frozen(long pid) {
     Optional<Path> state =
         folder(pid, FREEZER)
@@ -60,7 +56,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
   }
 
-  /** A process's folder for a controller of version 1; for the empty name, that of version 2. */
+  /** A process's folder for a v1 controller, or its v2 folder for the empty name. */
   private static Optional<Path> folder(long pid, String controller) {
     Optional<Path> root =
         controller.isEmpty() ? Optional.of(ROOT).filter(_ -> isUnified()) : hierarchy(controller);
@@ -76,10 +72,8 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
   }
 
   /**
-   * Where a controller of the first version is mounted. The folder is named after all that share it
-   * ({@code cpu,cpuacct}), and only on some machines there is a link of the single name beside it.
-   *
-   * @param mounts the lines of {@code /proc/mounts}
+   * Finds a v1 controller's mount point in the lines of {@code /proc/mounts}. The folder is named
+   * after all controllers that share it ({@code cpu,cpuacct}), and only some hosts add symlinks.
    */
   static Optional<Path> hierarchy(String controller, List<String> mounts) {
     return mounts.stream()
@@ -102,14 +96,14 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     return Files.exists(ROOT.resolve("cgroup.controllers"));
   }
 
-  /** Empty, or why groups cannot be looked at here. */
+  /** Why cgroups cannot be read here, or the empty string. */
   public static String lack() {
     return isUnified() || (hierarchy(CPU).isPresent() && hierarchy(MEMORY).isPresent())
         ? ""
         : "it needs the kernel's control groups for cpu and memory in " + ROOT;
   }
 
-  /** Empty, or why no group can be made here. */
+  /** Why cgroups cannot be created here, or the empty string. */
   public static String lackToCreate() throws IOException {
     String lack = lack();
     if (!lack.isEmpty()) {
@@ -127,7 +121,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         : "it needs root, to make a control group in " + ROOT;
   }
 
-  /** Makes a group, without processes. */
+  /** Creates an empty cgroup. */
   public static Cgroup create(String name) throws IOException {
     Cgroup group =
         isUnified()
@@ -144,10 +138,8 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
   }
 
   /**
-   * Removes the groups whose names begin so. One stays busy until the last of its processes has
-   * ended, which may take a moment.
-   *
-   * @return for each folder, whether it is gone
+   * Removes the cgroups with this name prefix, waiting briefly for each one's last process to exit.
+   * Returns for each folder whether it is gone.
    */
   public static Map<Path, Boolean> removeAll(String prefix)
       throws IOException, InterruptedException {
@@ -162,7 +154,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     return gone;
   }
 
-  /** The folders in which groups are made. */
+  /** The folders in which cgroups are created. */
   private static List<Path> parents() {
     return isUnified()
         ? List.of(ROOT)
@@ -177,18 +169,14 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
   }
 
-  /** The files that a process writes its number into to be in this group. */
+  /** The files to which a process writes its pid to join this cgroup. */
   public List<Path> entrances() {
     return unified
         ? List.of(cpu.resolve(PROCESSES))
         : List.of(cpu.resolve(PROCESSES), memory.resolve(PROCESSES));
   }
 
-  /**
-   * Gives its processes so much processor time together.
-   *
-   * @param percent of one core; {@link #NONE} for as much as there is
-   */
+  /** Limits its total CPU time to a percentage of one core, or to {@link #NONE}. */
   public void limitCpu(long percent) throws IOException {
     long quota = percent == NONE ? NONE : percent * PERIOD_MICROS / 100;
     if (unified) {
@@ -206,16 +194,14 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         : number(cpu.resolve("cpu.cfs_quota_us")) >= 0;
   }
 
-  /** In how many periods its processes wanted more time than they got. */
+  /** The number of periods in which it was throttled. */
   public long throttled() throws IOException {
     return field(cpu.resolve("cpu.stat"), "nr_throttled");
   }
 
   /**
-   * Limits its memory, that of cached files too.
-   *
-   * @param bytes {@link #NONE} for as much as there is
-   * @throws IOException also when more is in use, and cannot be taken away
+   * Limits its memory, including the page cache, to {@code bytes} or {@link #NONE}. Also throws if
+   * more is in use and cannot be reclaimed.
    */
   public void limitMemory(long bytes) throws IOException {
     String most = unified && bytes == NONE ? "max" : Long.toString(bytes);
@@ -228,14 +214,14 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     return !most.equals("max") && Long.parseLong(most) < PRACTICALLY_NONE;
   }
 
-  /** How much memory is in use, in bytes. */
+  /** The memory in use, in bytes. */
   public long memoryUsed() throws IOException {
     return number(memory.resolve(unified ? "memory.current" : "memory.usage_in_bytes"));
   }
 
   /**
-   * How often its processes asked for memory that the limit did not allow. In the first version
-   * memory together with swap has a limit of its own, which is looked at first.
+   * How often it hit its memory limit. In v1, memory plus swap has a separate limit, which the
+   * kernel checks first.
    */
   public long refusals() throws IOException {
     if (unified) {
@@ -246,7 +232,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         + (Files.exists(withSwap) ? number(withSwap) : 0);
   }
 
-  /** How many of its processes the kernel has ended because there was no memory left for them. */
+  /** The number of its processes that the OOM killer has killed. */
   public long kills() throws IOException {
     return field(memory.resolve(unified ? "memory.events" : "memory.oom_control"), "oom_kill");
   }

@@ -15,7 +15,7 @@ public sealed interface KernelSocket {
     LISTENING,
     /** A datagram socket without a fixed peer, or a stream socket that is not in use yet. */
     UNCONNECTED,
-    /** What a closed TCP connection leaves behind for a minute. */
+    /** The state of a closed TCP connection for one minute. */
     TIME_WAIT,
     CONNECTED;
 
@@ -35,7 +35,7 @@ public sealed interface KernelSocket {
   record Inet(
       boolean tcp, State state, InetSocketAddress local, InetSocketAddress remote, long inode)
       implements KernelSocket {
-    /** Whether what is sent to this address on this machine arrives at this socket. */
+    /** Whether traffic to this local address arrives at this socket. */
     public boolean receives(InetSocketAddress address) {
       return local.getPort() == address.getPort()
           && (local.getAddress().isAnyLocalAddress()
@@ -44,10 +44,8 @@ public sealed interface KernelSocket {
   }
 
   /**
-   * A Unix socket.
-   *
-   * @param name its path, {@code @name} in the abstract namespace, or empty
-   * @param peers the inodes of the other end or, for a listener, of the callers that wait for it
+   * A Unix socket. Its name is a path, {@code @name} in the abstract namespace, or empty. {@code
+   * peers} holds the inode of the other end or, for a listener, those of the waiting callers.
    */
   record Unix(boolean datagram, State state, String name, long inode, List<Long> peers)
       implements KernelSocket {}

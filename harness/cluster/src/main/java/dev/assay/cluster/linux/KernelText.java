@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Texts of {@code /proc}. The kernel knows no character sets: a process's name is cut after 15
- * bytes, wherever that is in a character, and a file's name may be no text at all. What cannot be
- * read as UTF-8 is replaced, and the rest of the text stays.
+ * Reads {@code /proc} files, replacing invalid UTF-8. The kernel ignores character sets: it cuts a
+ * process name after 15 bytes, even within a character, and a file name may not be text at all.
  */
 public final class KernelText {
   private KernelText() {}

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What is mounted on this machine. */
+/** The host's mount table. */
 public final class Mounts {
   private static final Path TABLE = Path.of("/proc/self/mounts");
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -13,12 +13,12 @@ public final class Mounts {
 
   private Mounts() {}
 
-  /** Its lines: source, place, type, options. */
+  /** Its lines: source, mount point, type, options. */
   static List<String> table() throws IOException {
     return KernelText.lines(TABLE);
   }
 
-  /** Where something of this name is mounted. */
+  /** The mount points of a source. */
   public static List<Path> of(String source) throws IOException {
     return table().stream()
         .map(line -> line.split(" ", -1))
@@ -27,11 +27,7 @@ public final class Mounts {
         .toList();
   }
 
-  /**
-   * Removes a mount, even one in use.
-   *
-   * @return whether it is gone
-   */
+  /** Unmounts lazily, even if the mount is in use; returns whether that succeeded. */
   public static boolean detach(Path mount) throws InterruptedException {
     String place = mount.toString();
     for (List<String> words :
@@ -41,7 +37,7 @@ public final class Mounts {
           return true;
         }
       } catch (IOException _) {
-        // The other program may be there, or may be allowed to.
+        // The other program may be installed, or permitted.
       }
     }
     return false;

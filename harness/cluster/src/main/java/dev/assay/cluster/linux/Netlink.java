@@ -35,7 +35,7 @@ final class Netlink implements AutoCloseable {
     return socket >= 0;
   }
 
-  /** The kernel may refuse; the buffer then keeps its size. */
+  /** If the kernel refuses, the buffer keeps its size. */
   void growReceiveBuffer(int bytes) {
     try (Arena arena = Arena.ofConfined()) {
       long value = arena.allocateFrom(ValueLayout.JAVA_INT, bytes).address();
@@ -84,7 +84,7 @@ final class Netlink implements AutoCloseable {
     return split(body, offset, 4);
   }
 
-  /** Both headers begin with a length and a type. Stops at a part that is cut short. */
+  /** Both headers begin with a length and a type. Stops at a truncated part. */
   private static List<Part> split(ByteBuffer from, int offset, int header) {
     ByteBuffer all = from.slice().order(ByteOrder.nativeOrder());
     List<Part> parts = new ArrayList<>();

@@ -17,16 +17,14 @@ public final class NetworkNamespace {
   private static final int CLONE_NEWNET = 0x40000000;
   private static final int READ_ONLY_CLOSED_ON_EXEC = 0x80000;
 
-  /** To open a socket takes no time at all. */
+  /** Generous, since opening a socket is instant. */
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private NetworkNamespace() {}
 
   /**
-   * Calls something on a thread of its own, which has entered the namespace of a process and ends
-   * after it.
-   *
-   * @throws IOException when it fails, or has not ended after 10 s
+   * Runs a task on a new thread in the network namespace of a process. Throws {@code IOException}
+   * if it fails or takes over 10 s.
    */
   public static <T> T call(long pid, Callable<T> task) throws IOException, InterruptedException {
     CompletableFuture<T> answer = new CompletableFuture<>();
@@ -41,7 +39,7 @@ public final class NetworkNamespace {
               late.close();
             }
           } catch (Throwable e) {
-            // Whatever it is, it belongs to the one who waits.
+            // Any failure goes to the waiting caller.
             answer.completeExceptionally(e);
           }
         });

@@ -21,10 +21,10 @@ public record OpenSocket(long pid, int descriptor, long inode) {
   private static final long FIONREAD = 0x541B;
   private static final int SOL_SOCKET = 1;
 
-  /** SO_TIMESTAMP and SO_TIMESTAMPNS. With these the kernel does not keep the last time. */
+  /** SO_TIMESTAMP and SO_TIMESTAMPNS, with which the kernel keeps no last receive time. */
   private static final List<Integer> OWN_TIMESTAMPS = List.of(29, 35);
 
-  /** The sockets of a process; none if it has ended or belongs to another user. */
+  /** The sockets of a process; none if it has exited or belongs to another user. */
   public static List<OpenSocket> of(long pid) {
     List<OpenSocket> sockets = new ArrayList<>();
     Path folder = Path.of("/proc", Long.toString(pid), "fd");
@@ -41,7 +41,7 @@ public record OpenSocket(long pid, int descriptor, long inode) {
         }
       }
     } catch (IOException | DirectoryIteratorException _) {
-      // The process has ended, or belongs to another user.
+      // The process has exited, or belongs to another user.
     }
     return sockets;
   }

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Queues of packets (NFQUEUE) in the network namespace of a process: the rules there lead packets
- * to them, and each waits for a verdict. A queue that is full lets packets pass. The kernel drops
- * what still waits when the queues are closed. For one thread at a time. Needs root.
+ * Packet queues (NFQUEUE) in the network namespace of a process. Rules direct packets to them,
+ * where each waits for a verdict. A full queue lets packets pass; closing drops those still
+ * waiting. Not thread-safe. Needs root.
  */
 public final class PacketQueue implements AutoCloseable {
-  /** The most packets that wait in each queue. */
+  /** The capacity of each queue, in packets. */
   private static final int LENGTH = 1_024;
 
   private static final int NETFILTER = 12;
@@ -32,11 +32,8 @@ public final class PacketQueue implements AutoCloseable {
   }
 
   /**
-   * Opens queues.
-   *
-   * @param pid a process in the namespace
-   * @param queues their numbers
-   * @throws IOException when the kernel has none, or another program has one of these
+   * Opens the numbered queues in the namespace of process {@code pid}. Throws if the kernel lacks
+   * NFQUEUE or another program has one of them.
    */
   public static PacketQueue open(long pid, List<Integer> queues)
       throws IOException, InterruptedException {
@@ -65,7 +62,7 @@ public final class PacketQueue implements AutoCloseable {
     return socket.await(millis);
   }
 
-  /** The packets that have come; does not wait. */
+  /** The packets that have arrived; does not wait. */
   public List<QueuedPacket> packets() {
     List<QueuedPacket> packets = new ArrayList<>();
     for (int i = 0; i < READS_AT_ONCE; i++) {
@@ -82,7 +79,7 @@ public final class PacketQueue implements AutoCloseable {
     return QueueMessages.parse(socket.receive());
   }
 
-  /** Lets a packet pass, or drops it. */
+  /** Accepts or drops a packet. */
   public void decide(QueuedPacket packet, boolean passes) throws IOException {
     int verdict = passes ? QueueMessages.ACCEPT : QueueMessages.DROP;
     write(QueueMessages.verdict(packet.queue(), packet.id(), verdict));
@@ -100,23 +97,18 @@ public final class PacketQueue implements AutoCloseable {
   }
 
   /**
-   * A packet that waits in a queue of the kernel for a verdict.
-   *
-   * @param queue the queue's number
-   * @param id its number in the queue
-   * @param bytes its length
-   * @param flow the same for all packets of one connection in one direction
+   * A packet that awaits a verdict: its queue, its id there, its length, and a {@code flow} key
+   * shared by all packets of one connection in one direction.
    */
   public record QueuedPacket(int queue, int id, int bytes, long flow) {}
 
   /**
-   * The messages of the kernel's packet queues, NFQUEUE ({@code
-   * linux/netfilter/nfnetlink_queue.h}). A message is a netlink header in the machine's order of
-   * bytes, a netfilter header that has the queue's number, and attributes in the network's order,
-   * each padded to four bytes.
+   * NFQUEUE messages ({@code linux/netfilter/nfnetlink_queue.h}): a netlink header in host byte
+   * order, a netfilter header with the queue number, and attributes in network byte order, each
+   * padded to four bytes.
    */
   static final class QueueMessages {
-    /** How much of each packet the kernel shows: the longest IP header, and the ports. */
+    /** The bytes copied from each packet: the longest IP header, and the ports. */
     static final int SHOWN_BYTES = 64;
 
     static final int ACCEPT = 1;
@@ -135,7 +127,7 @@ public final class PacketQueue implements AutoCloseable {
     private static final int COPY_PACKET = 2;
     private static final int FAIL_OPEN = 1;
 
-    /** The numbers of attributes. */
+    /** Attribute numbers. */
     private static final int CONFIG_COMMAND = 1;
 
     private static final int CONFIG_PARAMETERS = 2;
@@ -151,7 +143,7 @@ public final class PacketQueue implements AutoCloseable {
 
     private QueueMessages() {}
 
-    /** Asks for a queue, which holds so many packets; those that come when it is full pass. */
+    /** Requests a queue of {@code length} packets that lets packets pass when it is full. */
     static byte[] bind(int queue, int length) {
       ByteBuffer attributes = ByteBuffer.allocate(64);
       begin(attributes, CONFIG_COMMAND, 4).put((byte) BIND).put((byte) 0).putShort((short) 0);
@@ -163,7 +155,7 @@ public final class PacketQueue implements AutoCloseable {
       return message(CONFIG, REQUEST | ACKNOWLEDGE, queue, attributes);
     }
 
-    /** Says what is to become of a packet: {@link #ACCEPT} or {@link #DROP}. */
+    /** Encodes a packet's verdict: {@link #ACCEPT} or {@link #DROP}. */
     static byte[] verdict(int queue, int packet, int verdict) {
       ByteBuffer attributes = ByteBuffer.allocate(12);
       begin(attributes, VERDICT_HEADER, 8).putInt(verdict).putInt(packet);
@@ -187,15 +179,10 @@ public final class PacketQueue implements AutoCloseable {
       return message.array();
     }
 
-    /**
-     * What came in one read.
-     *
-     * @param packets those that wait for a verdict
-     * @param errors the kernel's answers to requests: 0, or an error's number below 0
-     */
+    /** One read's queued packets, and the kernel's replies: 0 or a negative errno. */
     record Received(List<QueuedPacket> packets, List<Integer> errors) {}
 
-    /** Ignores messages that are neither a packet nor an answer. */
+    /** Ignores messages that are neither a packet nor a reply. */
     static Received parse(ByteBuffer from) {
       Received received = new Received(new ArrayList<>(), new ArrayList<>());
       for (Netlink.Part message : Netlink.messages(from)) {

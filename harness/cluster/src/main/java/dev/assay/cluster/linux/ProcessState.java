@@ -4,15 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One line of {@code /proc/<pid>/stat}.
+ * One line of {@code /proc/<pid>/stat}, for a process or a thread.
  *
- * @param pid the process (or thread)
- * @param state {@code R}, {@code S}, {@code T} (stopped), {@code Z} (dead, not yet waited for), ...
- * @param group the process group
- * @param session the session
- * @param threads how many threads the process has; its first one may have ended before the others
- * @param startTicks when it started, in clock ticks since boot: together with the pid it names a
- *     process for as long as the machine is up
+ * @param state {@code R}, {@code S}, {@code T} (stopped), {@code Z} (zombie), etc.
+ * @param threads the process's thread count; its first thread may exit before the others
+ * @param startTicks the start time in clock ticks since boot; with the pid, unique until a reboot
  */
 public record ProcessState(
     long pid, char state, long group, long session, long threads, long startTicks) {
@@ -22,7 +18,7 @@ public record ProcessState(
   private static final int THREADS = 17;
   private static final int START = 19;
 
-  /** Reads a line; the program's name in it may hold blanks and brackets. */
+  /** Parses a line, whose program name may contain spaces and parentheses. */
   static ProcessState parse(String line) {
     int nameEnd = line.lastIndexOf(')');
     if (nameEnd < 0) {
@@ -44,14 +40,14 @@ public record ProcessState(
   }
 
   /**
-   * Whether the process runs no more, though its parent may not have asked for its exit status yet.
-   * While another thread of it is still ending, its files and ports are open.
+   * Whether the process has exited, reaped or not. While any other thread is still exiting, its
+   * files and ports stay open.
    */
   public boolean dead() {
     return endedThread() && threads <= 1;
   }
 
-  /** Whether this very thread has ended. */
+  /** Whether this thread itself has exited. */
   public boolean endedThread() {
     return state == 'Z' || state == 'X';
   }

@@ -16,12 +16,12 @@ public final class ProcessTable {
 
   private ProcessTable() {}
 
-  /** A process, or nothing when there is none of this number. */
+  /** The process with this pid, if any. */
   public static Optional<ProcessState> find(long pid) {
     return stat(PROC.resolve(Long.toString(pid)));
   }
 
-  /** Whether that very process lives; its number alone may have been given out again. */
+  /** Whether this exact process is alive; its pid alone may have been reused. */
   public static boolean lives(long pid, long startTicks) {
     return find(pid).filter(now -> now.startTicks() == startTicks && !now.dead()).isPresent();
   }
@@ -35,12 +35,12 @@ public final class ProcessTable {
     return numbered(PROC);
   }
 
-  /** The living processes of a process group. */
+  /** The live processes of a process group. */
   public static List<ProcessState> group(long group) {
     return all().stream().filter(p -> p.group() == group && !p.dead()).toList();
   }
 
-  /** The living threads of all processes of a process group. */
+  /** The live threads of all processes of a process group. */
   public static List<ProcessState> threadsOfGroup(long group) {
     return group(group).stream()
         .flatMap(process -> threads(process.pid()).stream())
@@ -52,12 +52,12 @@ public final class ProcessTable {
     return numbered(PROC.resolve(Long.toString(pid)).resolve("task"));
   }
 
-  /** The environment that a process was started with, {@code NAME=value}; empty if not readable. */
+  /** A process's initial environment, as {@code NAME=value}; empty if unreadable. */
   public static List<String> environment(long pid) {
     return zeroSeparated(pid, "environ");
   }
 
-  /** The words of a process's command; empty if not readable. */
+  /** A process's command line; empty if unreadable. */
   public static List<String> command(long pid) {
     return zeroSeparated(pid, "cmdline");
   }
@@ -67,7 +67,7 @@ public final class ProcessTable {
       Path text = PROC.resolve(Long.toString(pid)).resolve(file);
       return Arrays.asList(KernelText.read(text).split("\0"));
     } catch (IOException _) {
-      // It ended meanwhile, or belongs to another user.
+      // It exited meanwhile, or belongs to another user.
       return List.of();
     }
   }
@@ -77,7 +77,7 @@ public final class ProcessTable {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[0-9]*")) {
       entries.forEach(entry -> stat(entry).ifPresent(found::add));
     } catch (IOException | DirectoryIteratorException _) {
-      // The process ended while its threads were listed.
+      // The process exited while its threads were listed.
     }
     return found;
   }

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs programs of this machine that end by themselves. */
+/** Runs short-lived local programs. */
 public final class Program {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private Program() {}
 
-  /** Whether it is on the {@code PATH} or among the system's programs. */
+  /** Whether a program is on the {@code PATH} or in sbin. */
   public static boolean isThere(String name) {
     return path(name).contains("/");
   }
 
-  /** Its file; the name itself if it is not there. Ordinary users have no sbin on their path. */
+  /** A program's path, or its name if not found. Searches sbin too, which users' paths lack. */
   public static String path(String name) {
     return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin").split(":"))
         .map(folder -> Path.of(folder, name).toAbsolutePath())
@@ -32,10 +32,8 @@ public final class Program {
   }
 
   /**
-   * Runs one whose words are of no interest.
-   *
-   * @return whether it ended with 0
-   * @throws IOException when it cannot be started, or does not end in time
+   * Runs a program without output and returns whether it exited with 0. Throws if it cannot start
+   * or times out.
    */
   static boolean succeeds(List<String> words, Duration limit)
       throws IOException, InterruptedException {
@@ -56,22 +54,13 @@ public final class Program {
     return process.exitValue() == 0;
   }
 
-  /**
-   * What it prints.
-   *
-   * @param input what it reads
-   * @throws IOException when it fails; with what it printed
-   */
+  /** Runs a program on {@code input} and returns its output; throws with it on failure. */
   public static String run(String input, List<String> words)
       throws IOException, InterruptedException {
     return run(input, words, Map.of());
   }
 
-  /**
-   * As {@link #run(String, List)}.
-   *
-   * @param environment what it finds in its environment besides what is in that of the harness
-   */
+  /** Like {@link #run(String, List)}, with additional environment variables. */
   public static String run(String input, List<String> words, Map<String, String> environment)
       throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Signals to processes. Sending blocks until it is done, at most 5 s. */
+/** Process signals. Sending one blocks for at most 5 s. */
 public enum Signal {
   STOP,
   CONT,
@@ -15,26 +15,18 @@ public enum Signal {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /**
-   * Sends it to every process of these groups, to all of them at once.
-   *
-   * @return whether there was a process in each
-   */
+  /** Signals all these process groups at once; returns whether each had a process. */
   public boolean toGroups(Collection<Long> groups) throws IOException, InterruptedException {
     return groups.isEmpty() || send(groups.stream().map(group -> -group).toList());
   }
 
-  /**
-   * Sends it to one process.
-   *
-   * @return whether it was there
-   */
+  /** Signals one process; returns whether it existed. */
   public boolean to(long pid) throws IOException, InterruptedException {
     return send(List.of(pid));
   }
 
   private boolean send(List<Long> targets) throws IOException, InterruptedException {
-    // The shell's own kill: small images have no program of that name.
+    // Uses the shell's built-in kill, since small images lack the program.
     List<String> words =
         new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", name(), "--"));
     for (long target : targets) {

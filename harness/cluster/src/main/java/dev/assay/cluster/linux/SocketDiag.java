@@ -54,7 +54,7 @@ public final class SocketDiag {
     return sockets;
   }
 
-  /** The TCP connections that were closed in order within the last minute. */
+  /** The TCP connections that were closed gracefully within the last minute. */
   public static List<KernelSocket.Inet> closed() throws IOException {
     return inet(true, TIME_WAIT);
   }

@@ -31,7 +31,7 @@ public final class SocketTable {
 
   private SocketTable() {}
 
-  /** One end of a connection: its own port and that of the other end. */
+  /** One end of a connection. */
   public record Pair(int localPort, int remotePort) {}
 
   /** All ends of established connections, on any address. */
@@ -39,7 +39,7 @@ public final class SocketTable {
     return pairs("self", _ -> true);
   }
 
-  /** Those in the network namespace of a process, to an IPv4 address; none once it has ended. */
+  /** The established ends in a process's namespace to an IPv4 address; none after its exit. */
   public static Set<Pair> established(long pid, String remote) throws IOException {
     InetAddress peer = InetAddress.ofLiteral(remote);
     return pairs(Long.toString(pid), peer::equals);
@@ -90,7 +90,7 @@ public final class SocketTable {
     return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port);
   }
 
-  /** Those of some processes that listen on a port of 127.0.0.1, as far as this user may see. */
+  /** The given processes that visibly listen on a port of 127.0.0.1 or of the namespace. */
   public static List<ProcessState> listeners(
       OptionalLong namespace, int port, Collection<ProcessState> among) throws IOException {
     Set<Long> inodes =

@@ -1,6 +1,6 @@
 /**
- * What Linux knows of processes and sockets, read from {@code /proc}, and signals. This is where
- * the proofs of process faults come from: not what a call returned, but what the kernel shows.
+ * Access to Linux: process and socket state from {@code /proc}, and signals. Process faults are
+ * proven by this kernel state, not by what a call returned.
  */
 @NullMarked
 package dev.assay.cluster.linux;

@@ -11,18 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 
-/** Plans for nodes that each have an address of their own, and so all use the same ports. */
+/** Plans for nodes that each have their own address, and so all use the same ports. */
 public final class AddressedPlans {
   private static final int CLIENT_PORT = 2181;
   private static final int FIRST_PEER_PORT = 2888;
 
   private AddressedPlans() {}
 
-  /**
-   * Creates the nodes' folders in {@code parent}.
-   *
-   * @param address of the node with a number, from 1
-   */
+  /** Creates the nodes' folders in {@code parent}; {@code address} takes node numbers from 1. */
   public static List<NodePlan> of(
       SystemUnderTest system,
       int count,

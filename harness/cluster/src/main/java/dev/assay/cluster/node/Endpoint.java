@@ -1,14 +1,10 @@
 package dev.assay.cluster.node;
 
-/** Where a node of a cluster that runs already listens for clients; {@code [::1]:2181} too. */
+/** The client address of a node in an already running cluster, such as {@code [::1]:2181}. */
 public record Endpoint(String host, int port) {
   private static final int MOST = 65_535;
 
-  /**
-   * Reads {@code host:port}; an IPv6 address stands in brackets.
-   *
-   * @throws IllegalArgumentException if it is none
-   */
+  /** Parses {@code host:port} or {@code [IPv6]:port}; throws if the text is malformed. */
   public static Endpoint parse(String text) {
     int colon = text.lastIndexOf(':');
     String host = colon < 0 ? "" : text.substring(0, colon);
@@ -34,7 +30,7 @@ public record Endpoint(String host, int port) {
             + (text.isEmpty() ? "nothing" : text));
   }
 
-  /** As it is written on the command line. */
+  /** The command-line form. */
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

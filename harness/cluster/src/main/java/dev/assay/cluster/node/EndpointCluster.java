@@ -36,9 +36,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Nodes {@code n1}, {@code n2}, ... that run already, one for each endpoint. */
+/** An already running cluster, with one node ({@code n1}, {@code n2}, ...) per endpoint. */
 public final class EndpointCluster extends RealCluster {
-  /** What can be done to the links of clients. */
+  /** The faults of client links. */
   public static final Set<ActionKind> ACTIONS = LinkFaults.KINDS;
 
   private static final int CONNECT_MILLIS = 3_000;
@@ -71,12 +71,11 @@ public final class EndpointCluster extends RealCluster {
   }
 
   /**
-   * Opens the proxy in front of the endpoints and registers the run. The nodes are not contacted.
+   * Opens the proxy in front of the endpoints and registers the run, without contacting the nodes.
    *
-   * @param folder of the run
    * @param names the nodes' names in the commands, one for each endpoint
-   * @param limit for a fault command together with its proof
-   * @param left is called by {@link #close} with the faults that could not be healed, if any
+   * @param limit the timeout for a fault command together with its proof
+   * @param left called by {@link #close} with the faults that could not be healed, if any
    */
   public static EndpointCluster open(
       SystemUnderTest system,
@@ -134,11 +133,7 @@ public final class EndpointCluster extends RealCluster {
     }
   }
 
-  /**
-   * Connects to each of them once, all at the same time.
-   *
-   * @throws EnvironmentException for the first that cannot be reached, within 8 s
-   */
+  /** Connects to all endpoints concurrently; throws for the first not reached within 8 s. */
   public static void require(List<Endpoint> endpoints)
       throws EnvironmentException, InterruptedException {
     Deadline deadline = Deadline.in(LOOK_LIMIT);
@@ -195,7 +190,7 @@ public final class EndpointCluster extends RealCluster {
     return false;
   }
 
-  /** There are no such events. */
+  /** Does nothing: this cluster has no node events. */
   @Override
   public void listen(Consumer<NodeEvent> events) {}
 

@@ -31,7 +31,7 @@ final class NodeTrigger {
     this.offset = node.log().toFile().length();
   }
 
-  /** Whether it happened in time. */
+  /** Returns whether the trigger fired in time. */
   boolean await(long nanos) {
     try {
       return Deadline.in(Duration.ofNanos(nanos))

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A cluster of servers that really run, and that clients reach over the network. */
+/** A cluster of real servers that clients reach over the network. */
 public abstract class RealCluster implements Cluster {
-  /** The name of a node's port for clients among the proxy's routes. */
+  /** The name of a node's client port in the proxy's routes. */
   public static final String CLIENT_PORT = "client";
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
@@ -26,23 +26,19 @@ public abstract class RealCluster implements Cluster {
     this.proxy = proxy;
   }
 
-  /** Carries out its faults, and what else takes time. */
+  /** Runs the cluster's faults and other blocking work. */
   protected abstract FaultDispatcher dispatcher();
 
-  /**
-   * Prepares the question how a node is, which blocks.
-   *
-   * @throws IllegalArgumentException if there is no such node
-   */
+  /** Prepares a status query; throws {@code IllegalArgumentException} for an unknown node. */
   protected abstract StatusQuestion question(String node);
 
-  /** Asks a node how it is. */
+  /** A blocking query of a node's status. */
   @FunctionalInterface
   public interface StatusQuestion {
     NodeStatus ask();
   }
 
-  /** Where clients reach a node, {@code host:port}, through the fault proxy. */
+  /** The {@code host:port} at which clients reach a node through the fault proxy. */
   public final String address(String node) {
     return "127.0.0.1:" + proxy.port(new Link(FaultAction.CLIENTS, node), CLIENT_PORT);
   }
@@ -70,10 +66,9 @@ public abstract class RealCluster implements Cluster {
     return new NodeStatus(false, "", -1, why);
   }
 
-  /** Lets {@link #close} kill the nodes, instead of asking them to stop. */
+  /** Makes {@link #close} kill the nodes instead of stopping them gracefully. */
   public void skipShutdown() {}
 
-  /** What can be done to it. */
   public final Set<ActionKind> supportedActions() {
     return dispatcher().kinds();
   }

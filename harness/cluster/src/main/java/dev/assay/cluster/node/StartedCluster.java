@@ -27,15 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cluster whose nodes the harness starts, kills and starts again. Each has a folder {@code
- * nodes/<name>} in the run's folder, with its {@code server.log}.
- *
- * @param <N> its nodes
+ * A cluster whose nodes, of type {@code N}, the harness starts, kills and restarts. Each has a
+ * folder {@code nodes/<name>} in the run's folder, with its {@code server.log}.
  */
 public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private static final Logger LOG = LoggerFactory.getLogger(StartedCluster.class);
 
-  /** Its nodes by their names, filled by the constructor of the cluster. */
+  /** The nodes by name; filled by the subclass's constructor. */
   protected final Map<String, N> nodes = new LinkedHashMap<>();
 
   protected final NodeHealth health;
@@ -93,7 +91,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     listener = events;
   }
 
-  /** Hands an event of a node on. */
+  /** Passes a node event to the listener. */
   protected void tell(NodeEvent event) {
     listener.accept(event);
   }
@@ -123,7 +121,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return node(node).running().isPresent();
   }
 
-  /** The moment is a node's name, a blank, and a {@link NodeTrigger}. */
+  /** The moment is a node's name, a space, and a {@link NodeTrigger}. */
   @Override
   public final void awaitMoment(String moment, long nanos, Consumer<String> done) {
     String[] parts = moment.split(" ", 2);

@@ -1,7 +1,7 @@
 /**
- * Clusters of servers that really run. A <em>started</em> cluster is the harness's own, wherever
- * its nodes live. One that is known by its <em>endpoints</em> runs already: its clients come
- * through the link proxy, so that their links can be broken, and all else is out of reach.
+ * Base classes for clusters of real servers. The harness runs the nodes of a <em>started</em>
+ * cluster itself. An <em>endpoint</em> cluster is already running: its clients connect through the
+ * link proxy, so their links can fail, and other faults need the user's commands.
  */
 @NullMarked
 package dev.assay.cluster.node;

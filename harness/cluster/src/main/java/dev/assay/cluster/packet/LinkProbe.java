@@ -19,22 +19,14 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/**
- * What one connection of the harness's own showed of a link.
- *
- * @param nanos until what was sent at one end arrived at the other; -1 when it did not
- */
+/** A link's one-way latency over a harness connection; -1 if nothing arrived. */
 record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
   private static final long TOKEN = 0x61737361795f3031L;
 
   /** One end of a link: a process in the node's network namespace, and the node's address. */
   record End(long pid, InetAddress host) {}
 
-  /**
-   * Sends a token from one end to the other over a new connection.
-   *
-   * @param padding so many bytes go ahead of it
-   */
+  /** Sends {@code padding} bytes and then a token over a new connection. */
   static LinkProbe of(Link link, End from, End to, Duration limit, int padding)
       throws IOException, InterruptedException {
     int millis = (int) limit.toMillis();
@@ -86,16 +78,13 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
       ByteBuffer bytes = ByteBuffer.allocate(padding + Long.BYTES);
       socket.getOutputStream().write(bytes.putLong(padding, TOKEN).array());
     } catch (IOException _) {
-      // The other end, which waits for it, says that nothing came.
+      // The receiving end reports that nothing arrived.
     }
   }
 
-  /**
-   * How many datagrams of the harness's own arrived over a link, of {@link #SENT}. Datagrams are
-   * not sent again: each that the link loses is missing.
-   */
+  /** How many of {@link #SENT} datagrams crossed a link. Unlike TCP, UDP shows every loss. */
   record DatagramLossProbe(Link link, int arrived) {
-    /** At 5 % the chance that none of them is lost is one in millions. */
+    /** At 5 % loss, the chance that all of them arrive is one in millions. */
     static final int SENT = 300;
 
     private static final int AT_ONCE = 50;
@@ -128,7 +117,7 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
       return NetworkNamespace.call(end.pid(), () -> new DatagramSocket(0, end.host()));
     }
 
-    /** Takes no more than so many, and waits no longer. */
+    /** Receives up to {@code most} datagrams within the limit, and returns their number. */
     private static int receive(DatagramSocket socket, int most, Duration limit) throws IOException {
       DatagramPacket packet = new DatagramPacket(new byte[8], 8);
       Deadline deadline = Deadline.in(limit);
@@ -140,7 +129,7 @@ record LinkProbe(Link link, long nanos) implements EvidenceText.Timed {
           count++;
         }
       } catch (SocketTimeoutException _) {
-        // No more have come.
+        // No more arrived.
       }
       return count;
     }

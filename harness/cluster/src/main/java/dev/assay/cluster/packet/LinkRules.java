@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the network namespaces of the nodes must do now, for which faults: a fault that ends takes
- * its own rules away, and no others. Not for several threads.
+ * The packet rules that the active faults need in each node's network namespace. Healing a fault
+ * removes only its own rules. Not thread-safe.
  */
 final class LinkRules {
   private final Map<Integer, FaultAction> byFault = new TreeMap<>();
@@ -52,7 +52,7 @@ final class LinkRules {
     return has(link, CUT);
   }
 
-  /** Those of these links that are not cut, lossy, slow or narrow. */
+  /** Those of the links that are not cut, lossy, delayed or throttled. */
   List<Link> sound(Collection<Link> links) {
     return links.stream().filter(link -> !has(link, CUT, LOSS, DELAY, BANDWIDTH)).toList();
   }
@@ -67,7 +67,7 @@ final class LinkRules {
     return sound(all);
   }
 
-  /** The number of the queue for what comes from a node, the same in each namespace. */
+  /** The queue number for packets from a node; the same in every namespace. */
   int queue(String from) {
     return new ArrayList<>(addresses.keySet()).indexOf(from) + 1;
   }
@@ -77,7 +77,7 @@ final class LinkRules {
     return addresses.keySet().stream().filter(name -> !name.equals(node)).map(this::queue).toList();
   }
 
-  /** What the shaper of a link's receiver does. */
+  /** The shaping that a link's receiver must apply. */
   TrafficShaper.Shape shape(Link link) {
     Map<Integer, LinkDelay> delays = new TreeMap<>();
     Map<Integer, Long> rates = new TreeMap<>();
@@ -86,15 +86,15 @@ final class LinkRules {
     return new TrafficShaper.Shape(delays, rates);
   }
 
-  /** Whether packets to a node must be held. */
+  /** Whether packets to a node must be queued. */
   boolean holds(String node) {
     return addresses.keySet().stream()
         .anyMatch(from -> has(new Link(from, node), DELAY, BANDWIDTH));
   }
 
   /**
-   * All rules that a node needs. Where both directions are cut, nothing passes at all. What is lost
-   * need not wait before.
+   * All rules for a node. A link cut in both directions passes nothing, not even ACKs. Drops come
+   * first, so that lost packets are not queued.
    */
   List<String> of(String node) {
     List<String> rules = new ArrayList<>();

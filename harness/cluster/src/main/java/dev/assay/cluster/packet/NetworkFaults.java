@@ -23,16 +23,16 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Faults of links: between nodes by rules in their network namespaces, of links to clients by the
- * proxy. A link with an end that is down cannot be looked at: at least one must be seen to be dead
- * for a cut to be proven.
+ * Link faults: packet rules in the nodes' network namespaces for links between nodes, and the proxy
+ * for client links. A link cannot be probed while an end is down; to prove a cut, at least one link
+ * must be probed and found dead.
  */
 public final class NetworkFaults implements FaultFamily {
   private static final Duration SILENCE = Duration.ofMillis(300);
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration RESET_LIMIT = Duration.ofSeconds(2);
 
-  /** A node that a fault has killed is back by then. */
+  /** A node that another fault killed is back within this time. */
   private static final Duration ENDS_LIMIT = Duration.ofSeconds(8);
 
   private static final int CONTROLS = 6;
@@ -44,7 +44,7 @@ public final class NetworkFaults implements FaultFamily {
   private final NodeTraffic traffic;
   private final Set<ActionKind> kinds;
 
-  /** {@code kinds} are those that this machine allows. */
+  /** {@code kinds} are the faults that this machine supports. */
   public NetworkFaults(NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds) {
     this.network = network;
     this.clients = clients;
@@ -91,7 +91,7 @@ public final class NetworkFaults implements FaultFamily {
     return proveOf(action.links(), () -> quality.sound(action));
   }
 
-  /** Does one thing to the links between nodes, the other to those of clients. */
+  /** Applies one step to the links between nodes and the other to the client links. */
   private static Evidence both(FaultAction action, Deed between, Deed ofClients)
       throws IOException, InterruptedException {
     List<Link> own = action.links().stream().filter(NetworkFaults::ofClients).toList();
@@ -152,7 +152,7 @@ public final class NetworkFaults implements FaultFamily {
         });
   }
 
-  /** What the links that were left alone did meanwhile. */
+  /** Describes the control probes over the links that were not cut. */
   private static String control(List<LinkProbe> control) {
     if (control.isEmpty()) {
       return "; there is no link between running nodes to compare with";
@@ -196,9 +196,8 @@ public final class NetworkFaults implements FaultFamily {
   }
 
   /**
-   * Each end refuses what the other sends, until neither knows a connection of before any more. A
-   * connection over which nothing is sent is not reset by that; where the kernel lets sockets be
-   * destroyed, it is as well.
+   * Rejects the links' packets until their existing connections are gone. This does not reset an
+   * idle connection, so sockets are also destroyed where the kernel allows it.
    */
   private Evidence reset(FaultAction action) throws IOException, InterruptedException {
     List<Link> links = action.links();
@@ -222,8 +221,8 @@ public final class NetworkFaults implements FaultFamily {
   }
 
   /**
-   * Proves once both ends of some link run, since other faults may have killed them; again when a
-   * node was killed or came back under it.
+   * Runs a proof once both ends of some link run, since other faults may have killed them. Repeats
+   * a failed proof if a node died or restarted during it.
    */
   private Evidence proveOf(List<Link> links, Proof proof) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(ENDS_LIMIT);
@@ -266,19 +265,19 @@ public final class NetworkFaults implements FaultFamily {
   }
 
   /**
-   * {@code loss} (of packets; the servers' own TCP sends them again), {@code delay} and {@code
-   * bandwidth} of links between nodes, and their proofs: what was measured before and in effect,
-   * and what the kernel counted. A link with an end that is down cannot be measured.
+   * {@code loss} (of packets, which the servers' TCP retransmits), {@code delay} and {@code
+   * bandwidth} between nodes. Proofs use measurements before and during the fault, and the kernel's
+   * counters. A link cannot be measured while an end is down.
    */
   record LinkQuality(NodeNetworks network) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** A node may be killed meanwhile, and a machine that has too much to do may take its time. */
+    /** Allows for a node being killed meanwhile, and for a busy machine. */
     private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
 
     private static final int SIZES_PER_SECOND = 10;
 
-    /** What was measured before. */
+    /** The baseline measurements. */
     record Before(List<LinkProbe> probes, List<DatagramLossProbe> volleys) {
       private boolean asEver(FaultAction action) {
         return volleys.stream().allMatch(DatagramLossProbe::whole)
@@ -298,14 +297,14 @@ public final class NetworkFaults implements FaultFamily {
       return action.figure("bytesPerSecond", 16_000);
     }
 
-    /** How many bytes are sent to measure a link. */
+    /** The number of bytes sent to measure a link. */
     private static int size(FaultAction action) {
       return action.kind() == ActionKind.DELAY
           ? 0
           : Math.clamp(rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
     }
 
-    /** What a link takes at the least. */
+    /** The minimum latency under the fault. */
     private static long leastNanos(FaultAction action) {
       if (action.kind() == ActionKind.DELAY) {
         return LinkFaults.delayOf(action).leastNanos();
@@ -313,7 +312,7 @@ public final class NetworkFaults implements FaultFamily {
       return TokenBucket.nanos(size(action) - PacketLine.burst(rate(action)), rate(action));
     }
 
-    /** Puts the fault in force, after a measurement. */
+    /** Measures a baseline, then applies the fault. */
     Before begin(FaultAction action) throws IOException, InterruptedException {
       boolean lossy = action.kind() == ActionKind.LOSS;
       Deadline deadline = Deadline.in(BEFORE_LIMIT);
@@ -328,7 +327,7 @@ public final class NetworkFaults implements FaultFamily {
       return before;
     }
 
-    /** Each of these, or what was seen of its link earlier when that was shorter. */
+    /** For each current probe, the faster of it and its link's previous one. */
     private static List<LinkProbe> shortest(List<LinkProbe> now, List<LinkProbe> earlier) {
       return now.stream()
           .map(probe ->
@@ -340,7 +339,7 @@ public final class NetworkFaults implements FaultFamily {
           .toList();
     }
 
-    /** Looks whether it is in effect; may be asked again. */
+    /** Checks that the fault is in effect; may be repeated. */
     Evidence proof(FaultAction action, Before before) throws IOException, InterruptedException {
       return action.kind() == ActionKind.LOSS ? lost(action, before) : late(action, before);
     }
@@ -401,7 +400,7 @@ public final class NetworkFaults implements FaultFamily {
       return probe.arrived() && probe.nanos() < nanos;
     }
 
-    /** Whether the links are as before; may be asked again. */
+    /** Checks that the links have recovered; may be repeated. */
     Evidence sound(FaultAction action) throws IOException, InterruptedException {
       List<Link> links = network.sound(action.links());
       boolean lossy = action.kind() == ActionKind.LOSS;

@@ -20,21 +20,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** The network namespaces of the nodes: the rules in force there, and looks at their links. */
+/** The nodes' network namespaces: their active rules, and probes of their links. */
 public final class NodeNetworks implements AutoCloseable {
-  /** So long a killed process may take to be dead. */
+  /** How long a killed process may take to die. */
   private static final Duration DYING = Duration.ofSeconds(1);
 
   private final Map<String, ? extends NetworkedNode> nodes;
   private final LinkRules rules;
 
-  /** For each node whose links are slow or narrow now. */
+  /** A shaper for each node whose links are currently delayed or throttled. */
   private final Map<String, TrafficShaper> shapers = new TreeMap<>();
 
-  /** Those processes whose namespaces have the chain. */
+  /** The processes whose namespaces have the iptables chain. */
   private final Set<Long> chained = new HashSet<>();
 
-  /** For each node the process whose namespace has had its rules: a new one gets them later. */
+  /** By node, the process whose namespace has the rules; a new process gets them later. */
   private final Map<String, Long> ruled = new ConcurrentHashMap<>();
 
   public NodeNetworks(Map<String, ? extends NetworkedNode> nodes) {
@@ -48,7 +48,7 @@ public final class NodeNetworks implements AutoCloseable {
     return addresses;
   }
 
-  /** Until {@link #heal} is called. */
+  /** Applies a fault's rules until {@link #heal}. */
   synchronized void begin(FaultAction action) throws IOException, InterruptedException {
     rules.begin(action);
     applyAll();
@@ -59,22 +59,22 @@ public final class NodeNetworks implements AutoCloseable {
     applyAll();
   }
 
-  /** Those of these links that are not cut. */
+  /** Those of the links that are not cut. */
   synchronized List<Link> open(Collection<Link> links) {
     return links.stream().filter(link -> !rules.cut(link)).toList();
   }
 
-  /** Links that nothing is wrong with, beside these. */
+  /** The healthy links other than these. */
   synchronized List<Link> openBeside(Collection<Link> links) {
     return rules.soundBeside(links);
   }
 
-  /** Those of these links that are not cut, lossy, slow or narrow. */
+  /** Those of the links that are not cut, lossy, delayed or throttled. */
   synchronized List<Link> sound(Collection<Link> links) {
     return rules.sound(links);
   }
 
-  /** How many packets of these links wait or have waited since they became slow or narrow. */
+  /** The number of packets queued on these links since they were delayed or throttled. */
   synchronized long held(Collection<Link> links) {
     long count = 0;
     for (Link link : links) {
@@ -84,14 +84,14 @@ public final class NodeNetworks implements AutoCloseable {
     return count;
   }
 
-  /** Gives all namespaces the rules in force. */
+  /** Applies the active rules to all namespaces. */
   public void applyAll() throws IOException, InterruptedException {
     for (String node : nodes.keySet()) {
       apply(node);
     }
   }
 
-  /** Gives a node's namespace the rules in force. Call it when the namespace is new or gone. */
+  /** Applies the active rules to a node. Call it when its namespace is new or gone. */
   public synchronized void apply(String name) throws IOException, InterruptedException {
     long pid = node(name).namespace().orElse(0);
     if (pid == 0) {
@@ -119,7 +119,7 @@ public final class NodeNetworks implements AutoCloseable {
     }
   }
 
-  /** Starts to serve the queues that the rules will lead to. */
+  /** Starts serving the queues that the rules will use. */
   private void shape(String node, long pid) throws IOException, InterruptedException {
     TrafficShaper known = shapers.get(node);
     if (known != null && known.pid() != pid) {
@@ -145,13 +145,13 @@ public final class NodeNetworks implements AutoCloseable {
     }
   }
 
-  /** Lets all held packets go. */
+  /** Releases all held packets. */
   @Override
   public synchronized void close() {
     nodes.keySet().forEach(this::unshape);
   }
 
-  /** Asks the kernels of the receiving ends to destroy their sockets; not every kernel can. */
+  /** Destroys the sockets at the links' receiving ends, if the kernel supports that. */
   void destroySockets(Collection<Link> links) throws InterruptedException {
     for (Link link : links) {
       for (long pid : node(link.to()).namespace().stream().toArray()) {
@@ -187,15 +187,12 @@ public final class NodeNetworks implements AutoCloseable {
     return Deadline.in(DYING).poll(() -> Stream.of(pids).anyMatch(NodeNetworks::gone));
   }
 
-  /** Whether a process has ended; the engine says so a moment later. */
+  /** Whether a process has exited; the engine reports that a moment later. */
   private static boolean gone(long pid) {
     return ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty();
   }
 
-  /**
-   * The processes of the nodes now, once their rules are in force; a look that they have changed
-   * under says nothing.
-   */
+  /** The pids of the running nodes that have their rules. A probe is void if these change. */
   Map<String, Long> lives() {
     Map<String, Long> lives = new TreeMap<>();
     nodes.forEach((name, node) -> {
@@ -207,24 +204,23 @@ public final class NodeNetworks implements AutoCloseable {
     return lives;
   }
 
-  /** Whether both ends of one of these links run. */
+  /** Whether both ends of any of these links are running. */
   boolean someRuns(Collection<Link> links) {
     Set<String> running = lives().keySet();
     return links.stream().anyMatch(l -> running.contains(l.from()) && running.contains(l.to()));
   }
 
-  /** Looks at those of these links whose two ends run, all at once, with so many bytes. */
+  /** Probes concurrently, with {@code bytes} of padding, each link whose ends both run. */
   List<LinkProbe> look(Collection<Link> links, Duration limit, int bytes)
       throws IOException, InterruptedException {
     return each(links, (link, from, to) -> LinkProbe.of(link, from, to, limit, bytes));
   }
 
-  /** Sends datagrams over those of these links whose two ends run, all at once. */
+  /** Sends datagrams concurrently over each link whose ends both run. */
   List<DatagramLossProbe> fire(Collection<Link> links) throws IOException, InterruptedException {
     return each(links, DatagramLossProbe::of);
   }
 
-  /** A way to look at a link. */
   private interface Look<T> {
     T at(Link link, LinkProbe.End from, LinkProbe.End to) throws IOException, InterruptedException;
   }
@@ -246,7 +242,7 @@ public final class NodeNetworks implements AutoCloseable {
             if (!ends(from.pid(), to.pid())) {
               throw e;
             }
-            // One of them was killed meanwhile: nothing was seen.
+            // One end was killed meanwhile, so there is no result.
           }
         });
     return List.copyOf(seen);

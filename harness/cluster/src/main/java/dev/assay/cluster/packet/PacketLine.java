@@ -15,14 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packets that are on their way over one directed link between nodes. First they are late, in
- * order; then, where the link is narrow, they wait for their turn. Connections share a narrow link
- * by bytes (self-clocked fair queueing, Golestani 1994): a small packet of one is not held up by
- * all that another has sent. As at a router, what is too much of one connection is dropped. Not for
- * several threads.
+ * The packets in flight on one directed link between nodes. They are first delayed, in order, and
+ * then queued if the link is throttled. Connections share it by bytes (self-clocked fair queueing,
+ * Golestani 1994), so one connection's backlog does not hold up another's small packet. As at a
+ * router, a connection's excess packets are dropped. Not thread-safe.
  */
 final class PacketLine {
-  /** A connection may have so many packets waiting for a narrow link. */
+  /** The most packets that one connection may queue on a throttled link. */
   static final int MOST_OF_A_FLOW = 32;
 
   private static final int BURSTS_PER_SECOND = 100;
@@ -44,13 +43,13 @@ final class PacketLine {
 
   private record Tagged(QueuedPacket packet, long tag, long number) {}
 
-  /** A connection: where its last packet stands in the order, and how many wait. */
+  /** A connection: the ordering tag of its last packet, and the number of queued packets. */
   private static final class Flow {
     private long tag;
     private int packets;
   }
 
-  /** Receives the decision to let a packet pass or to drop it. */
+  /** Receives the verdict to accept or drop a packet. */
   interface Fate {
     void decide(QueuedPacket packet, boolean passes);
   }
@@ -59,21 +58,21 @@ final class PacketLine {
     lastDueNanos = nowNanos;
   }
 
-  /** These faults delay it, and no others. */
+  /** Replaces the delays, given by fault id. */
   void delays(Map<Integer, LinkDelay> now) {
     delays.keySet().retainAll(now.keySet());
     now.forEach((fault, delay) ->
         delays.computeIfAbsent(fault, _ -> new Late(delay, new SplittableRandom(fault))));
   }
 
-  /** These faults make it narrow, and no others: bytes a second for each. */
+  /** Replaces the rate limits, given in bytes per second by fault id. */
   void rates(Map<Integer, Long> now, long nowNanos) {
     buckets.keySet().retainAll(now.keySet());
     now.forEach((fault, rate) ->
         buckets.computeIfAbsent(fault, _ -> new TokenBucket(rate, burst(rate), nowNanos)));
   }
 
-  /** How many bytes pass at once. */
+  /** The burst size in bytes. */
   static long burst(long bytesPerSecond) {
     return Math.max(1, bytesPerSecond / BURSTS_PER_SECOND);
   }
@@ -87,7 +86,7 @@ final class PacketLine {
     late.add(new Held(packet, lastDueNanos));
   }
 
-  /** Sends on what is due. */
+  /** Releases the packets that are due. */
   void advance(long nowNanos, Fate fate) {
     if (delays.isEmpty()) {
       lastDueNanos = nowNanos;
@@ -132,7 +131,7 @@ final class PacketLine {
     return new Held(first.packet(), due);
   }
 
-  /** How long until something is due, no longer than a limit. */
+  /** The time until the next packet is due, at most {@code limit}. */
   long waitNanos(long nowNanos, long limit) {
     long wait = limit;
     if (leaving != null) {
@@ -144,7 +143,7 @@ final class PacketLine {
     return Math.max(0, wait);
   }
 
-  /** All that waits passes at once: the end. */
+  /** Releases all waiting packets at once, for shutdown. */
   void release(Consumer<QueuedPacket> pass) {
     if (leaving != null) {
       pass.accept(leaving.packet());

@@ -12,10 +12,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Packet rules in the network namespace of a process, in a chain of their own that all comes
- * through which arrives there.
- */
+/** iptables rules in a process's network namespace, in a chain that all inbound packets pass. */
 public final class PacketRules {
   private static final Logger LOG = LoggerFactory.getLogger(PacketRules.class);
   private static final String CHAIN = "ASSAY";
@@ -23,7 +20,7 @@ public final class PacketRules {
   /** Legacy iptables locks a file in /run, which only root may open. Only we change these rules. */
   private static final Map<String, String> UNLOCKED = Map.of("XTABLES_LOCKFILE", "/dev/null");
 
-  /** An IP and a TCP header of the greatest length that segments without data have. */
+  /** The maximum length of the IP and TCP headers of a segment without data. */
   private static final int LONGEST_EMPTY = 80;
 
   /** Probes listen on these ports, above the ephemeral range, so that rules count them apart. */
@@ -44,10 +41,8 @@ public final class PacketRules {
   }
 
   /**
-   * The link faults that the kernel and the programs here allow, and why it lacks the others.
-   *
-   * @param unshare the command that runs a program in a new network namespace
-   * @param lack why no rule can be set; empty if they can
+   * The link faults that this kernel and its tools support. {@code unshare} runs a program in a new
+   * network namespace; {@code lack} is why no rule can be set, or empty.
    */
   public static Capabilities capabilities(List<String> unshare, String lack) {
     String tried = "198.18.0.1";
@@ -64,15 +59,15 @@ public final class PacketRules {
         .and(Capabilities.of(Set.of(ActionKind.DELAY, ActionKind.BANDWIDTH), delays));
   }
 
-  /** Nothing from there arrives. */
+  /** Drops everything from that address. */
   static List<String> deaf(String address) {
     return List.of(
         "-s " + address + " -p tcp --dport " + PROBES + " -j DROP", "-s " + address + " -j DROP");
   }
 
   /**
-   * No data from there arrive, but acknowledgements do: without them what flows the other way would
-   * stop as well. A segment with data is pushed, or longer than any without.
+   * Drops data from that address but not ACKs, without which the other direction would stall too. A
+   * segment with data has the PSH flag or is longer than any empty one.
    */
   static List<String> deafToData(String address) {
     String tcp = "-s " + address + " -p tcp ";
@@ -89,7 +84,7 @@ public final class PacketRules {
         "-s " + address + " -p tcp ! --tcp-flags RST RST -j REJECT --reject-with tcp-reset");
   }
 
-  /** So many packets of a hundred from there are lost, each by itself. */
+  /** Drops each packet from that address independently with the given probability. */
   static List<String> losing(String address, int percent) {
     if (percent < 1 || percent > 99) {
       throw new IllegalArgumentException("no loss: " + percent + " %");
@@ -99,18 +94,18 @@ public final class PacketRules {
             .formatted(address, percent));
   }
 
-  /** What comes from there waits in a queue; where no program serves that, it passes. */
+  /** Queues packets from that address; they pass if no program serves the queue. */
   static List<String> held(String address, int queue) {
     return List.of("-s %s -j NFQUEUE --queue-num %d --queue-bypass".formatted(address, queue));
   }
 
-  /** Puts these rules, and no others, in force at once. */
+  /** Replaces the chain's rules atomically. */
   static void apply(long pid, Collection<String> rules, boolean first)
       throws IOException, InterruptedException {
     var _ = Program.run(text(rules, first), enter(pid, "iptables-restore", "-w", "-n"), UNLOCKED);
   }
 
-  /** Tries rules in a network namespace made for that. */
+  /** Tests rules in a scratch network namespace; returns what is missing, or empty. */
   private static String lacking(List<String> unshare, Collection<String> rules, String what) {
     List<String> words = new ArrayList<>(unshare);
     words.addAll(List.of(Program.path("iptables-restore"), "-w", "-n"));
@@ -126,7 +121,7 @@ public final class PacketRules {
     }
   }
 
-  /** What iptables-restore reads; {@code first}: nothing leads to the chain yet. */
+  /** The input for iptables-restore; {@code first} also hooks the chain into INPUT. */
   static String text(Collection<String> rules, boolean first) {
     List<String> lines = new ArrayList<>(List.of("*filter", ":" + CHAIN + " - [0:0]"));
     if (first) {
@@ -137,13 +132,13 @@ public final class PacketRules {
     return String.join("\n", lines) + "\n";
   }
 
-  /** How many packets the rules have stopped since they were put in force. */
+  /** How many packets the rules have stopped since they were applied. */
   static Stopped stopped(long pid, Collection<String> senders)
       throws IOException, InterruptedException {
     return count(Program.run("", enter(pid, "iptables", "-w", "-vnxL", CHAIN), UNLOCKED), senders);
   }
 
-  /** Destroys the sockets that are connected to an address, where the kernel can do that. */
+  /** Destroys the sockets connected to an address, if the kernel supports that. */
   static void destroySockets(long pid, String address) throws InterruptedException {
     try {
       var _ = Program.run("", enter(pid, "ss", "-K", "dst", address));

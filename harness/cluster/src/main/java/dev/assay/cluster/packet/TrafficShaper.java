@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes links to one node slow and narrow: it holds the packets that the rules in the node's
- * network namespace lead to its queues, one queue for each sender, on a thread of its own. When it
- * fails, packets pass.
+ * Delays and throttles the links to one node. Its thread holds the packets that the node's rules
+ * send to its queues, one queue per sender. If it fails, packets pass.
  */
 final class TrafficShaper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficShaper.class);
@@ -38,10 +37,10 @@ final class TrafficShaper implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("shaper-" + pid).daemon().unstarted(this::run);
   }
 
-  /** What is to be done to the packets of one queue: by which faults. */
+  /** The delays and rate limits of one queue, by fault id. */
   record Shape(Map<Integer, LinkDelay> delays, Map<Integer, Long> rates) {}
 
-  /** Takes the queues of a node's process; nothing is held yet. */
+  /** Binds the queues in the namespace of a node's process; holds no packets yet. */
   static TrafficShaper open(long pid, List<Integer> queues)
       throws IOException, InterruptedException {
     TrafficShaper shaper = new TrafficShaper(pid, PacketQueue.open(pid, queues));
@@ -54,14 +53,14 @@ final class TrafficShaper implements AutoCloseable {
     return pid;
   }
 
-  /** From now on the packets of a queue are held like this. */
+  /** Sets the shaping of a queue. */
   synchronized void shape(int number, Shape shape) {
     PacketLine line = line(number);
     line.delays(shape.delays());
     line.rates(shape.rates(), MonotonicClock.nanos());
   }
 
-  /** How many packets of a queue it has held so far. */
+  /** The number of packets that a queue has held so far. */
   synchronized long held(int number) {
     return held.getOrDefault(number, 0L);
   }
@@ -110,7 +109,7 @@ final class TrafficShaper implements AutoCloseable {
     }
   }
 
-  /** The kernel needs no verdict for a packet that it has forgotten. */
+  /** Errors are harmless: the kernel needs no verdict for a packet that it has forgotten. */
   private void decide(QueuedPacket packet, boolean passes) {
     dropped += passes ? 0 : 1;
     try {
@@ -120,7 +119,7 @@ final class TrafficShaper implements AutoCloseable {
     }
   }
 
-  /** Lets all packets pass that it holds; the rules must lead no more to it. */
+  /** Releases all held packets. The rules must have stopped sending it any. */
   @Override
   public void close() {
     ended = true;
@@ -129,7 +128,7 @@ final class TrafficShaper implements AutoCloseable {
         LOG.warn("{} does not end", thread.getName());
       }
     } catch (InterruptedException _) {
-      // It ends by itself.
+      // The thread exits by itself.
       Thread.currentThread().interrupt();
     }
   }

@@ -43,7 +43,7 @@ final class BridgeWiring implements Wiring {
   private static final String BRIDGE = "assay0";
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
-  /** The ports on 127.0.0.1 at which nodes are asked for their status. No fault reaches them. */
+  /** Ports on 127.0.0.1 for status queries to the nodes. No fault affects them. */
   private final LinkProxy status;
 
   private final LinkProxy proxy;
@@ -97,7 +97,7 @@ final class BridgeWiring implements Wiring {
     }
   }
 
-  /** An interface gets no IPv6 address, which would be a path past the packet rules. */
+  /** Disables IPv6 addresses, which would be a path around the packet rules. */
   private static String up(String device, String address) {
     return "link set lo up\nlink set %1$s addrgenmode none\n".formatted(device)
         + "address add %2$s/24 brd + dev %1$s\nlink set %1$s up\n".formatted(device, address);

@@ -27,7 +27,7 @@ public final class DirectCluster implements AutoCloseable {
   private final RunRecord run;
   private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
 
-  /** Lays the nodes out in a folder that exists; none is started yet. */
+  /** Lays out the nodes in an existing folder, without starting them. */
   public DirectCluster(SystemUnderTest system, int count, Path folder, Map<String, String> settings)
       throws IOException {
     this.system = system;
@@ -48,7 +48,7 @@ public final class DirectCluster implements AutoCloseable {
     return List.copyOf(nodes.keySet());
   }
 
-  /** Where clients reach a node. */
+  /** A node's client address. */
   public String address(String node) {
     return "127.0.0.1:" + node(node).statusPlan().clientPort();
   }
@@ -57,7 +57,7 @@ public final class DirectCluster implements AutoCloseable {
     return system.status(node(node).statusPlan());
   }
 
-  /** Starts a node's process, and does not wait until it serves. */
+  /** Starts a node's process without waiting for it to serve. */
   public void start(String node) throws IOException, InterruptedException {
     var _ = node(node).start();
   }
@@ -69,14 +69,14 @@ public final class DirectCluster implements AutoCloseable {
     }
   }
 
-  /** The processor time that the running processes have used. */
+  /** The total CPU time of the running processes. */
   public Duration processorTime() {
     return running().stream()
         .flatMap(process -> process.info().totalCpuDuration().stream())
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** How much of a node's process is in memory. */
+  /** The resident set size of a node's process. */
   public long residentBytes(String node) throws IOException {
     for (String line : KernelText.lines(Path.of("/proc/" + process(node).pid() + "/status"))) {
       if (line.startsWith("VmRSS:")) {

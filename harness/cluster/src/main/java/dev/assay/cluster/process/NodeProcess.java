@@ -29,25 +29,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One node: its plan, its process if it has one. */
+/** One node: its plan and its process, if any. */
 final class NodeProcess implements FaultyNode {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
   private static final Duration LAUNCH_LIMIT = Duration.ofSeconds(5);
   private static final Duration LOOK = Duration.ofMillis(50);
   private static final String LAUNCHER = "setsid";
 
-  /**
-   * Besides the run's mark, the environment variable that tells the processes of its nodes apart.
-   */
+  /** The environment variable that tells apart the processes of a run's nodes. */
   static final String NODE_VARIABLE = "ASSAY_NODE";
 
   private final SystemUnderTest system;
   private final NodePlan plan;
 
-  /** As it is started next. */
+  /** The plan for the next start. */
   private NodePlan version;
 
-  /** What its process finds besides what the system asks for. */
+  /** Environment variables in addition to the system's own. */
   private final Map<String, String> environment;
 
   private final NodeCgroups groups;
@@ -60,11 +58,7 @@ final class NodeProcess implements FaultyNode {
   private @Nullable ServerLifetime life;
   private boolean retired;
 
-  /**
-   * A node without a process.
-   *
-   * @param first its plan until it is upgraded
-   */
+  /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   NodeProcess(
       SystemUnderTest system,
       NodePlan plan,
@@ -114,12 +108,12 @@ final class NodeProcess implements FaultyNode {
     return latest().filter(ServerLifetime::running);
   }
 
-  /** All that lives of it, of earlier servers too. */
+  /** All the node's live processes, including leftovers of previous starts. */
   List<ProcessState> processes() {
     return processes.living();
   }
 
-  /** It is never started again. */
+  /** Prevents any further start. */
   synchronized void retire() {
     retired = true;
   }
@@ -134,7 +128,7 @@ final class NodeProcess implements FaultyNode {
     version = plan;
   }
 
-  /** Every start is like that. */
+  /** Does nothing, since every start reads the plan afresh. */
   @Override
   public void renew() {}
 
@@ -184,8 +178,8 @@ final class NodeProcess implements FaultyNode {
   }
 
   /**
-   * setsid makes a session and then becomes the server, in the same process, since a fresh child
-   * does not lead a group. Before that, a signal to the group would miss it.
+   * Waits until setsid has created the session and exec'd the server; it does not fork, since a
+   * fresh child leads no group. Until then a signal to the group would miss the server.
    */
   private void awaitSession(ServerLifetime started) throws IOException, InterruptedException {
     long pid = started.started().pid();
@@ -219,7 +213,7 @@ final class NodeProcess implements FaultyNode {
     }
   }
 
-  /** The process that was started has ended; the server may live on, and then is looked after. */
+  /** Called when the started process exits; keeps watching if the server has daemonized. */
   private void watch(ServerLifetime server) {
     try {
       while (server.running()) {

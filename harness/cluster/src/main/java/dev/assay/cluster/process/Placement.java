@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Where on the network the processes of nodes run. Called from any thread. */
+/** The network location of the nodes' processes. Called from any thread. */
 interface Placement {
-  /** Called before each start of a node. Returns the words to put before its command. */
+  /** Called before each start of a node. Returns the prefix for its command. */
   List<String> starting(NodePlan plan) throws IOException;
 
-  /** The plan with a port on 127.0.0.1 that reaches the node past all faults. */
+  /** The plan with a port on 127.0.0.1 that bypasses all faults. */
   default NodePlan statusPlan(NodePlan plan) {
     return plan;
   }

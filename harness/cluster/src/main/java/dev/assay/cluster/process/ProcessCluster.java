@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Nodes as processes of this machine. Each has a folder {@code nodes/<name>} in the run's folder,
- * with its {@code server.log}, and keeps its ports for the whole run.
+ * A cluster whose nodes are local processes. Each has a folder {@code nodes/<name>} in the run's
+ * folder, with its {@code server.log}, and keeps its ports for the whole run.
  */
 public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessCluster.class);
@@ -113,15 +113,14 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   /**
-   * Lays a cluster out; nothing is started yet.
+   * Lays out a cluster of {@code count} nodes, creating the run's folder if necessary. Starts
+   * nothing yet.
    *
-   * @param count how many nodes
-   * @param runFolder the run's folder, which is created if need be
-   * @param settings settings of the server
-   * @param planned the kinds of action that will be asked for
-   * @param firstPort where the nodes' own ports shall begin; empty for wherever some are free
-   * @throws EnvironmentException when a program or a port is missing
-   * @throws IOException when the folder cannot be written
+   * @param settings the server's settings
+   * @param planned the action kinds that the run will request
+   * @param firstPort the first of the nodes' own ports; empty for any free ones
+   * @throws EnvironmentException if a program is missing or a port is taken
+   * @throws IOException if the folder cannot be written
    */
   public static ProcessCluster open(
       SystemUnderTest system,
@@ -142,10 +141,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   /**
-   * Lays out a cluster whose nodes have network namespaces of their own. Only for a process in a
-   * {@link Sandbox}, and once.
-   *
-   * @param mark that of the {@link RunRecord} which the harness keeps outside
+   * Lays out a cluster with a network namespace per node. Call it once, inside a {@link Sandbox}.
+   * {@code mark} is that of the {@link RunRecord} that the harness keeps outside.
    */
   public static ProcessCluster bridged(
       SystemUnderTest system,
@@ -210,7 +207,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     }
   }
 
-  /** The kinds of action that work here, and why others do not. */
+  /** The supported action kinds, and the reasons for the unsupported ones. */
   public static Capabilities capabilities() {
     return Capabilities.of(ALWAYS, "")
         .and(Capabilities.of(LinkFaults.KINDS, ""))
@@ -247,7 +244,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } catch (IOException e) {
       LOG.warn("nodes not stopped in order: {}", e.toString());
     } catch (InterruptedException _) {
-      // An interrupt makes the shutdown faster, and not incomplete.
+      // An interrupt speeds the shutdown up but does not skip it.
       processes()
           .forEach(left -> ProcessHandle.of(left.pid()).ifPresent(ProcessHandle::destroyForcibly));
       Thread.currentThread().interrupt();
@@ -273,14 +270,14 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     }
   }
 
-  /** What lives of all nodes. */
+  /** The live processes of all nodes. */
   private List<ProcessState> processes() {
     return nodes.values().stream().flatMap(node -> node.processes().stream()).toList();
   }
 
   /** SIGKILL, SIGTERM, SIGSTOP and SIGCONT to all process groups of a node. */
   static final class SignalControl implements ProcessControl {
-    /** A server that makes new groups faster than this does so on purpose. */
+    /** A server that creates process groups faster than this does so on purpose. */
     private static final int MOST_ROUNDS = 10;
 
     @Override
@@ -289,10 +286,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       send(signal, () -> lives.stream().flatMap(life -> life.processes().stream()).toList());
     }
 
-    /**
-     * Sends a signal to the groups of these processes, all at once, and then to those that were
-     * made meanwhile.
-     */
+    /** Signals these processes' groups at once, then any groups created meanwhile. */
     static void send(Signal signal, Supplier<List<ProcessState>> processes)
         throws IOException, InterruptedException {
       Set<Long> reached = new TreeSet<>();

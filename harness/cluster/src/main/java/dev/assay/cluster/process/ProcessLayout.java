@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings) {
   /** How the proxy learns which node a connection comes from. */
   enum Reach {
-    /** Each node knows each other one by a port of its own. */
+    /** Each ordered pair of nodes has its own proxy port. */
     BY_PORT,
     /** Each node has a SOCKS5 gateway. */
     BY_GATEWAY,
-    /** Each node connects from an address of its own. */
+    /** Each node connects from its own address. */
     BY_SOURCE
   }
 
@@ -61,7 +61,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     return new ProcessLayout(nodes, reach, settings);
   }
 
-  /** A route for each peer port of each ordered pair of nodes, and one to each for clients. */
+  /** A route for each peer port of each ordered node pair, and a client route per node. */
   List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     for (Node to : nodes) {
@@ -79,8 +79,8 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
   }
 
   /**
-   * Behind gateways an unused address, that no packet leaves this machine for unless a node passes
-   * its gateway by: those of RFC 5737 are kept for documents.
+   * A node's address for its peers. With gateways it is an unused one (RFC 5737), for which no
+   * packet leaves the host unless a node bypasses its gateway.
    */
   private String host(Node node) {
     return switch (reach) {
@@ -100,11 +100,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     }
   }
 
-  /**
-   * Opens what a node reaches the others through, when they announce their addresses.
-   *
-   * @return the port; 0 when they do not
-   */
+  /** Opens a node's gateway and returns its port; 0 unless nodes announce their addresses. */
   private int gateway(Node from, LinkProxy proxy) throws IOException {
     if (reach != Reach.BY_GATEWAY) {
       return 0;

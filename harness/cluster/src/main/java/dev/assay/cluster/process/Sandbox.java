@@ -21,7 +21,7 @@ public final class Sandbox {
   private static final List<String> UNSHARE =
       List.of("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc");
 
-  /** As process 1, the shell reaps orphans. The {@code exit} keeps it from replacing itself. */
+  /** As pid 1 the shell reaps orphans. The {@code exit} keeps it from exec'ing the command. */
   private static final List<String> INIT = List.of("sh", "-c", "\"$@\"; exit", "sh");
 
   private static final String ALTERNATIVES = "; use --cluster process or --cluster docker";
@@ -44,7 +44,7 @@ public final class Sandbox {
     this.lack = lack;
   }
 
-  /** Tries, once, how this machine makes one. */
+  /** Probes, once, how this machine can create a sandbox. */
   public static synchronized Sandbox here() {
     if (probed == null) {
       probed = probe();
@@ -68,7 +68,7 @@ public final class Sandbox {
                 .formatted(pair[0], pair[1]));
       }
     }
-    // Root in a container may lack the right to make namespaces, and still get a user namespace.
+    // Root in a container may be denied namespaces and still get a user namespace.
     Sandbox direct = Owner.current().uid() == 0 ? tried(UNSHARE) : null;
     return direct != null && direct.lack.isEmpty()
         ? direct
@@ -98,12 +98,12 @@ public final class Sandbox {
     }
   }
 
-  /** Why there can be no sandbox, and what to use instead; empty if there can be one. */
+  /** Why no sandbox can be created, and what to use instead; empty if one can. */
   public String lack() {
     return lack;
   }
 
-  /** The faults that work in it. */
+  /** The faults that work in the sandbox. */
   public synchronized Capabilities capabilities() {
     if (capabilities == null) {
       String filter =

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server from its start to its end. It may leave the process that it was started as, which then
- * ends with 0: as a daemon does, or one that a script starts. From then on the server is the
- * process that listens on the node's port, and until there is one, whatever is left of the node.
+ * One server process, from start to exit. A server may daemonize or be started by a script, so that
+ * the started process exits with 0. The server is then the process that listens on the node's port,
+ * or until one does, all remaining processes of the node.
  */
 final class ServerLifetime implements FaultyNode.Life {
   private static final Logger LOG = LoggerFactory.getLogger(ServerLifetime.class);
 
-  /** A daemon without an environment is found once it listens. */
+  /** How long to wait for a daemon without the environment marks to listen and so be found. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final Process started;
@@ -38,19 +38,19 @@ final class ServerLifetime implements FaultyNode.Life {
   private boolean ended;
   private boolean left;
 
-  /** Whether there were processes besides the one that was started. */
+  /** Whether there were processes other than the started one. */
   private boolean others;
 
   private @Nullable Deadline grace;
   private @Nullable ProcessState server;
 
   /**
-   * Its first process was just started.
+   * Tracks a process that was just started.
    *
-   * @param processes all of the node
-   * @param namespace as {@link Placement#namespace}
-   * @param port where the node listens for clients
-   * @param found told of the server when it has left that process
+   * @param processes all processes of the node
+   * @param namespace see {@link Placement#namespace}
+   * @param port the node's client port
+   * @param found receives the server's process if it has daemonized
    */
   ServerLifetime(
       Process started,
@@ -65,7 +65,6 @@ final class ServerLifetime implements FaultyNode.Life {
     this.found = found;
   }
 
-  /** The process that it was started as. */
   Process started() {
     return started;
   }
@@ -83,7 +82,7 @@ final class ServerLifetime implements FaultyNode.Life {
     return !ended;
   }
 
-  /** Whether there is a server though the process that was started has ended. */
+  /** Whether the server lives on although the started process has exited. */
   private boolean goesOn() {
     if (server != null) {
       return ProcessTable.lives(server.pid(), server.startTicks());
@@ -102,7 +101,7 @@ final class ServerLifetime implements FaultyNode.Life {
       return true;
     }
     if (served) {
-      // What does not listen is a leftover.
+      // Any process that does not listen is a leftover.
       return false;
     }
     boolean some = !processes.living().isEmpty();
@@ -126,7 +125,7 @@ final class ServerLifetime implements FaultyNode.Life {
 
   @Override
   public synchronized boolean leftItsProcess() {
-    // A start script may be done in the moment in which its server is killed.
+    // A start script may finish just as its server is killed.
     return left || (others && !started.isAlive() && started.exitValue() == 0);
   }
 

@@ -21,7 +21,7 @@ interface Wiring extends Placement, AutoCloseable {
 
   List<NodePlan> plans();
 
-  /** Called once. {@code status} asks a node for its status, and blocks. */
+  /** Called once. {@code status} is a blocking query of a node's status. */
   FaultFamily linkFaults(Map<String, NodeProcess> nodes, Consumer<String> status)
       throws IOException, InterruptedException;
 

@@ -1,12 +1,12 @@
 /**
- * A cluster of local processes: one for each node, in a session of its own, behind the link proxy.
- * Every fault is proven by what a probe saw: of links by the harness's own connections through
- * them, of processes by their exit status and by {@code /proc}.
+ * A cluster with one local process per node, each in its own session, behind the link proxy. Link
+ * faults are proven by the harness's own connections, and process faults by exit status and {@code
+ * /proc}.
  *
- * <p>A signal reaches the whole group, and Ctrl-C reaches it only through the harness. Each process
- * carries the run's mark and its node's name in its environment, which is inherited. So a server
- * that becomes a daemon is found, stopped and paused too; one that overwrites its environment is
- * known by the port on which it listens.
+ * <p>A signal goes to the whole process group; Ctrl-C reaches a node only through the harness. Each
+ * process inherits the run's mark and its node's name in its environment, so a server that
+ * daemonizes is still found, stopped and paused. One that overwrites its environment is found by
+ * the port on which it listens.
  */
 @NullMarked
 package dev.assay.cluster.process;

@@ -22,19 +22,15 @@ final class Connection {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
-  /** The socket between the proxy and the target, once there is one. */
+  /** The ports of the connection from the proxy to the target, once it is established. */
   private volatile LinkProxy.@Nullable Ends ends;
 
   private volatile boolean answered;
 
-  /** The ends that faults have in store for it. */
+  /** The resets that faults have scheduled for it. */
   private final Queue<Future<?>> dooms = new ConcurrentLinkedQueue<>();
 
-  /**
-   * @param near the socket of the one who connected
-   * @param forward the gate that what it sends must pass
-   * @param backward the gate that what it receives must pass
-   */
+  /** {@code near} is the initiator; its bytes pass {@code forward}, replies {@code backward}. */
   Connection(Socket near, LinkGate forward, LinkGate backward, Route target, boolean probe) {
     this.near = near;
     this.forward = forward;
@@ -58,8 +54,8 @@ final class Connection {
   }
 
   /**
-   * A connection asked for during a cut is held, and reset when the link heals: its handshake was
-   * never delivered, and the one who asked may have given up long ago.
+   * A connection opened during a cut is held, and reset when the link heals: its handshake was
+   * never delivered, and the initiator may have given up long ago.
    */
   private boolean connect() throws InterruptedException {
     if (forward.pass(0, !probe)) {
@@ -121,7 +117,7 @@ final class Connection {
         .forEach(Thread::interrupt);
   }
 
-  /** What will end it, and need not any more once it has ended. */
+  /** Registers a scheduled reset, which is cancelled if the connection ends first. */
   void doom(Future<?> end) {
     dooms.add(end);
     if (closed.get()) {

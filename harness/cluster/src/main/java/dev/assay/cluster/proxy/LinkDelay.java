@@ -2,7 +2,7 @@ package dev.assay.cluster.proxy;
 
 import java.util.SplittableRandom;
 
-/** How long bytes are held on a link: {@code nanos} give or take up to {@code jitterNanos}. */
+/** The delay of a link: {@code nanos} plus or minus up to {@code jitterNanos}. */
 public record LinkDelay(long nanos, long jitterNanos) {
   public LinkDelay {
     if (nanos < 0 || jitterNanos < 0) {
@@ -18,7 +18,7 @@ public record LinkDelay(long nanos, long jitterNanos) {
     return nanos + jitterNanos;
   }
 
-  /** What the next bytes come to. */
+  /** Draws the delay for the next bytes. */
   public long draw(SplittableRandom random) {
     return jitterNanos == 0
         ? nanos

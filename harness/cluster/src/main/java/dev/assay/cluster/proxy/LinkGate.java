@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * One directed link. Several faults may hold it shut, slow, narrow or lossy at once; it is whole
- * again when the last of them is gone.
+ * One directed link. Several faults may cut, delay, throttle or make it lossy at once; it recovers
+ * when the last of them is healed.
  */
 public final class LinkGate {
-  /** A narrow link lets a hundredth of a second's worth through at once. */
+  /** A throttled link passes 10 ms worth of bytes at once. */
   private static final int SLICES_PER_SECOND = 100;
 
   private final Set<Integer> cuts = new HashSet<>();
@@ -49,7 +49,7 @@ public final class LinkGate {
     narrows.put(fault, new Narrow(bucket, slice));
   }
 
-  /** How many bytes go over a link of this rate at once. */
+  /** The burst size, in bytes, of a link with this rate. */
   static int slice(long bytesPerSecond) {
     return Math.clamp(bytesPerSecond / SLICES_PER_SECOND, 1, Integer.MAX_VALUE);
   }
@@ -81,15 +81,13 @@ public final class LinkGate {
     return losses.containsKey(fault);
   }
 
-  /** How many segments a fault has lost here. */
+  /** The number of segments that a fault has lost on this link. */
   synchronized long stalls(int fault) {
     Lossy lossy = losses.get(fault);
     return lossy == null ? 0 : lossy.stalls.sum();
   }
 
-  /**
-   * How long a connection is to live from now on, for this fault; nothing when it does not lose.
-   */
+  /** Draws a connection's remaining lifetime; empty unless the fault makes this link lossy. */
   synchronized OptionalLong drawLife(int fault) {
     Lossy lossy = losses.get(fault);
     return lossy == null
@@ -102,22 +100,22 @@ public final class LinkGate {
     return Set.copyOf(losses.keySet());
   }
 
-  /** The least that bytes are delayed now. */
+  /** The current minimum delay. */
   public synchronized long leastDelayNanos() {
     return delays.values().stream().mapToLong(late -> late.delay().leastNanos()).sum();
   }
 
-  /** The most that bytes are delayed now; losses may hold them for longer. */
+  /** The current maximum delay; losses may hold bytes for longer. */
   public synchronized long mostDelayNanos() {
     return delays.values().stream().mapToLong(late -> late.delay().mostNanos()).sum();
   }
 
-  /** The most that bytes are held now for delays and losses. */
+  /** The current maximum hold time for delays and losses together. */
   public synchronized long mostHoldNanos() {
     return mostDelayNanos() + losses.size() * PacketLoss.MOST_NANOS;
   }
 
-  /** How long the bytes that have just come are to be held. */
+  /** Draws the hold time for bytes that have just arrived. */
   synchronized long drawHoldNanos() {
     long sum = 0;
     for (Late late : delays.values()) {
@@ -131,19 +129,16 @@ public final class LinkGate {
     return sum;
   }
 
-  /** Of so many bytes, how many may go at once; at least one. */
+  /** How many of {@code length} bytes may pass at once; at least one if there are any. */
   synchronized int portion(int length) {
     return narrows.values().stream().mapToInt(Narrow::slice).reduce(length, Math::min);
   }
 
   /**
-   * Waits until the gate is open and wide enough, however long: the end of the connection
-   * interrupts it. Bytes are counted under the same lock that closes the gate, so that the count
-   * stands still from the very moment of a cut.
-   *
-   * @param length how many bytes want to pass
-   * @param counted whether they are a node's or a client's, and not a probe's
-   * @return whether it was closed
+   * Waits until {@code length} bytes may pass, and returns whether the gate was closed meanwhile.
+   * There is no timeout: the end of the connection interrupts the wait. Bytes of nodes and clients,
+   * but not of probes, are {@code counted} under the lock that closes the gate, so the count
+   * freezes at the instant of a cut.
    */
   synchronized boolean pass(int length, boolean counted) throws InterruptedException {
     used |= counted && (length > 0 || !cuts.isEmpty());

@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All links of a cluster. Faults take effect at once, on live connections too. Every method may be
- * called from any thread and none blocks.
+ * The proxy for all links of a cluster. Faults take effect at once, on live connections too.
+ * Methods do not block and, unless noted, may be called from any thread.
  */
 public final class LinkProxy implements AutoCloseable {
-  /** The first three numbers of the addresses for {@link #announce}. */
+  /** The first three octets of the addresses for {@link #announce}. */
   public static final String ANNOUNCED_NETWORK = "127.0.9";
 
   private final Map<Link, LinkGate> gates = new HashMap<>();
@@ -37,7 +37,7 @@ public final class LinkProxy implements AutoCloseable {
   private final List<SocksGateway> gateways = new ArrayList<>();
   private final List<LocalPort> announced = new ArrayList<>();
 
-  /** From nodes to themselves; no fault reaches them. */
+  /** Routes from nodes to themselves, which no fault affects. */
   private final List<RouteListener> loops = new ArrayList<>();
 
   private final ProbeEcho echo = new ProbeEcho();
@@ -50,14 +50,14 @@ public final class LinkProxy implements AutoCloseable {
   /** The number of connections that each fault has reset. */
   private final Map<Integer, Long> ended = new ConcurrentHashMap<>();
 
-  /** Ports that connections of our own come from. */
+  /** The source ports of probes. */
   private final Set<Integer> probes = ConcurrentHashMap.newKeySet();
 
   private LinkProxy() throws IOException {
     timer.setRemoveOnCancelPolicy(true);
   }
 
-  /** A socket pair of a connection: the proxy's end and the target's end. */
+  /** The proxy's and the target's port of a connection. */
   public record Ends(int proxyPort, int targetPort) {}
 
   /** Listens for each route on a free port of 127.0.0.1. */
@@ -120,10 +120,8 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   /**
-   * A SOCKS5 proxy on a free port of 127.0.0.1 for one node: what it asks for by one of these
-   * addresses ({@code host:port}) takes the route, and nothing else is reached. Not thread-safe.
-   *
-   * @return the port
+   * Opens a SOCKS5 proxy for one node on 127.0.0.1 and returns its port. It forwards the given
+   * addresses ({@code host:port}) to their routes and refuses all others. Not thread-safe.
    */
   public int openGateway(Map<String, Route> routes) throws IOException {
     Map<String, RouteListener> byAddress = new HashMap<>();
@@ -134,11 +132,8 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   /**
-   * Listens where a node says that it does, and tells the other nodes apart by the addresses that
-   * they connect from. Not thread-safe.
-   *
-   * @param own from the node to itself
-   * @param others the routes of the other nodes to that port, by their addresses
+   * Listens on the address that a node announces, and picks each connection's route by its source
+   * address: {@code own} for the node itself, {@code others} for its peers. Not thread-safe.
    */
   public void announce(String host, Route own, Map<String, Route> others) throws IOException {
     RouteListener loop =
@@ -174,17 +169,17 @@ public final class LinkProxy implements AutoCloseable {
     return List.copyOf(entrances.keySet());
   }
 
-  /** From now on nothing flows over these links; it is held back. */
+  /** Cuts these links; their bytes are held back. */
   public void cut(int fault, Collection<Link> links) {
     links.forEach(link -> gate(link).cut(fault));
   }
 
-  /** From now on what flows over these links comes late; its order is kept. */
+  /** Delays the bytes on these links, keeping their order. */
   public void delay(int fault, Collection<Link> links, LinkDelay delay) {
     links.forEach(link -> gate(link).delay(fault, delay));
   }
 
-  /** From now on these links lose segments; connections live no longer than chance lets them. */
+  /** Makes these links lose segments, and resets their connections after random lifetimes. */
   public void lose(int fault, Collection<Link> links, PacketLoss loss) {
     SplittableRandom random = new SplittableRandom(fault);
     links.forEach(link -> gate(link).lose(fault, loss, random.split()));
@@ -193,35 +188,31 @@ public final class LinkProxy implements AutoCloseable {
     crossing.forEach(connection -> limitLife(connection, fault));
   }
 
-  /** From now on no more than so much gets over each of these links; the rest waits. */
+  /** Throttles each of these links; excess bytes wait. */
   public void narrow(int fault, Collection<Link> links, long bytesPerSecond) {
     links.forEach(link -> gate(link).narrow(fault, bytesPerSecond));
   }
 
-  /** How many bytes a narrow link lets through at once. */
+  /** The burst size, in bytes, of a throttled link. */
   public static int atOnce(long bytesPerSecond) {
     return LinkGate.slice(bytesPerSecond);
   }
 
-  /** What a fault that loses segments has done so far. */
+  /** What a loss fault has dropped so far. */
   public record Lost(long segments, long connections) {}
 
-  /** Asked before the fault is mended. */
+  /** Must be called before the fault is healed. */
   public Lost lost(int fault) {
     long segments = gates.values().stream().mapToLong(gate -> gate.stalls(fault)).sum();
     return new Lost(segments, ended.getOrDefault(fault, 0L));
   }
 
-  /** Takes all that a fault does to links away. What was held back is delivered. */
+  /** Removes a fault from all links. Held bytes are delivered. */
   public void mend(int fault) {
     gates.values().forEach(gate -> gate.mend(fault));
   }
 
-  /**
-   * Resets every connection of nodes and clients that flows over one of these links.
-   *
-   * @return those that had reached their target
-   */
+  /** Resets the node and client connections on these links; returns the established ones. */
   public List<Ends> reset(Collection<Link> links) {
     List<Ends> ends = new ArrayList<>();
     for (Connection connection : connections(links, false)) {
@@ -234,7 +225,7 @@ public final class LinkProxy implements AutoCloseable {
     return ends;
   }
 
-  /** As {@link #reset}, for probes: so that they see what a server sees. */
+  /** Like {@link #reset}, for probes, so that they see what a server sees. */
   public void resetProbes(Collection<Link> links) {
     connections(links, true).forEach(Connection::reset);
   }
@@ -249,7 +240,7 @@ public final class LinkProxy implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** How many connections of nodes and clients reach their target over one of these links. */
+  /** The number of established node and client connections over these links. */
   public long live(Collection<Link> links) {
     return connections(links, false).stream()
         .map(Connection::ends)

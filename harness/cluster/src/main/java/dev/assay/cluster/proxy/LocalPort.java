@@ -8,7 +8,7 @@ import java.net.Socket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A port of the loopback network that serves whatever connects there. */
+/** A listening port on the loopback network. */
 final class LocalPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalPort.class);
   private static final int BACKLOG = 256;

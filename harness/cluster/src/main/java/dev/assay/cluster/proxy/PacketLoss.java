@@ -4,22 +4,20 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a link that loses segments does to TCP. A segment that is lost is sent again after a
- * timeout, which doubles each time; till then it and all behind it wait. A connection lives for a
- * while, random with a mean of {@code lifeNanos}, and is reset.
- *
- * @param percent of what is sent, 1 to 99
+ * Models the effect of packet loss on TCP. A segment is lost with a probability of {@code percent}
+ * (1 to 99) and retransmitted after a timeout that doubles each time; all later bytes wait for it.
+ * A connection is reset after a random lifetime with mean {@code lifeNanos}.
  */
 public record PacketLoss(int percent, long lifeNanos) {
-  /** The shortest time that the loss of a segment costs. */
+  /** The initial retransmission timeout. */
   public static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private static final int MOST_TIMES = 5;
 
-  /** The most that a link holds anything for its losses. */
+  /** The longest stall that losses can cause. */
   static final long MOST_NANOS = ((1L << MOST_TIMES) - 1) * TIMEOUT_NANOS;
 
-  /** No connection outlives the mean by more. */
+  /** The maximum lifetime, as a multiple of the mean. */
   private static final int MOST_LIVES = 5;
 
   public PacketLoss {
@@ -28,7 +26,7 @@ public record PacketLoss(int percent, long lifeNanos) {
     }
   }
 
-  /** How long the next segment is late: 0 when it is not lost. */
+  /** Draws the delay of the next segment; 0 if it is not lost. */
   long drawStall(SplittableRandom random) {
     long sum = 0;
     for (int i = 0; i < MOST_TIMES && random.nextInt(100) < percent; i++) {
@@ -37,7 +35,7 @@ public record PacketLoss(int percent, long lifeNanos) {
     return sum;
   }
 
-  /** How long the next connection lives. */
+  /** Draws the lifetime of the next connection. */
   long drawLife(SplittableRandom random) {
     return (long) (lifeNanos * Math.min(MOST_LIVES, -Math.log(1 - random.nextDouble())));
   }

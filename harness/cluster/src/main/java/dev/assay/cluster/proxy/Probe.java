@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of the harness's own through a route. One thread uses it. */
+/** The harness's own test connection through a route. Not thread-safe. */
 public final class Probe implements AutoCloseable {
   private final Socket socket;
   private final ProbeEcho echo;
@@ -32,7 +32,7 @@ public final class Probe implements AutoCloseable {
     this.registry = registry;
   }
 
-  /** Makes its own port known before it connects, so that it is never taken for a server. */
+  /** Registers its port before connecting, so that it is never mistaken for a server. */
   static Probe open(int port, ProbeEcho echo, Set<Integer> registry) throws IOException {
     InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
     Socket socket = new Socket();
@@ -49,16 +49,12 @@ public final class Probe implements AutoCloseable {
     }
   }
 
-  /** From now on so many bytes more go ahead of each token. */
+  /** Sets the number of padding bytes before each token. */
   public void pad(int bytes) {
     padding = bytes;
   }
 
-  /**
-   * Sends a token.
-   *
-   * @return the nanoseconds until it arrived at the other end, -1 when it did not within the limit
-   */
+  /** Sends a token; returns its one-way latency in nanoseconds, or -1 on timeout. */
   public long send(Duration limit) throws InterruptedException {
     echo.forget(token);
     token = echo.expect();
@@ -75,11 +71,7 @@ public final class Probe implements AutoCloseable {
     return arrivedNanos == null ? -1 : Math.max(0, arrivedNanos - sentNanos);
   }
 
-  /**
-   * Sends a token and waits for its echo.
-   *
-   * @return the nanoseconds until the echo was there, -1 when it was not within the limit
-   */
+  /** Sends a token; returns the nanoseconds until its echo, or -1 on timeout. */
   public long roundTrip(Duration limit) throws InterruptedException {
     long sentNanos = MonotonicClock.nanos();
     if (send(limit) < 0) {
@@ -101,7 +93,7 @@ public final class Probe implements AutoCloseable {
     return -1;
   }
 
-  /** Whether this end of the connection sees by now that it has ended. */
+  /** Whether this end has seen the connection close. */
   public boolean ended() {
     try {
       socket.setSoTimeout(1);

@@ -14,9 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The far end of probes. It knows what the prober waits for, so that a token's way out is seen even
- * when its way back is cut. A token is eight bytes; a zero is never expected, and is sent to fill a
- * link.
+ * The far end of probes. It notifies the prober directly, so a token's arrival is seen even if the
+ * way back is cut. A token is eight bytes; zero is never a token and serves as padding.
  */
 final class ProbeEcho implements AutoCloseable {
   /** What the receiving end of a probe has seen so far. */

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.Queue;
 
 /**
- * Copies what one side of a connection sends to the other side. One thread does it all: while
- * delayed bytes wait for their time, reading stops in time for the first of them.
+ * Copies one direction of a connection, on a single thread: while delayed bytes are queued, reads
+ * time out when the first of them is due.
  */
 final class Pump {
   private static final int BUFFER_BYTES = 32 << 10;
@@ -19,7 +19,7 @@ final class Pump {
   private static final int TIMED_OUT = -2;
   private static final int END = -1;
 
-  /** Bytes and when they are due; no bytes: the end of the stream. */
+  /** Bytes and their due time; an empty chunk marks the end of the stream. */
   private record Chunk(byte[] bytes, long dueNanos) {}
 
   private final Socket from;
@@ -40,11 +40,7 @@ final class Pump {
     this.counted = counted;
   }
 
-  /**
-   * Moves bytes until the stream ends.
-   *
-   * @return whether it ended in order; if not, the connection is to be reset
-   */
+  /** Copies until the stream ends; returns false if the connection must be reset. */
   boolean run() throws InterruptedException {
     byte[] buffer = new byte[BUFFER_BYTES];
     while (true) {
@@ -62,7 +58,7 @@ final class Pump {
       try {
         count = read(buffer);
       } catch (IOException _) {
-        // The news of a broken connection travels over the same link as its bytes.
+        // A reset travels over the same link as the connection's bytes.
         gate.pass(0, false);
         return false;
       }
@@ -116,7 +112,7 @@ final class Pump {
           to.getOutputStream().write(bytes, sent, portion);
         }
       } catch (IOException _) {
-        // The receiver is gone; the sender learns of it over the link that answers flow over.
+        // The receiver is gone; the sender learns of it over the reverse link.
         back.pass(0, false);
         return false;
       }

@@ -3,21 +3,21 @@ package dev.assay.cluster.proxy;
 import dev.assay.core.fault.FaultAction.Link;
 
 /**
- * One port of one node, as one other node (or all clients) reaches it.
+ * One port of one node, as reached by one other node or by all clients.
  *
- * @param link who opens connections here, and to whom
- * @param port what the port is for: {@code quorum}, {@code election}, {@code client}, ...
- * @param host where the node is; a name is looked up for each connection
+ * @param link from the side that opens connections to the node
+ * @param port the port's purpose: {@code quorum}, {@code election}, {@code client}, etc.
+ * @param host the node's host; a name is resolved for each connection
  * @param target the node's own port
  */
 public record Route(Link link, String port, String host, int target) {
 
-  /** To a node on 127.0.0.1. */
+  /** A route to a node on 127.0.0.1. */
   public Route(Link link, String port, int target) {
     this(link, port, "127.0.0.1", target);
   }
 
-  /** The link that answers flow over. */
+  /** The reverse link, which carries the replies. */
   Link back() {
     return new Link(link.to(), link.from());
   }

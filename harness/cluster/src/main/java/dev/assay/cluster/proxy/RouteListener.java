@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The listening port of a route, and the connections that came in there. */
+/** The listening port of a route, and its connections. */
 final class RouteListener implements AutoCloseable {
-  /** More than any server or run needs; whatever opens more is turned away. */
+  /** More than any server or run needs; further connections are reset. */
   private static final int CONNECTIONS_MAXIMUM = 1_024;
 
   private final Route route;
@@ -35,7 +35,7 @@ final class RouteListener implements AutoCloseable {
     return List.copyOf(live);
   }
 
-  /** Serves a connection that came in here, or was led here by a {@link SocksGateway}. */
+  /** Serves a connection accepted here or handed over by a {@link SocksGateway}. */
   void serve(Socket socket) {
     if (live.size() >= CONNECTIONS_MAXIMUM) {
       Connection.close(socket, true);

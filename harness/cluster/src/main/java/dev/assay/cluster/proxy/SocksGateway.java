@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A SOCKS5 proxy (RFC 1928, without authentication; CONNECT alone) that leads one node's
- * connections to the entrances of its routes. It says yes at once; whether the other node can be
- * reached shows behind it, as on a network that loses segments.
+ * A SOCKS5 proxy (RFC 1928, CONNECT only, no authentication) that hands one node's connections to
+ * its routes. It reports success at once; an unreachable peer shows only later, as on a lossy
+ * network.
  */
 final class SocksGateway implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SocksGateway.class);

@@ -3,8 +3,8 @@ package dev.assay.cluster.proxy;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A token bucket: what wants to pass is told when it may, so that in the long run no more than the
- * rate gets through, and those who come first pass first. Not for several threads.
+ * A token bucket that assigns each request the time at which it may pass, first come first served,
+ * so that the long-run rate stays within the limit. Not thread-safe.
  */
 public final class TokenBucket {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -13,11 +13,7 @@ public final class TokenBucket {
   private final long burstNanos;
   private long emptyNanos;
 
-  /**
-   * A full one.
-   *
-   * @param burstBytes what may pass at once after a pause; 0: a pause saves nothing up
-   */
+  /** Creates a full bucket. {@code burstBytes} may pass at once after a pause; it may be 0. */
   public TokenBucket(long bytesPerSecond, long burstBytes, long nowNanos) {
     if (bytesPerSecond <= 0 || burstBytes < 0) {
       throw new IllegalArgumentException(
@@ -28,12 +24,12 @@ public final class TokenBucket {
     this.emptyNanos = nowNanos - burstNanos;
   }
 
-  /** How long so many bytes take at this rate. */
+  /** The transfer time of {@code bytes} at this rate. */
   public static long nanos(long bytes, long bytesPerSecond) {
     return Math.multiplyExact(bytes, SECOND) / bytesPerSecond;
   }
 
-  /** Takes so many bytes' worth out of it; they may pass at the instant that it answers. */
+  /** Takes tokens for {@code bytes}, and returns the time at which they may pass. */
   public long take(long bytes, long nowNanos) {
     long from = Math.max(emptyNanos - nowNanos, -burstNanos) + nowNanos;
     emptyNanos = from + nanos(bytes, bytesPerSecond);

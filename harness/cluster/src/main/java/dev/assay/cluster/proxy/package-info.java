@@ -1,20 +1,18 @@
 /**
- * The links between nodes, and between clients and nodes, as things that can be broken.
+ * A TCP proxy that injects faults into the links between nodes, and between clients and nodes.
  *
- * <p>Each <em>route</em> is a listening port of the harness that stands for one port of one node as
- * one other node (or all clients) sees it. A connection that comes in there is forwarded by two
- * <em>pumps</em>, one for each direction. What flows from a to b passes the <em>gate</em> of the
- * directed link (a, b), no matter who opened the connection. A closed gate holds bytes back, as
- * lost segments do: nothing is ever dropped out of the middle of a stream. A lossy link holds bytes
- * as long as sending them again would take, and ends connections; a narrow one lets a
- * <em>bucket</em> say when they may pass.
+ * <p>A <em>route</em> is a listening port of the harness that stands for one port of one node, as
+ * seen by one other node or by all clients. Two <em>pumps</em>, one per direction, forward each
+ * connection. Bytes from a to b pass the <em>gate</em> of the directed link (a, b), whichever side
+ * opened the connection. A closed gate holds bytes back, as lost segments do: nothing is ever
+ * dropped from the middle of a stream. A lossy link holds bytes for as long as retransmission would
+ * take, and resets connections. A throttled link uses a token bucket.
  *
- * <p>A <em>gateway</em> is for nodes that know each other by one address that all of them share,
- * and not by a port for each pair: it speaks SOCKS5 with one node, and leads its connections to the
- * entrances of that node's routes.
+ * <p>A <em>gateway</em> serves nodes that know each peer by one cluster-wide address, not by a port
+ * per pair. It speaks SOCKS5 with one node and hands its connections to that node's routes.
  *
- * <p>A <em>probe</em> is a connection of the harness through a route, which differs from a server's
- * in one thing only: it is forwarded to an <em>echo</em> of the harness in place of the node.
+ * <p>A <em>probe</em> is the harness's own connection through a route. It differs from a server's
+ * only in being forwarded to the harness's <em>echo</em> instead of the node.
  */
 @NullMarked
 package dev.assay.cluster.proxy;

@@ -17,47 +17,44 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The living processes of a run or of a node, wherever they have gone: a server may leave its
- * process group, its session and its parent. They are those whose environment carries the marks,
- * those that are known otherwise, and what these have started.
+ * Finds the live processes of a run or a node, even if they left their process group, session or
+ * parent: those whose environment has the marks, those added explicitly, and their descendants.
  *
- * <p>The environment is inherited, stays readable without root, and can still be read when the
- * harness was killed. A control group would need root, and a "child subreaper" would make the
- * harness, which may be a user's own tests, the parent of all orphans.
+ * <p>The environment is inherited, needs no root to read, and stays readable after the harness is
+ * killed. A cgroup would need root, and a child subreaper would make the harness, which may be a
+ * user's test process, the parent of all orphans.
  */
 public final class MarkedProcesses {
   private final Set<String> marks;
   private final long since;
 
-  /** The start of each living process that was found before, by its pid. */
+  /** The start time of each live process found so far, by pid. */
   private final Map<Long, Long> known = new HashMap<>();
 
   /** The sessions that these lead or have led. */
   private final Set<Long> sessions = new HashSet<>();
 
   /**
-   * Those with these marks.
-   *
-   * @param marks {@code NAME=value}, all of which the environment must hold
-   * @param since none of them was started before, in clock ticks since boot
+   * Matches processes whose environment has all {@code marks} ({@code NAME=value}) and that started
+   * no earlier than {@code since}, in clock ticks since boot.
    */
   public MarkedProcesses(Set<String> marks, long since) {
     this.marks = Set.copyOf(marks);
     this.since = since;
   }
 
-  /** Those that this process has started. */
+  /** Matches only processes started since this harness. */
   public static MarkedProcesses ofThisHarness(Set<String> marks) {
     return new MarkedProcesses(marks, ProcessTable.ownStartTicks());
   }
 
-  /** This one belongs to them, whatever its environment says: some write their title over it. */
+  /** Adds a process regardless of its environment, which some overwrite with their title. */
   public synchronized void add(long pid, long startTicks) {
     known.put(pid, startTicks);
     sessions.add(pid);
   }
 
-  /** The eldest process that listens on a port of theirs; it belongs to them from now on. */
+  /** Finds and adds the oldest process that listens on the port. */
   public synchronized Optional<ProcessState> listener(OptionalLong namespace, int port)
       throws IOException {
     Optional<ProcessState> eldest =
@@ -69,7 +66,7 @@ public final class MarkedProcesses {
     return eldest;
   }
 
-  /** What is not in the session of this harness: each node is started in one of its own. */
+  /** The processes outside this harness's session; each node is started in its own. */
   private List<ProcessState> candidates() {
     long own =
         ProcessTable.find(ProcessHandle.current().pid()).map(ProcessState::session).orElse(0L);
@@ -78,10 +75,9 @@ public final class MarkedProcesses {
         .toList();
   }
 
-  /** All that live now. */
   public synchronized List<ProcessState> living() {
     List<ProcessState> others = new ArrayList<>(candidates());
-    // A number that was given out again is a stranger's session.
+    // A reused pid leads an unrelated session.
     others.stream()
         .filter(p -> known.getOrDefault(p.pid(), p.startTicks()) != p.startTicks())
         .forEach(stranger -> sessions.remove(stranger.pid()));

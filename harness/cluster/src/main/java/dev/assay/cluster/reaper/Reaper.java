@@ -31,7 +31,7 @@ public final class Reaper {
   private static final Duration LIMIT = Duration.ofSeconds(3);
   private static final Pattern FORM = Pattern.compile("([^ ]*) (\\d{1,18}) (\\d{1,18}) ([^ ]*)");
 
-  /** A server that starts new processes faster than they are killed does so on purpose. */
+  /** A server that forks faster than it is killed does so on purpose. */
   private static final int MOST_ROUNDS = 10;
 
   private Reaper() {}
@@ -52,7 +52,7 @@ public final class Reaper {
     }
   }
 
-  /** Whether the process that runs the run in that folder is still there. */
+  /** Whether the harness process of the run in that folder is still alive. */
   public static boolean lives(Path run) {
     try {
       return lines(run.resolve(RunRecord.FILE)).stream()
@@ -68,11 +68,7 @@ public final class Reaper {
     return Files.readAllLines(file).stream().flatMap(text -> Line.parse(text).stream()).toList();
   }
 
-  /**
-   * Cleans up after all dead runs below a folder of results.
-   *
-   * @return a sentence for each thing that it did
-   */
+  /** Cleans up after all dead runs in a results folder; returns a message for each step. */
   public static List<String> clean(Path results) throws IOException, InterruptedException {
     List<String> done = new ArrayList<>();
     if (!Files.isDirectory(results)) {
@@ -99,7 +95,7 @@ public final class Reaper {
       return;
     }
     if (lines.isEmpty()) {
-      // The one who writes it may be at it, or was killed at its first line: no process to kill.
+      // The harness is still writing its first line, or was killed then: nothing to kill.
       return;
     }
     Line harness = lines.getFirst();
@@ -126,7 +122,7 @@ public final class Reaper {
     }
   }
 
-  /** Kills what the run has started, and what that has started meanwhile. */
+  /** Kills the run's processes, and any that they start meanwhile. */
   private static boolean killAll(List<Line> lines, Path file, List<String> done)
       throws IOException, InterruptedException {
     MarkedProcesses left = leftBehind(lines);
@@ -147,9 +143,8 @@ public final class Reaper {
   }
 
   /**
-   * The processes that carry the dead run's mark. They are searched among all, for the harness may
-   * have been killed between starting a process and writing it down. Those that have written over
-   * their environment are known by what is written down.
+   * The dead run's processes. All processes are searched for its mark, since the harness may have
+   * died before recording one. Those that overwrote their environment are found by the record.
    */
   private static MarkedProcesses leftBehind(List<Line> lines) {
     Line harness = lines.getFirst();

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code run.pid} of a run: a line for the harness, then one for each process that it
- * started. A line is {@code <name> <pid> <start in clock ticks since boot> <mark>}. The file is
- * there as long as the run lives, or when it was killed.
+ * A run's {@code run.pid} file: a line for the harness, then one for each process that it started.
+ * A line is {@code <name> <pid> <start in clock ticks since boot> <mark>}. The file exists while
+ * the run is alive, and stays if the run is killed.
  */
 public final class RunRecord implements AutoCloseable {
   /** The environment variable that marks a run's processes. */
@@ -31,7 +31,7 @@ public final class RunRecord implements AutoCloseable {
     this.mark = mark;
   }
 
-  /** Writes down that this process is running a run. */
+  /** Records that this process is executing a run. */
   public static RunRecord open(Path runFolder) throws IOException {
     Path file = runFolder.toAbsolutePath().normalize().resolve(FILE);
     String mark = markOf(runFolder);
@@ -47,17 +47,17 @@ public final class RunRecord implements AutoCloseable {
         .formatted(ProcessHandle.current().pid(), ProcessTable.ownStartTicks(), folder);
   }
 
-  /** For a process in another PID namespace, whose pids mean nothing outside: it writes no file. */
+  /** A record without a file, for another PID namespace, whose pids mean nothing outside. */
   public static RunRecord keptOutside(String mark) {
     return new RunRecord(null, mark);
   }
 
-  /** What {@link #MARK_VARIABLE} is to be in the environment of the run's processes. */
+  /** The value of {@link #MARK_VARIABLE} in the environment of the run's processes. */
   public String mark() {
     return mark;
   }
 
-  /** Writes down that the run has started a process. */
+  /** Records that the run has started a process. */
   public synchronized void child(String name, ProcessState process) throws IOException {
     if (file != null) {
       Files.writeString(
@@ -69,7 +69,7 @@ public final class RunRecord implements AutoCloseable {
     return name + " " + pid + " " + start + " " + mark + "\n";
   }
 
-  /** Removes the record: the run has ended all its processes itself. */
+  /** Removes the record, once the run has stopped all its processes. */
   @Override
   public void close() {
     try {

@@ -1,7 +1,7 @@
 /**
- * What a killed harness leaves behind, and who removes it. A run writes down itself and each
- * process that it starts in its folder ({@code run.pid}), and marks each process in its
- * environment. The next run kills what belongs to dead runs. A run that lives is left alone.
+ * Cleans up after a killed harness. A run records itself and each process that it starts in {@code
+ * run.pid}, and marks each process's environment. The next run kills the processes of dead runs and
+ * leaves live runs alone.
  */
 @NullMarked
 package dev.assay.cluster.reaper;

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A control group for each node that is a process; none when no fault of resources is planned. */
+/** A cgroup for each node of a process cluster; empty unless a resource fault is planned. */
 public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCgroups.class);
 
-  /** Writes its number into the files up to the empty word, and becomes what follows it. */
+  /** Writes its pid to each file before the empty argument, then execs the rest. */
   private static final String ENTER =
       "while [ -n \"$1\" ]; do echo $$ >\"$1\" || exit; shift; done; shift; exec \"$@\"";
 
@@ -29,7 +29,7 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     this.prefix = prefix;
   }
 
-  /** Makes a group for each node, if one of these actions needs it. */
+  /** Creates a cgroup for each node if a planned action needs one. */
   public static NodeCgroups open(Set<ActionKind> planned, Collection<String> nodes, String mark)
       throws IOException {
     NodeCgroups all = new NodeCgroups(prefix(mark));
@@ -46,7 +46,7 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     return all;
   }
 
-  /** What the names of a run's groups begin with. */
+  /** The name prefix of a run's cgroups. */
   public static String prefix(String mark) {
     return "assay-" + mark + "-";
   }
@@ -55,7 +55,7 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     return !groups.isEmpty();
   }
 
-  /** A command that is carried out in the group of its node. */
+  /** Wraps a command so that it runs in its node's cgroup. */
   public List<String> inside(String node, List<String> command) {
     Cgroup group = groups.get(node);
     if (group == null) {
@@ -68,7 +68,7 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     return words;
   }
 
-  /** Whether a process has this command only until it is inside. */
+  /** Whether this is the wrapper command, which has not yet exec'd the server. */
   public static boolean entering(List<String> command) {
     return command.contains(ENTER);
   }
@@ -87,7 +87,7 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
     group(node).limitMemory(bytes);
   }
 
-  /** The nodes have ended. */
+  /** Removes the cgroups. The nodes must have exited. */
   @Override
   public void close() {
     if (!used()) {

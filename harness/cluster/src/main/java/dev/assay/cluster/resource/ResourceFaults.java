@@ -23,44 +23,42 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * {@code cpu} ({@code cpuPercent} of one core) and {@code memory} ({@code memoryPercent} of what
- * the node uses now). Both are proven by the kernel's own counters: of the periods in which the
- * node wanted more time than it got, and of the requests for memory that the limit refused. A node
- * whose memory is limited may be ended by the kernel, and then it did not die unprovoked; healing
- * gives it a new process.
+ * {@code cpu} ({@code cpuPercent} of one core) and {@code memory} ({@code memoryPercent} of the
+ * node's current use). The kernel's counters prove both: throttled periods, and hits of the memory
+ * limit. An OOM kill under the limit is excused, and healing restarts the node.
  */
 public final class ResourceFaults implements FaultFamily {
 
-  /** What can be done where there are control groups. */
+  /** The faults that cgroups make possible. */
   public static final Set<ActionKind> KINDS = Set.of(ActionKind.CPU, ActionKind.MEMORY);
 
-  /** How long a limit may wait until the node feels it. */
+  /** How long to wait for a node to hit its limit. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** A node that is content with its processor time for so long gets half as much each second. */
+  /** If a node is not throttled within this time, its CPU quota is halved every second. */
   private static final Duration CONTENT = Duration.ofSeconds(2);
 
-  /** So long a node that is no longer limited is looked at. */
+  /** How long a node is observed after its limit is lifted. */
   private static final Duration CALM = Duration.ofMillis(250);
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Within this it is known that a process has ended. */
+  /** The time within which a process's exit is noticed. */
   private static final Duration NOTICED = Duration.ofSeconds(1);
 
-  /** The kernel may be unable to take so much away; then it is so much less. */
+  /** The step by which a memory limit is raised when the kernel cannot reclaim enough. */
   private static final long STEP_PERCENT = 5;
 
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(10);
   private static final long MOST_PERCENT = 150;
 
-  /** What a node that is content with what it has is left besides, in bytes. */
+  /** The initial headroom, in bytes, for a node that does not hit its memory limit. */
   private static final long RESERVE = 64 << 10;
 
-  /** So many bytes less it is left at each further look, in the end less than it has. */
+  /** The bytes by which the headroom shrinks at each poll, eventually below zero. */
   private static final long TIGHTER = 16 << 10;
 
-  /** What is taken away at one look at most, in bytes. */
+  /** The most bytes taken away at one poll. */
   private static final long MOST_TAKEN = 256 << 10;
 
   private static final double MEGABYTE = 1 << 20;
@@ -74,7 +72,7 @@ public final class ResourceFaults implements FaultFamily {
     this(processes, limiter, life -> Cgroup.of(life.pid()));
   }
 
-  /** {@code groups} finds the control group of a server; none once it has ended. */
+  /** {@code groups} finds a server's cgroup; empty once it has exited. */
   ResourceFaults(
       NodeFaults processes,
       ResourceLimiter limiter,
@@ -92,12 +90,11 @@ public final class ResourceFaults implements FaultFamily {
     return KINDS;
   }
 
-  /** A counter of the kernel's. */
   private interface Counter {
     long of(Cgroup group) throws IOException;
   }
 
-  /** Lowers the limit of a node that has not felt it yet. */
+  /** Lowers the limit of a node that has not hit it yet. */
   private interface Tightening {
     void tighten(String name, Cgroup group) throws IOException;
   }
@@ -106,7 +103,7 @@ public final class ResourceFaults implements FaultFamily {
     return processes.node(name).running().flatMap(groups);
   }
 
-  /** Another fault may end a node just now; then its next process is limited. */
+  /** If another fault kills a node meanwhile, its next process is limited. */
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(PATIENCE);
@@ -194,11 +191,7 @@ public final class ResourceFaults implements FaultFamily {
                 times == Felt.ENDED ? "until the kernel ended it" : times + " times"));
   }
 
-  /**
-   * So many bytes are left to a node of those that it used.
-   *
-   * @param reserve what it is left besides at the next look
-   */
+  /** A node's memory limit, its use when limited, and the headroom for the next poll. */
   private record Limit(long bytes, long used, long reserve) {
     Limit tighter() {
       return new Limit(bytes, used, Math.max(-MOST_TAKEN, reserve - TIGHTER));
@@ -210,7 +203,7 @@ public final class ResourceFaults implements FaultFamily {
     }
   }
 
-  /** A node that is just starting uses more at each look, and the kernel takes nothing from it. */
+  /** Raises the limit until it is accepted; a starting node grows and has nothing to reclaim. */
   private Limit squeeze(FaultAction action, String name, Cgroup group)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(PATIENCE);
@@ -232,9 +225,8 @@ public final class ResourceFaults implements FaultFamily {
   }
 
   /**
-   * A node with little to do may be content with what it has; then it is left no more, and if it
-   * asks for nothing at all, something is taken away: code that it needs again comes from its
-   * files. The limit never grows: it would run before a node that needs more, and never be felt.
+   * Lowers an idle node's limit to its current use, and then below it, so that it must reload code
+   * from its files. The limit never rises, or it would stay ahead of a growing node.
    */
   private Limit tighter(int fault, String name, Cgroup group, Limit limit) {
     Limit next = limit.tighter();
@@ -247,7 +239,7 @@ public final class ResourceFaults implements FaultFamily {
       memory.set(fault, name, bytes);
       return new Limit(bytes, used, next.reserve());
     } catch (IOException _) {
-      // The kernel has taken from it what it could.
+      // The kernel has reclaimed all that it could.
       return next;
     }
   }
@@ -261,7 +253,7 @@ public final class ResourceFaults implements FaultFamily {
     return counts;
   }
 
-  /** Waits until each node has felt its limit, or has ended. */
+  /** Waits until each node has hit its limit or has exited. */
   private Felt felt(
       Map<String, Cgroup> groups, Map<String, Long> before, Counter counter, Tightening insist)
       throws IOException, InterruptedException {
@@ -285,14 +277,14 @@ public final class ResourceFaults implements FaultFamily {
     try {
       long now = counter.of(group);
       long then = before.getOrDefault(name, 0L);
-      // A container that was started again counts from the beginning.
+      // A restarted container counts from zero.
       return now < then ? now : now - then;
     } catch (IOException gone) {
       return victims.endedByTheKernel(name) ? Felt.ENDED : 0;
     }
   }
 
-  /** How often each node has felt its limit. */
+  /** How often each node has hit its limit. */
   private record Felt(Map<String, Long> times) {
     static final long ENDED = -1;
 
@@ -341,7 +333,7 @@ public final class ResourceFaults implements FaultFamily {
         proven, again.proof().isEmpty() ? words : again.proof() + "; " + words, again.details());
   }
 
-  /** Whether the kernel says that there is no limit, and nothing is refused for a moment. */
+  /** Whether the kernel reports no limit, and its counter stays still for a moment. */
   private boolean free(String name, boolean cpu) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(LIMIT);
     while (!deadline.passed()) {
@@ -359,21 +351,18 @@ public final class ResourceFaults implements FaultFamily {
           return true;
         }
       } catch (IOException _) {
-        // It ended meanwhile, and its group with it.
+        // It exited meanwhile, and its cgroup is gone.
       }
     }
     return false;
   }
 
-  /**
-   * The limits that several faults set to one resource of the nodes: the tightest one holds, and
-   * when its fault is over, the next one does. For several threads.
-   */
+  /** The limits that several faults put on one resource; the tightest applies. Thread-safe. */
   static final class TightestLimits {
     private final Setting setting;
     private final Map<String, Map<Integer, Long>> byNode = new TreeMap<>();
 
-    /** Sets what holds; {@link Cgroup#NONE} for no limit. */
+    /** Applies the effective limit; {@link Cgroup#NONE} for none. */
     interface Setting {
       void set(String node, long most) throws IOException;
     }
@@ -382,11 +371,7 @@ public final class ResourceFaults implements FaultFamily {
       this.setting = setting;
     }
 
-    /**
-     * Sets the limit of a fault, or another one in its place.
-     *
-     * @throws IOException when it cannot be set; then it is as it was
-     */
+    /** Sets or replaces a fault's limit. If that throws, nothing has changed. */
     synchronized void set(int fault, String node, long most) throws IOException {
       Map<Integer, Long> limits = byNode.computeIfAbsent(node, _ -> new TreeMap<>());
       Map<Integer, Long> next = new TreeMap<>(limits);
@@ -395,13 +380,13 @@ public final class ResourceFaults implements FaultFamily {
       limits.put(fault, most);
     }
 
-    /** Takes the limit of a fault away, if it has one. */
+    /** Removes a fault's limit, if it has one. */
     synchronized void end(int fault, String node) throws IOException {
       byNode.getOrDefault(node, new TreeMap<>()).remove(fault);
       setting.set(node, tightest(node));
     }
 
-    /** Whether a fault limits it now. */
+    /** Whether any fault limits the node. */
     synchronized boolean hold(String node) {
       return tightest(node) != Cgroup.NONE;
     }
@@ -414,23 +399,20 @@ public final class ResourceFaults implements FaultFamily {
     }
   }
 
-  /**
-   * The processes whose memory is limited, by the number of the fault: one that the kernel has
-   * ended may take a moment to go, and does so for this fault.
-   */
+  /** The memory-limited processes by fault id, so that a slow OOM kill is still attributed. */
   static final class MemoryVictims {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** Within this a process has gone that was ended. */
+    /** The time within which a killed process is gone. */
     private static final Duration GONE = Duration.ofSeconds(1);
 
     private final NodeFaults processes;
     private final Function<FaultyNode.Life, Optional<Cgroup>> groups;
     private final Map<Integer, Map<String, Victim>> byFault = new ConcurrentHashMap<>();
 
-    /** A process, and how many of its group the kernel had ended before. */
+    /** A process, and its cgroup's OOM kill count before the fault. */
     private record Victim(FaultyNode.Life life, Cgroup group, long killsBefore) {
-      /** Whether the kernel has ended some since, or all are gone with their group. */
+      /** Whether the count has risen, or the cgroup is gone with all its processes. */
       boolean hit() {
         return kills(group) > killsBefore;
       }
@@ -453,7 +435,7 @@ public final class ResourceFaults implements FaultFamily {
       return processes.node(node).running();
     }
 
-    /** Remembers who runs in these groups; asked before they are limited. */
+    /** Records the processes in these cgroups; called before they are limited. */
     void begin(int fault, Map<String, Cgroup> limited) throws IOException {
       Map<String, Victim> victims = new TreeMap<>();
       for (Map.Entry<String, Cgroup> each : limited.entrySet()) {
@@ -466,9 +448,7 @@ public final class ResourceFaults implements FaultFamily {
       byFault.put(fault, victims);
     }
 
-    /**
-     * Waits until those have gone that the kernel has ended; asked when nothing is limited more.
-     */
+    /** Waits until OOM-killed processes are gone; called after the limits are lifted. */
     void end(int fault) throws IOException, InterruptedException {
       Map<String, Victim> victims = byFault.remove(fault);
       if (victims != null) {
@@ -485,9 +465,7 @@ public final class ResourceFaults implements FaultFamily {
       }
     }
 
-    /**
-     * Of a process that came after the first one it is not known how many had been ended before.
-     */
+    /** A process started after the first has no baseline count, so any kill may be its own. */
     private boolean mayBeHit(String node, Victim first) {
       return running(node)
           .filter(life -> !life.equals(first.life()))
@@ -496,7 +474,7 @@ public final class ResourceFaults implements FaultFamily {
           .isPresent();
     }
 
-    /** Of memory that it was refused; no fault had it killed. */
+    /** Whether the node died for lack of memory, rather than being killed by a fault. */
     boolean endedByTheKernel(String node) {
       return byFault.values().stream()
           .flatMap(victims -> Optional.ofNullable(victims.get(node)).stream())

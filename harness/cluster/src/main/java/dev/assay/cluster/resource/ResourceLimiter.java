@@ -3,22 +3,16 @@ package dev.assay.cluster.resource;
 import java.io.IOException;
 
 /**
- * Limits the processor time and memory of a node, also of processes that it starts later. Calls
- * block, within a bound.
+ * Limits the CPU and memory of a node, including its future processes. Calls block for a bounded
+ * time.
  */
 public interface ResourceLimiter {
-  /**
-   * Processor time.
-   *
-   * @param percent of one core; {@link dev.assay.cluster.linux.Cgroup#NONE} for no limit
-   */
+  /** Sets a percentage of one core, or {@link dev.assay.cluster.linux.Cgroup#NONE}. */
   void cpu(String node, long percent) throws IOException;
 
   /**
-   * Memory.
-   *
-   * @param bytes {@link dev.assay.cluster.linux.Cgroup#NONE} for no limit
-   * @throws IOException also when more is in use, and cannot be taken away
+   * Sets a memory limit, or {@link dev.assay.cluster.linux.Cgroup#NONE}. Also throws if more is in
+   * use and cannot be reclaimed.
    */
   void memory(String node, long bytes) throws IOException;
 }

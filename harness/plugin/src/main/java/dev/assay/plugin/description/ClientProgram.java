@@ -14,10 +14,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A description's client program, in the form from which {@link dev.assay.plugin.OwnSystem} makes
- * clients. It is given a node's name in place of an address.
- *
- * @param values the placeholders' values for a client of a node
+ * Adapts a description's client program for {@link dev.assay.plugin.OwnSystem}. It takes a node's
+ * name in place of an address; {@code values} maps that name to the placeholders' values.
  */
 record ClientProgram(
     Description description,
@@ -56,8 +54,8 @@ record ClientProgram(
   }
 
   /**
-   * Reports a program that fails before it greets. Otherwise it would count as one that knows only
-   * registers, and be retried until the cluster's start is given up.
+   * Reports a program that fails before its greeting. Otherwise it would count as a register-only
+   * client, and be retried until the cluster's start times out.
    */
   void requireStartable() {
     if (!operations().equals(WITHOUT_GREETING)) {

@@ -31,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The system that a description makes. {@link #configured} returns the object for one run. */
+/** The system that a description defines. {@link #configured} returns one run's instance. */
 public final class DescribedSystem implements SystemUnderTest {
   /** The file in a run's folder that lists the calls of hooks. */
   public static final String HOOKS_LOG = "hooks.log";
@@ -113,7 +113,7 @@ public final class DescribedSystem implements SystemUnderTest {
     return new InstalledServer(program, "").find(Map.of());
   }
 
-  /** Nodes choose their ports themselves; the name only says that they have links. */
+  /** Nodes choose their own ports; the name only indicates that they have links. */
   @Override
   public List<String> peerPorts() {
     return List.of("peer");

@@ -53,7 +53,7 @@ public final class Description {
       boolean keepsData,
       String checkedFiles) {}
 
-  /** What a run has unless its options say otherwise; empty where the file says nothing. */
+  /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
       List<String> workloads,
       List<String> faults,

@@ -17,14 +17,9 @@ record Hook(String name, String script, Duration timeout) {
   /** A process that the hook has started may keep the output open. */
   private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(1);
 
-  /**
-   * How a call ended.
-   *
-   * @param status the exit status; -1 if it was killed at its timeout
-   * @param output the end of its standard output and error
-   */
+  /** A call's exit status (-1 if killed on timeout) and the tail of its stdout and stderr. */
   record Result(Hook hook, int status, String output) {
-    /** In one line. The end of the output is shown, since a stack trace has its error there. */
+    /** One line with the tail of the output, where a stack trace has its error. */
     String text() {
       return "hook " + hook.name + " " + outcome();
     }
@@ -74,7 +69,7 @@ record Hook(String name, String script, Duration timeout) {
         }
       }
     } catch (IOException _) {
-      // The exit status decides.
+      // Only the exit status matters.
     }
   }
 }

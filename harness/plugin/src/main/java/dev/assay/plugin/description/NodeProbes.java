@@ -93,7 +93,7 @@ final class NodeProbes {
     try {
       return leads(node) ? open("leader", "leads: true") : open("follower", "leads: false");
     } catch (IOException e) {
-      // Starting a program for every question would starve the machine.
+      // Starting a program for every query would starve the machine.
       MonotonicClock.pause(RESTART_PAUSE);
       return open("looking", "leads: " + e.getMessage());
     }

@@ -19,7 +19,7 @@ final class Placeholders {
   private static final List<String> OF_MEMBER =
       List.of("name", "number", "index", "host", "address");
 
-  /** A node for questions that are asked before there is a cluster. */
+  /** A placeholder node for queries made before there is a cluster. */
   private static final NodePlan NO_NODE =
       new NodePlan(
           "n1",
@@ -72,7 +72,7 @@ final class Placeholders {
     return here;
   }
 
-  /** Refuses a {@code --set} that would have no effect, or another one than was meant. */
+  /** Rejects a {@code --set} that would have no effect or an unintended one. */
   void check(String key, String value) {
     Setting setting = settings.get(key);
     String wrong = "";
@@ -112,7 +112,7 @@ final class Placeholders {
     return values;
   }
 
-  /** The values of a node, and those of the member that it shall add or remove. */
+  /** The values of a node, and those of the member that it adds or removes. */
   static Map<String, String> withMember(Map<String, String> asked, Map<String, String> member) {
     Map<String, String> values = new TreeMap<>(asked);
     OF_MEMBER.forEach(key -> values.put("member." + key, member.get(key)));
@@ -140,7 +140,7 @@ final class Placeholders {
     return values;
   }
 
-  /** The variables of a command. A proxy for the outside world cannot reach the nodes. */
+  /** A command's variables. Disables HTTP proxies, which cannot reach the nodes. */
   static Map<String, String> environment(Map<String, String> values) {
     Map<String, String> variables = new TreeMap<>(Map.of("no_proxy", "*", "NO_PROXY", "*"));
     values.forEach((name, value) -> variables.put(Template.variable(name), value));

@@ -9,10 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers frequent questions for the nodes' status from probes that may be slow. At most one probe
- * runs per node. Between two of them lies the time of the node's fastest probe, times the number of
- * nodes plus one, so that all probes together need less than one core. When any node's role
- * changes, all are probed again at once.
+ * Serves frequent status queries from probes that may be slow. At most one probe runs per node. The
+ * pause between two is the node's fastest probe time × (nodes + 1), so all probes together need
+ * less than one core. When any node's role changes, all are probed again at once.
  */
 final class StatusCache {
   private static final long SECOND = 1_000_000_000;
@@ -31,7 +30,7 @@ final class StatusCache {
     long seenChanges = -1;
     long fastest = LONGEST_PAUSE;
 
-    /** Counts the times that the node was seen to be down; older probes no longer count. */
+    /** How often the node was seen down; a probe begun before the last time is ignored. */
     int life;
   }
 
@@ -41,7 +40,7 @@ final class StatusCache {
     this.wait = wait;
   }
 
-  /** Starts the probe if one is due, and returns the newest answer that can still be trusted. */
+  /** Starts the probe if one is due, and returns the newest result that can be trusted. */
   NodeStatus status(String node, Supplier<NodeStatus> probe) throws InterruptedException {
     Probes probes;
     Thread running;

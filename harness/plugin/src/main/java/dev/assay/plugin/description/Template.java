@@ -43,7 +43,7 @@ record Template(String text) {
 
   /**
    * A shell command in which each placeholder is replaced by a reference to its variable. No value
-   * is ever part of the script, so a mistake about the quoting cannot make a value into syntax.
+   * is ever part of the script, so a quoting mistake cannot turn a value into syntax.
    */
   static String script(YamlValue value, Collection<String> known) {
     String text = of(value, value.text(), known).text;

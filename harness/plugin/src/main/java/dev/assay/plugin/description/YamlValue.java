@@ -27,11 +27,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * A value in a YAML file, which may be absent. Each accessor checks the type, and throws {@link
- * IllegalArgumentException} with the file and the line. No objects are constructed from tags.
- *
- * @param path the keys that lead to it, with dots
- * @param line of its key; for an absent value, of the enclosing key
+ * A possibly absent YAML value, with its dotted key {@code path} and the {@code line} of its key
+ * (of the enclosing key if absent). Each accessor checks the type, and throws {@link
+ * IllegalArgumentException} with the file and line. No objects are constructed from tags.
  */
 record YamlValue(Path file, String path, int line, @Nullable Node node) {
   private static final int MOST_BYTES = 256 << 10;

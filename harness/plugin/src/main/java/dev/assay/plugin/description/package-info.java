@@ -1,7 +1,7 @@
 /**
- * A system that is described by a YAML file (docs/describing.md). {@link
+ * Systems described by a YAML file (docs/describing.md). {@link
  * dev.assay.plugin.description.Description} reads and checks the file, and {@link
- * dev.assay.plugin.description.DescribedSystem} starts and asks the nodes. This package is not
+ * dev.assay.plugin.description.DescribedSystem} starts and queries the nodes. This package is not
  * public API; the file format is.
  *
  * <p>A <em>placeholder</em> such as {@code {{host}}} stands for a value of a node. Commands get
