@@ -8,10 +8,7 @@ import dev.assay.core.spi.Driver;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Lets faults wait until clients and nodes say something to each other. Sees the history while it
- * is written, on the driver; waiting is for the driver alone, too.
- */
+/** Lets a fault wait for a client's invocation or completion. Confined to the driver. */
 public final class ClientLines implements HistorySink {
   private final HistorySink sink;
   private final Driver driver;
@@ -19,7 +16,7 @@ public final class ClientLines implements HistorySink {
 
   private record Waiting(String what, String node, Runnable task) {}
 
-  /** One that hands every line on before anybody hears of it. */
+  /** Passes each entry to {@code sink} before running any task that waits for it. */
   public ClientLines(HistorySink sink, Driver driver) {
     this.sink = sink;
     this.driver = driver;
@@ -41,14 +38,12 @@ public final class ClientLines implements HistorySink {
     }
   }
 
-  /** How such a line is named: {@code ok write}. */
+  /** An entry's type and function, such as {@code ok write}. */
   static String word(Entry entry) {
     return entry.type().word() + " " + entry.f();
   }
 
-  /**
-   * Runs a task once: right behind the next such line of a client of this node, or after so long.
-   */
+  /** Runs a task once: after this node's next matching client entry, or after {@code nanos}. */
   void await(String what, String node, long nanos, Runnable task) {
     Waiting mine = new Waiting(what, node, task);
     waiting.add(mine);

@@ -11,13 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fits the times of a run's faults, their kinds and its time limit to each other and to the system.
- *
- * @param asked the times that the user gave
- * @param limitGiven whether the time limit is the user's, and must not grow
+ * Fits a run's fault timing, fault kinds and time limit to each other and to the system. {@code
+ * asked} is the user's timing; with {@code limitGiven}, the limit is the user's and must not grow.
  */
 public record FaultFit(FaultPolicy asked, boolean limitGiven) {
-  /** Changes no time limit, and asks for no times. */
+  /** Keeps the time limit and requests no timing. */
   public static final FaultFit NONE = new FaultFit(FaultPolicy.DEFAULT, true);
 
   private static final TimeRange DURATION = new TimeRange(1_000, 5_000);
@@ -45,7 +43,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
    * The run with its policy, its time limit, and the kinds that it has time for. Default times that
    * do not fit a given limit are dropped.
    *
-   * @param words kinds and groups, as they were given
+   * @param words kinds and groups, as the user named them
    * @param usual the system's defaults
    * @throws IllegalArgumentException if the given times do not fit the given limit
    */
@@ -76,7 +74,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             Shortlist.of(words, spec.faults(), Duration.ofMillis(limit), spec.seed()));
   }
 
-  /** What a user should know about a run's faults before it starts, a line each. */
+  /** Notes on a run's faults to print before it starts, one line each. */
   public static List<String> notes(RunDescription run, FaultPolicy usual) {
     RunSpec spec = run.spec();
     FaultPolicy policy = spec.faultPolicy();
@@ -119,7 +117,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             TimeRange.text(ample(policy, spec, named)));
   }
 
-  /** A time limit with room for each named kind, and for a few faults at least. */
+  /** A time limit with room for each named kind, and for at least a few faults. */
   private static long ample(FaultPolicy policy, RunSpec spec, int named) {
     return wholeSeconds(Math.max(LEAST_TURNS, named) * meanTurn(policy))
         + Schedule.reservedMillis(spec.faults());

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The words for faults on the command line: kinds, and groups of kinds. */
+/** Resolves the fault names of the command line: kinds, and groups of kinds. */
 public final class FaultKinds {
   private static final String NONE = "none";
   private static final String MIXED = "mixed";
@@ -36,10 +36,7 @@ public final class FaultKinds {
 
   private FaultKinds() {}
 
-  /**
-   * All kinds that need a cluster to be able to do something, sorted; those that it is asked for by
-   * name alone too.
-   */
+  /** The sorted kinds that need this action, including those that belong to no group. */
   public static List<String> of(ActionKind action) {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> action(kind) == action)
@@ -48,7 +45,7 @@ public final class FaultKinds {
         .toList();
   }
 
-  /** What a cluster must be able to do for these kinds. */
+  /** The actions that these kinds need. */
   public static Set<ActionKind> actions(Collection<String> kinds) {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> kinds.contains(kind.word()))
@@ -56,12 +53,12 @@ public final class FaultKinds {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Everything that some cluster may be able to do, sorted. */
+  /** The actions of all kinds, sorted. */
   public static Set<ActionKind> actions() {
     return actions(FaultKind.words());
   }
 
-  /** All words that can be given: kinds, groups, and {@code none}. */
+  /** All valid names: kinds, groups and {@code none}. */
   public static List<String> known() {
     List<String> words = new ArrayList<>(FaultKind.words());
     words.addAll(GROUPS);
@@ -83,28 +80,25 @@ public final class FaultKinds {
   }
 
   /**
-   * The kinds that words stand for on a cluster, sorted, each once. A group stands for those of its
-   * kinds that are possible there, and at least one must be; a kind that is named must be possible.
-   * {@code mixed} are the kinds of network and processes, {@code all} are all that stand in groups.
+   * Expands names to sorted, distinct kinds for a cluster that supports {@code actions}. A group
+   * yields those of its kinds that are possible there. {@code mixed} has the network and process
+   * kinds, and {@code all} has the kinds of all groups.
    *
-   * @param nodes how many nodes the cluster has
-   * @param actions what the cluster can do
-   * @throws IllegalArgumentException if a word is not known, or a kind is not possible
+   * @throws IllegalArgumentException for an unknown name, an impossible kind, or a group without a
+   *     possible kind
    */
   public static List<String> expand(List<String> words, int nodes, Set<ActionKind> actions) {
     return expand(words, nodes, new Means(actions, Map.of(), true, true));
   }
 
   /**
-   * What can be done to a cluster.
+   * The faults that a cluster supports.
    *
-   * @param actions what it can do
-   * @param lacking why it cannot do other things
-   * @param peers whether the links between its nodes are within reach, and not those of clients
-   *     alone
-   * @param leader whether its nodes say which of them leads
-   * @param clients whether its clients use the links that faults reach
-   * @param usual the policy that suits the system
+   * @param lacking why each other action is unsupported
+   * @param peers whether faults can affect the links between nodes, and not only client links
+   * @param leader whether the nodes report which of them leads
+   * @param clients whether clients use the links that faults affect
+   * @param usual the system's default policy
    */
   public record Means(
       Set<ActionKind> actions,
@@ -123,7 +117,7 @@ public final class FaultKinds {
       this(actions, lacking, peers, leader, true, FaultPolicy.DEFAULT);
     }
 
-    /** Empty, or why a kind is not possible. */
+    /** Why a kind is not possible; empty if it is. */
     private String lack(FaultKind kind, int nodes) {
       if (!usual.keepsData() && kind.needsKeptData(nodes)) {
         return "the system keeps no data across restarts";
@@ -162,20 +156,12 @@ public final class FaultKinds {
     return List.copyOf(kinds);
   }
 
-  /**
-   * The kinds of the groups among these words that are not possible on a cluster, sorted, and why
-   * each is left out.
-   */
+  /** The impossible kinds of the groups among these words, sorted, each with the reason. */
   public static SortedMap<String, String> leftOut(List<String> words, int nodes, Means means) {
     return leftOut(words, nodes, means, FaultKind.words(), "");
   }
 
-  /**
-   * As {@link #leftOut(List, int, Means)}, and the possible ones that a run does not have.
-   *
-   * @param had the run's kinds
-   * @param why it does not have others
-   */
+  /** Also lists the possible kinds that are not in {@code had}, with {@code why} as the reason. */
   public static SortedMap<String, String> leftOut(
       List<String> words, int nodes, Means means, Collection<String> had, String why) {
     SortedMap<String, String> kinds = new TreeMap<>();
@@ -193,7 +179,7 @@ public final class FaultKinds {
     return kinds;
   }
 
-  /** What {@link #leftOut} says, in short: {@code kind, kind: why}, a line for each reason. */
+  /** Formats {@link #leftOut} as one line per reason: {@code kind, kind: why}. */
   public static List<String> lines(SortedMap<String, String> leftOut) {
     Map<String, List<String>> reasons = new TreeMap<>();
     leftOut.forEach((kind, why) -> reasons.computeIfAbsent(why, _ -> new ArrayList<>()).add(kind));

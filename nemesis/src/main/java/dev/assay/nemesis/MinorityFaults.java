@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The faults that test failover, of those kinds that the run was asked for. */
+/** The faults that test failover, limited to the kinds that the run requested. */
 public record MinorityFaults(List<String> kinds, List<String> targets, List<String> nodes)
     implements FailoverFaults {
   /** Adds nothing: a plan that is repeated or shrunk has exactly its own faults. */
   public static final MinorityFaults NONE = new MinorityFaults(List.of(), List.of(), List.of());
 
-  /** The kinds that can remove a minority; those that peers notice soonest come first. */
+  /** The kinds that can remove a minority; those that peers detect soonest come first. */
   static final List<FaultKind> REMOVING =
       List.of(
           FaultKind.KILL,
@@ -34,8 +34,8 @@ public record MinorityFaults(List<String> kinds, List<String> targets, List<Stri
   private static final Duration LONG_RUN = Duration.ofSeconds(30);
 
   /**
-   * For a run of these kinds. A long run of a single kind removes every node even if a leader is
-   * known, which exposes a cluster that depends on one of its followers.
+   * The failover faults for a run of these kinds. A long run of a single kind removes every node in
+   * turn even if a leader is known, which exposes a cluster that depends on one follower.
    */
   public static MinorityFaults of(List<String> asked, List<String> nodes, Duration timeLimit) {
     if (nodes.size() < 3) {

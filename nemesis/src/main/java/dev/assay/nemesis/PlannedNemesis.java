@@ -26,16 +26,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a plan drawn by {@link Schedule}. It is called on the driver, and all its state lives
- * there.
+ * Executes a plan drawn by {@link Schedule}. Confined to the driver.
  *
- * <p>A fault waits until the one before it on its track has ended, however long healing takes; so
- * the nodes that are down at a time are never more than one fault's.
+ * <p>A fault waits until the previous one on its track has ended, however long healing takes, so
+ * the nodes that are down at any time belong to a single fault.
  */
 public final class PlannedNemesis implements Nemesis {
   private static final long ATTEMPT_PAUSE_NANOS = 500_000_000;
 
-  /** A line that clients heard in an earlier run may not come in this one. */
+  /** Limits the wait for a client entry from the earlier run, which may not recur. */
   private static final long MOST_LINE_NANOS = 1_000_000_000;
 
   private final Cluster cluster;
@@ -44,7 +43,7 @@ public final class PlannedNemesis implements Nemesis {
   private final Map<Track, TrackQueue> queues = new EnumMap<>(Track.class);
   private final Map<Integer, Active> active = new TreeMap<>();
 
-  /** A fault between the call of begin and the answer of end. */
+  /** A fault from the call of begin until end completes. */
   private static final class Active {
     private final PlannedFault fault;
     private final FaultKind kind;
@@ -53,17 +52,17 @@ public final class PlannedNemesis implements Nemesis {
     private long waitedNanos;
     private @Nullable FaultAction action;
 
-    /** What came of the last attempt that is followed by another one. */
+    /** The evidence of the last attempt that led to a retry. */
     private @Nullable Evidence failed;
 
     private @Nullable Evidence restarted;
     private @Nullable Flapping flapping;
     private @Nullable Rolling rolling;
 
-    /** What is to be done once all nodes have had their turns. */
+    /** Runs when the rolling action has reached all nodes. */
     private @Nullable Runnable afterwards;
 
-    /** The fault, whose nodes may be others than in the plan: those that have the same parts. */
+    /** The fault with its actual nodes, which may replace planned ones of the same role. */
     private PlannedFault cast;
 
     private int attempts;
@@ -90,16 +89,12 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  /** One that carries out plans which were drawn. */
+  /** A nemesis for plans that were drawn from a seed. */
   public PlannedNemesis(Cluster cluster, Driver driver) {
     this(cluster, driver, null);
   }
 
-  /**
-   * One that can repeat what an earlier run has seen.
-   *
-   * @param lines what clients hear; null when plans do not ask for that
-   */
+  /** A nemesis that can replay an earlier run's timing; {@code lines} is null if not needed. */
   public PlannedNemesis(Cluster cluster, Driver driver, @Nullable ClientLines lines) {
     this.cluster = cluster;
     this.driver = driver;
@@ -134,7 +129,7 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  /** First who leads, then the line: what follows it must not wait for nodes to answer. */
+  /** Finds the leader before awaiting the entry, so that no status query delays the fault. */
   private void replay(Active begun, ReplayedMoment then) {
     Consumer<String> found =
         leader -> {
@@ -158,7 +153,7 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  /** It waits as long as it would last. */
+  /** Waits for the trigger, for at most the fault's duration. */
   private void await(Active begun, Trigger trigger) {
     long nanos = begun.fault.durationNanos();
     cluster.awaitMoment(
@@ -225,7 +220,7 @@ public final class PlannedNemesis implements Nemesis {
     return again;
   }
 
-  /** The same cut with the nodes shifted by one place, unless it is aimed at a role. */
+  /** The same cut with the node order rotated by one, unless it targets the leader. */
   private FaultAction elsewhere(Active begun, FaultAction action) {
     if (begun.kind.hitsLeader()) {
       return action;
@@ -370,13 +365,13 @@ public final class PlannedNemesis implements Nemesis {
     value.put("nodes", action.nodes());
     value.put(
         "links", action.links().stream().map(link -> List.of(link.from(), link.to())).toList());
-    // What was seen counts more than what was asked for: a repeated damage may hit another byte.
+    // Observed values override requested ones: replayed damage may hit another byte.
     evidence.details().forEach(value::putIfAbsent);
     action.parameters().forEach(value::putIfAbsent);
     return value;
   }
 
-  /** Lets one fault at a time onto a track, in the order in which they came. */
+  /** Admits one fault at a time to a track, in arrival order. */
   static final class TrackQueue {
     /** The first one holds the track. */
     private final Queue<Waiting> waiting = new ArrayDeque<>();
@@ -391,7 +386,7 @@ public final class PlannedNemesis implements Nemesis {
       }
     }
 
-    /** The fault has ended, or does not want the track any more. */
+    /** Removes a fault that has ended or no longer needs the track. */
     void release(int fault) {
       boolean held = !waiting.isEmpty() && waiting.element().fault() == fault;
       waiting.removeIf(other -> other.fault() == fault);
@@ -401,7 +396,7 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  /** A cut that opens and closes, again and again, until it is stopped. Lives on the driver. */
+  /** Alternately heals and reapplies a cut until it is stopped. Confined to the driver. */
   private final class Flapping {
     private final FaultAction action;
     private final long periodNanos;
@@ -409,19 +404,19 @@ public final class PlannedNemesis implements Nemesis {
     private boolean stopped;
     private long turns;
 
-    /** Begins with a cut that is closed, and opens it first after one period. */
+    /** Starts with the cut in effect, and first heals it after one period. */
     Flapping(FaultAction action, long periodNanos) {
       this.action = action;
       this.periodNanos = periodNanos;
       later();
     }
 
-    /** Changes nothing more; what the cluster was asked for already may still come. */
+    /** Makes no more changes; one that was already requested may still take effect. */
     void stop() {
       stopped = true;
     }
 
-    /** How often it was opened or closed. */
+    /** How often the cut was healed or reapplied. */
     long turns() {
       return turns;
     }
@@ -445,20 +440,16 @@ public final class PlannedNemesis implements Nemesis {
   }
 
   /**
-   * Asks all nodes who leads, until one does: of several that say so the one of the highest epoch,
-   * since a leader that was paused or cut off may not know yet that it was replaced. Runs on the
-   * driver.
+   * Polls all nodes until one reports that it leads. Of several, the highest epoch wins, since a
+   * paused or partitioned leader may not yet know that it was replaced. Runs on the driver.
    */
   static final class LeaderSearch {
     private static final long ROUND_NANOS = 200_000_000;
 
-    /**
-     * Within this an election should be over, also when another fault holds it up for a while; the
-     * nemesis' own deadline is longer.
-     */
+    /** Enough for an election that another fault delays; the nemesis deadline is longer. */
     private static final long GIVE_UP_NANOS = 15_000_000_000L;
 
-    /** Not much of the time that such a fault has. */
+    /** Short compared with the duration of a fault. */
     private static final long ONCE_NANOS = 2 * ROUND_NANOS;
 
     private final Cluster cluster;
@@ -466,7 +457,7 @@ public final class PlannedNemesis implements Nemesis {
     private final Consumer<String> found;
     private final long deadline;
 
-    /** The newest answer of each node, of whichever round: a loaded machine answers slowly. */
+    /** Each node's newest answer from any round, since a loaded machine answers slowly. */
     private final Map<String, NodeStatus> answers = new TreeMap<>();
 
     private boolean over;
@@ -478,15 +469,12 @@ public final class PlannedNemesis implements Nemesis {
       this.deadline = driver.now() + limitNanos;
     }
 
-    /** Answers on the driver, once; with the empty text when there is no leader. */
+    /** Calls {@code found} once, on the driver, with the leader or an empty string. */
     static void start(Cluster cluster, Driver driver, Consumer<String> found) {
       new LeaderSearch(cluster, driver, GIVE_UP_NANOS, found).round();
     }
 
-    /**
-     * As {@link #start}, for callers that can do without a leader: there may be none, or none that
-     * says so.
-     */
+    /** A brief {@link #start}, for callers that can proceed if no node reports that it leads. */
     static void once(Cluster cluster, Driver driver, Consumer<String> found) {
       new LeaderSearch(cluster, driver, ONCE_NANOS, found).round();
     }

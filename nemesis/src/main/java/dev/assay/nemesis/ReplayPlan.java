@@ -13,22 +13,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The plan by which a run on real nodes is repeated: each fault strikes when it did, at nodes that
- * have the same parts, and right when clients hear the same.
+ * Builds the plan that replays a run on real nodes: each fault strikes at the same time, hits nodes
+ * with the same roles, and follows the same kind of client entry.
  */
 public final class ReplayPlan {
   private ReplayPlan() {}
 
   /**
-   * The plan.
-   *
-   * @param plan the earlier run's
-   * @param strikes what the earlier run's history tells; a fault that is not among them is repeated
-   *     by the clock
+   * Retimes an earlier run's plan by the {@code strikes} in its history. A fault without a strike
+   * keeps its planned time.
    */
   public static List<PlannedFault> of(List<PlannedFault> plan, List<FaultStrike> strikes) {
     if (PlanStep.isStepwise(plan)) {
-      // It has its roles and its order by itself.
+      // A stepwise plan already fixes its roles and order.
       return plan;
     }
     Map<Long, FaultStrike> byFault = new TreeMap<>();
@@ -46,14 +43,14 @@ public final class ReplayPlan {
   }
 
   /**
-   * The moment in which a fault of an earlier run struck, as it stands among the parameters of the
-   * same fault when it is repeated: nodes are known by who led, and time by what clients heard.
+   * The circumstances in which a fault struck in an earlier run, stored in the replayed fault's
+   * parameters: nodes are relative to the leader, and time is relative to a client entry.
    *
-   * @param leader the leader then; empty when there was none
-   * @param line what a client had sent or heard right before, {@code ok write}; or empty
-   * @param node of which node
-   * @param damage what was damaged, for the cluster
-   * @param delayNanos how long after that line the fault struck
+   * @param leader the leader at that time; empty if there was none
+   * @param line the client entry just before, such as {@code ok write}; or empty
+   * @param node the node of that entry
+   * @param damage what was damaged, passed on to the cluster
+   * @param delayNanos how long after that entry the fault struck
    */
   record ReplayedMoment(
       String leader, String line, String node, Map<String, Object> damage, long delayNanos) {
@@ -62,7 +59,7 @@ public final class ReplayPlan {
     private static final String NODE = "thenNode";
     private static final String DELAY_MICROS = "thenMicros";
 
-    /** The parameters that tell of an earlier run, and are nothing to the cluster. */
+    /** The parameters that describe the earlier run, and are not passed to the cluster. */
     static final List<String> NAMES = List.of(LEADER, LINE, NODE, DELAY_MICROS);
 
     static ReplayedMoment of(FaultStrike strike) {
@@ -77,7 +74,7 @@ public final class ReplayPlan {
               Math.max(0, strike.sinceNanos() - strike.feltNanos()));
     }
 
-    /** What stands among the parameters of a fault; empty when it repeats none. */
+    /** Reads the moment from a fault's parameters; empty if the fault is not a replay. */
     static Optional<ReplayedMoment> of(PlannedFault fault) {
       Map<String, Object> parameters = fault.parameters();
       if (!(parameters.get(LEADER) instanceof String leader)) {
@@ -92,7 +89,7 @@ public final class ReplayPlan {
               fault.figure(DELAY_MICROS, 0) * 1_000));
     }
 
-    /** The fault with this moment among its parameters, and no other one. */
+    /** The fault with this moment in its parameters, replacing any other. */
     PlannedFault in(PlannedFault fault, long atNanos) {
       Map<String, Object> parameters = new TreeMap<>(fault.parameters());
       parameters.keySet().removeAll(NAMES);
@@ -106,7 +103,7 @@ public final class ReplayPlan {
       return fault.with(parameters).at(fault.id(), atNanos);
     }
 
-    /** The node that has the part now that a node had then, when this one leads. */
+    /** The node that now has the former role of {@code then}, given the current leader. */
     String now(String then, String leads) {
       if (leader.isEmpty() || leads.isEmpty()) {
         return then;
@@ -114,7 +111,7 @@ public final class ReplayPlan {
       return then.equals(leader) ? leads : then.equals(leads) ? leader : then;
     }
 
-    /** The fault with the nodes that have the same parts now. */
+    /** The fault with its nodes replaced by those that now have their roles. */
     PlannedFault recast(PlannedFault fault, String leads) {
       if (!(fault.parameters().get(Parameters.ORDER) instanceof List<?> order)) {
         return fault;

@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds the action {@code ring-change} to a cluster whose nodes form a ring of ensembles. A node
- * carries each change out. When it fails or is silent, the next node is asked to resume, and the
- * first one may still be at work. The proof is the view as it is read back. Lives on the driver.
+ * Adds the action {@code ring-change} to a cluster whose nodes form a ring of ensembles. One node
+ * performs each change; if it fails or times out, the next is asked to resume it, possibly while
+ * the first is still working. The proof is the view that is read back. Confined to the driver.
  */
 public final class RingCluster implements Cluster {
   private static final Pattern VIEW = Pattern.compile("view (\\d{1,18}) of ([^;]+);.*");
   private static final long PAUSE_NANOS = 200_000_000;
 
-  /** Grows with each silence, so that slow attempts do not undo each other for ever. */
+  /** Grows with each timeout, so that slow attempts do not undo each other forever. */
   private static final long PATIENCE_NANOS = 3_000_000_000L;
 
   private static final long LIMIT_NANOS = 90_000_000_000L;
@@ -33,7 +33,7 @@ public final class RingCluster implements Cluster {
   private final Mover mover;
   private final Queue<Change> changes = new ArrayDeque<>();
 
-  /** Of the view that was read back last; 0 before there is one. */
+  /** The version of the last view that was read back; 0 before the first. */
   private long version;
 
   private int members;
@@ -41,10 +41,9 @@ public final class RingCluster implements Cluster {
   /** Asks nodes to change the ring. */
   public interface Mover {
     /**
-     * Does not block.
-     *
-     * @param version of the view to change; a change that was broken off is finished instead
-     * @param done hears {@code view 3 of e1,e3; ...} or what went wrong, on any thread, or nothing
+     * Asks a node, without blocking, to change the view of this version, or to finish an
+     * interrupted change. {@code done} receives {@code view 3 of e1,e3; ...} or an error on any
+     * thread, or is never called.
      */
     void move(String node, long version, Consumer<String> done);
   }
@@ -94,7 +93,7 @@ public final class RingCluster implements Cluster {
     });
   }
 
-  /** The way to a view of so many ensembles. */
+  /** The attempts to reach a view of {@code wanted} ensembles. */
   private final class Change {
     private final int wanted;
     private final List<String> order;
@@ -112,7 +111,7 @@ public final class RingCluster implements Cluster {
     void attempt() {
       int mine = ended;
       String node = order.get(mine % order.size());
-      // After a change that was given up the view may be as wanted: then none is to be changed.
+      // After an abandoned change the view may already be as wanted, and must then not change.
       long known = members == wanted ? 0 : version;
       mover.move(node, known, text -> driver.post(() -> answered(mine, node, text)));
       driver.at(

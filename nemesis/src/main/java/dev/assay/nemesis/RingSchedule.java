@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Plans changes of a ring beside other faults. A move takes a moment and would seldom meet one by
- * chance, so a change begins just before another fault does, where there is one.
+ * Plans ring changes alongside other faults. A move is brief and would rarely overlap a fault by
+ * chance, so a change begins just before another fault where possible.
  */
 final class RingSchedule {
   private static final long MILLI = 1_000_000;
@@ -20,12 +20,12 @@ final class RingSchedule {
   /** Real nodes take longer to come back, and changes would pile up. */
   private static final long REAL_PERIOD = 2 * PERIOD;
 
-  /** Leads are spread evenly over the orders of magnitude up to this, as moves are. */
+  /** Lead times are log-uniform up to this, like the durations of moves. */
   private static final double MOST_LEAD_MILLIS = 800;
 
   private RingSchedule() {}
 
-  /** The other faults and a change in each period, in the order of time. */
+  /** The other faults plus one change per period, in time order. */
   static List<PlannedFault> beside(
       List<PlannedFault> others, List<String> nodes, long limit, boolean real, Seed seed) {
     RandomGenerator random = seed.random();

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * One node after another has its turn, the next one when the one before serves again (or has not
- * for a while: another fault may keep it from that). Lives on the driver.
+ * Applies an action to one node at a time, moving on when the node serves again or after a timeout
+ * (another fault may keep it from serving). Confined to the driver.
  */
 final class Rolling {
   private static final long ROUND_NANOS = 100_000_000;
@@ -39,12 +39,7 @@ final class Rolling {
     this.waiting = new ArrayDeque<>(action.nodes());
   }
 
-  /**
-   * Begins with the first node.
-   *
-   * @param action on all nodes, in the order of their turns
-   * @param done told on the driver, once, when all have had their turns
-   */
+  /** Starts with the action's first node; calls {@code done} on the driver after the last. */
   static Rolling start(
       Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
     Rolling rolling = new Rolling(cluster, driver, action, done);
@@ -52,7 +47,7 @@ final class Rolling {
     return rolling;
   }
 
-  /** From now on a node is not waited for until it serves. */
+  /** Stops waiting for nodes to serve. */
   void hurry() {
     hurried = true;
   }
@@ -97,7 +92,7 @@ final class Rolling {
     }
   }
 
-  /** For a node, in rounds; whatever comes late is not heard. */
+  /** Polls a node until it serves; late answers are ignored. */
   private final class Wait {
     private final String node;
     private final long deadline;

@@ -22,18 +22,18 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Draws the plan of faults. First every kind is begun once, a loss of the leader first, at even
- * distances; then kinds, distances and durations are random. Faults of one track do not overlap;
- * those of different tracks do a little. If the policy gives times, no faults overlap.
+ * Draws the fault plan. A first round starts every kind once, evenly spaced and beginning with a
+ * loss of the leader; after that, kinds, gaps and durations are random. Faults on one track never
+ * overlap, and those on different tracks overlap slightly. If the policy gives times, none overlap.
  *
  * <p>On virtual time the first round takes a third of the plan, however many kinds there are. On a
- * real cluster a fault takes time to begin, to be proven and to heal, and clients need some between
- * two faults: there each of many kinds has its turn, and {@link #turns} says how many there are.
+ * real cluster, injecting, proving and healing take time, and clients need time between faults, so
+ * each of many kinds gets a fixed turn; {@link #turns} returns how many fit.
  */
 public final class Schedule {
   private static final double SECOND = 1e9;
 
-  /** Runs that are shorter than this get faults that are shorter in proportion. */
+  /** Shorter runs get proportionally shorter faults. */
   private static final double FULL_LENGTH = 20 * SECOND;
 
   private static final double LEAST_DURATION = SECOND;
@@ -44,31 +44,31 @@ public final class Schedule {
   /** A fault that would be shorter is not planned. */
   private static final double LEAST_REST = 0.5 * SECOND;
 
-  /** Between two faults of one track: healing takes a moment. */
+  /** The gap between two faults on one track, to allow for healing. */
   private static final double TRACK_DISTANCE = 0.1 * SECOND;
 
-  /** So much of the end is for the core, when it is asked for. */
+  /** The time reserved at the end for the fault {@code core}, if it is requested. */
   private static final double CORE_SPAN = 12 * SECOND;
 
-  /** A fault that waits for a moment begins to wait right when the one before it is healed. */
+  /** A triggered fault starts waiting as soon as the previous one on its track is healed. */
   private static final double AT_ONCE = 1e6;
 
-  /** After the first third, one of so many faults that may wait for a moment does. */
+  /** After the first round, one in this many eligible faults waits for a trigger. */
   private static final int TRIGGERED = 2;
 
-  /** In the first round, a fault may last into the next one by so much of its share of time. */
+  /** In the first round, a fault may overlap the next by this fraction of its share of time. */
   private static final double OVERLAP = 0.4;
 
-  /** What a kind needs on a real cluster: a second or two of the fault, and as much for work. */
+  /** The time per kind on a real cluster: a second or two of fault, and as much for clients. */
   private static final double TURN = 3.6 * SECOND;
 
-  /** Kinds whose turns take more than this share of the time take turns; fewer need none. */
+  /** Fixed turns are used only if they add up to more than this fraction of the time limit. */
   private static final double CROWDED = 0.75;
 
-  /** So much of its turn a fault lasts where turns are short. */
+  /** The fraction of its turn that a fault lasts when turns are short. */
   private static final double PART_OF_TURN = 0.35;
 
-  /** Where turns are short, one of so many faults lasts into the next one. */
+  /** When turns are short, one in this many faults overlaps the next. */
   private static final int OVERLAPPING = 4;
 
   private final List<FaultKind> kinds;
@@ -81,22 +81,18 @@ public final class Schedule {
   private final double end;
   private final double scale;
 
-  /** When every kind has been begun. */
+  /** The time by which every kind has started. */
   private final double firstRound;
 
   private final List<Draft> drafts = new ArrayList<>();
 
-  /**
-   * A fault without its parameters.
-   *
-   * @param trigger those of its trigger; empty when it has none
-   */
+  /** A fault without parameters other than those of its trigger, which are empty if it has none. */
   private record Draft(FaultKind kind, double at, double duration, Map<String, Object> trigger) {
     double end() {
       return at + duration;
     }
 
-    /** Until then it may be in effect, when the moment that it waits for comes late. */
+    /** The latest time at which the fault may be in effect, if its trigger fires late. */
     double latestEnd() {
       return trigger.isEmpty() ? end() : end() + duration;
     }
@@ -131,23 +127,22 @@ public final class Schedule {
     return Math.min(1, limit / FULL_LENGTH);
   }
 
-  /** How many kinds of fault a real cluster has time for, one at least. */
+  /** How many kinds of fault a real cluster has time for; at least one. */
   static int turns(Duration timeLimit) {
     double limit = timeLimit.toNanos();
     return Math.max(1, (int) (end(limit) / (TURN * scale(limit))));
   }
 
   /**
-   * The plan, in the order of time. It depends only on the arguments.
+   * The plan, in time order. It depends only on the arguments.
    *
-   * @param kinds as {@link FaultKinds#expand} gives them; none gives an empty plan. If there are
-   *     more than {@link Shortlist} leaves, all are still begun, closer to each other
-   * @param nodes the nodes' names
-   * @param timeLimit the length of the main phase; every fault ends before, unless the moment that
-   *     it waits for comes late
-   * @param moments what faults may wait for, as the cluster names it; empty for a real cluster
+   * @param kinds as returned by {@link FaultKinds#expand}; none gives an empty plan. If there are
+   *     more than {@link Shortlist} would keep, all still start, closer together
+   * @param timeLimit the length of the main phase; every fault ends within it, unless its trigger
+   *     fires late
+   * @param moments the protocol moments that can trigger faults; empty for a real cluster
    * @param inTurns whether the plan is for a real cluster rather than for virtual time
-   * @throws IllegalArgumentException if a kind is not known, or the time limit is not positive
+   * @throws IllegalArgumentException if a kind is unknown, or the time limit is not positive
    */
   public static List<PlannedFault> draw(
       List<String> kinds,
@@ -187,13 +182,9 @@ public final class Schedule {
   }
 
   /**
-   * The fault {@code core}: all but a quorum is killed. Nothing else should be in effect then.
-   *
-   * @param id the fault's, unique in its plan
-   * @param voters the nodes whose majority decides
-   * @param observers the other nodes, which all stay up
-   * @param at when it begins
-   * @param deadline within this the quorum must make progress; less than it lasts
+   * The fault {@code core}, which kills all voters but a quorum; observers stay up. No other fault
+   * should be in effect meanwhile. The quorum must make progress within {@code deadline}, which
+   * must be shorter than {@code lasts}. The {@code id} must be unique in the plan.
    */
   public static PlannedFault core(
       int id,
@@ -243,7 +234,7 @@ public final class Schedule {
     Map<String, Object> parameters = Parameters.draw(draft.kind(), nodes, dice);
     parameters.putAll(draft.trigger());
     if (policy.paced() && first) {
-      // A cut that flaps outlasts no timeout, so the first one of each kind is steady.
+      // A flapping cut outlasts no timeout, so the first cut of each kind is steady.
       parameters.remove(Parameters.FLAP_MILLIS);
     }
     long minority = (nodes.size() - 1L) / 2;
@@ -275,7 +266,7 @@ public final class Schedule {
     }
   }
 
-  /** Whole milliseconds of a range, in nanoseconds; at most {@code spare} above its lower end. */
+  /** Draws whole milliseconds, as nanoseconds, at most {@code spare} above the range's minimum. */
   private double within(TimeRange range, double spare) {
     long width = Math.min(range.mostMillis() - range.leastMillis(), (long) (spare / 1e6));
     return (range.leastMillis() + random.nextLong(width + 1)) * 1e6;
@@ -285,7 +276,7 @@ public final class Schedule {
     return policy.duration().leastMillis() + policy.interval().leastMillis();
   }
 
-  /** At most this much of the time limit is left to the core and to the calm at the end. */
+  /** The most time that is reserved for {@code core} and for the calm period at the end. */
   static long reservedMillis(List<String> kinds) {
     return (long) ((SECOND + (kinds.contains(FaultKind.CORE.word()) ? CORE_SPAN : 0)) / 1e6);
   }
@@ -310,13 +301,13 @@ public final class Schedule {
     }
   }
 
-  /** How much of its share of time a fault of the first round lasts at the most. */
+  /** The maximum duration of a first-round fault, as a fraction of its share of time. */
   private double part() {
     boolean work = firstRound > limit / 3 && random.nextInt(OVERLAPPING) > 0;
     return work ? PART_OF_TURN : 1 + OVERLAP;
   }
 
-  /** A loss of the leader first; then the tracks take turns, as far as they reach. */
+  /** A loss of the leader comes first; then the tracks alternate as far as possible. */
   private List<FaultKind> firstOrder() {
     List<FaultKind> shuffled = new ArrayList<>(kinds);
     Collections.shuffle(shuffled, Random.from(random));
@@ -336,7 +327,7 @@ public final class Schedule {
     return order;
   }
 
-  /** From the other track that has most, or from the same one when it has more than that. */
+  /** Takes from the fullest other track, unless the last track has at least two more waiting. */
   private static FaultKind next(Map<Track, List<FaultKind>> waiting, Track last) {
     List<FaultKind> own = waiting.getOrDefault(last, List.of());
     List<FaultKind> others = List.of();
@@ -378,7 +369,7 @@ public final class Schedule {
     }
   }
 
-  /** What the fault waits for; empty when it waits for nothing. */
+  /** Draws a trigger's parameters; empty if the fault has no trigger. */
   private Map<String, Object> trigger(FaultKind kind) {
     boolean triggered =
         !moments.isEmpty()
@@ -387,7 +378,7 @@ public final class Schedule {
     return triggered ? Trigger.draw(moments, triggers) : Map.of();
   }
 
-  /** Another one if there is one. Nodes are upgraded once only: there is no third version. */
+  /** Prefers a different kind. An upgrade is never repeated: there is no third version. */
   private Optional<FaultKind> nextKind(FaultKind before) {
     List<FaultKind> again = kinds.stream().filter(kind -> kind != FaultKind.UPGRADE).toList();
     List<FaultKind> others = again.stream().filter(kind -> kind != before).toList();
@@ -405,7 +396,7 @@ public final class Schedule {
         .orElse(0);
   }
 
-  /** A restart is over when the node is back; the plan only leaves it a moment. */
+  /** A restart is over when the node is back, so the plan allots it little time. */
   private double duration(FaultKind kind) {
     double most = kind == FaultKind.RESTART ? 2 * LEAST_DURATION : MOST_DURATION;
     return uniform(LEAST_DURATION, most) * scale;

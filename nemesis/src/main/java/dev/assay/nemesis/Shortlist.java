@@ -13,19 +13,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Which kinds of fault a run on a real cluster has, when there are more than it has time for. Those
- * that are asked for by name are all among them; of groups the seed takes some, so that runs of
- * many seeds have them all. One of them removes the leader if any can, or else a minority.
+ * Selects the fault kinds of a real run that has no time for all of them. Explicitly named kinds
+ * are always kept; the seed picks from groups, so that many seeds cover every kind. One selected
+ * kind removes the leader if any can, or else a minority.
  */
 public final class Shortlist {
   private Shortlist() {}
 
   /**
-   * The kinds, sorted. The answer depends on nothing but the arguments.
-   *
-   * @param words kinds and groups, as they were given
-   * @param possible what they stand for, as {@link FaultKinds#expand} says
-   * @param seed the run's
+   * The selected kinds, sorted; the result depends only on the arguments. {@code possible} is the
+   * user's {@code words} after {@link FaultKinds#expand}.
    */
   public static List<String> of(
       List<String> words, List<String> possible, Duration timeLimit, long seed) {

@@ -16,10 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Carries out a {@linkplain PlanStep stepwise} plan. Its faults overlap as they are written, also
- * those of one track, and name nodes by their <em>roles</em> when the first fault begins: {@code
- * leader}, and {@code f1}, {@code f2}, ... for the others in the order of their names. Lives on the
- * driver.
+ * Executes a {@linkplain PlanStep stepwise} plan. Its faults overlap as written, even on one track,
+ * and name nodes by their <em>roles</em> when the first fault begins: {@code leader}, and {@code
+ * f1}, {@code f2}, ... for the others in name order. Confined to the driver.
  */
 public final class StepwiseNemesis implements Nemesis {
 
@@ -30,7 +29,7 @@ public final class StepwiseNemesis implements Nemesis {
   private final Driver driver;
   private final Map<String, String> nodesByRole = new TreeMap<>();
 
-  /** Each fault has a nemesis of its own, so that none waits for another one's track. */
+  /** One nemesis per fault, so that no fault waits for another on its track. */
   private final Map<Integer, PlannedNemesis> nemeses = new TreeMap<>();
 
   private final boolean usesRoles;
@@ -121,7 +120,7 @@ public final class StepwiseNemesis implements Nemesis {
         : SERVES_WITHIN_NANOS;
   }
 
-  /** The fault with nodes in the place of roles. */
+  /** The fault with its roles resolved to nodes. */
   private PlannedFault cast(PlannedFault fault) {
     Map<String, Object> parameters = new TreeMap<>(fault.parameters());
     parameters
@@ -151,7 +150,7 @@ public final class StepwiseNemesis implements Nemesis {
     return answer -> new Wait(nodes, led, waitNanos(fault), () -> done.accept(answer)).round();
   }
 
-  /** Asks nodes in rounds until they serve, one has no process, or the time is up. */
+  /** Polls nodes until they serve, one has no process, or the deadline passes. */
   private final class Wait {
     private final List<String> nodes;
     private final boolean ledByOne;

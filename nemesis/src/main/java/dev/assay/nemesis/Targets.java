@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Turns a planned fault into what a cluster is asked to do. */
+/** Resolves a planned fault to an action on specific nodes and links. */
 final class Targets {
   private Targets() {}
 
-  /** What the nemesis needs of the parameters, and the cluster does not. */
+  /** The parameters that only the nemesis uses. */
   private static final List<String> NOT_FOR_THE_CLUSTER =
       List.of(
           Parameters.ORDER,
@@ -30,12 +30,11 @@ final class Targets {
           Trigger.HITS);
 
   /**
-   * The action.
+   * Resolves the fault's targets.
    *
-   * @param peers whether faults reach the links between nodes, and not those of clients alone
-   * @param special the leader, for the kinds that hit it; the node of the moment, for a fault that
-   *     waited for one and hits it, or the leader, for a fault that was drawn to hit it, and then
-   *     it comes first; or empty
+   * @param peers whether faults can affect the links between nodes, and not only client links
+   * @param special the leader, for kinds that target it; otherwise a node to put first (the
+   *     trigger's node or the leader, if the fault was drawn to hit it), or empty
    */
   static FaultAction resolve(
       PlannedFault fault, FaultKind kind, List<String> nodes, boolean peers, String special) {
@@ -74,14 +73,14 @@ final class Targets {
     };
   }
 
-  /** The fault with its order of nodes shifted by one place. */
+  /** The fault with its node order rotated by one. */
   static PlannedFault rotated(PlannedFault fault, List<String> nodes) {
     List<String> order = new ArrayList<>(order(fault, nodes));
     Collections.rotate(order, -1);
     return fault.with(Parameters.ORDER, List.copyOf(order));
   }
 
-  /** Those of an action's nodes that come back at once, after a loss of power. */
+  /** The nodes of an action that restart at once after a power loss. */
   static List<String> early(PlannedFault fault, FaultAction action) {
     List<String> nodes = action.nodes();
     long early = fault.figure(Parameters.EARLY, 0);
@@ -113,7 +112,7 @@ final class Targets {
     return nodes.stream().filter(node -> !some.contains(node)).toList();
   }
 
-  /** Which directed links a network fault is about. */
+  /** Computes the directed links that a network fault affects. */
   static final class Links {
     private Links() {}
 
@@ -142,7 +141,7 @@ final class Targets {
       return between(List.of(FaultAction.CLIENTS), nodes);
     }
 
-    /** All links that begin or end at these nodes, those of clients too. */
+    /** All links that begin or end at these nodes, including client links. */
     static List<Link> around(List<String> nodes, List<String> all) {
       List<Link> links = new ArrayList<>(from(nodes, nodes));
       links.addAll(between(nodes, without(all, nodes)));
@@ -150,7 +149,7 @@ final class Targets {
       return links;
     }
 
-    /** Two halves that do not see each other, and the first node, which sees both. */
+    /** Cuts two halves off from each other, while the first node still sees both. */
     static List<Link> bridge(List<String> order) {
       List<String> others = order.subList(1, order.size());
       int half = others.size() / 2;
@@ -158,9 +157,9 @@ final class Targets {
     }
 
     /**
-     * Cuts so that every node sees a majority, but no two the same one: the nodes stand on a ring,
-     * and each sees those that are near. Of three nodes, near ones would be all of them: there one
-     * link is cut, so that one node still sees both others, and they not each other.
+     * Cuts links so that every node sees a different majority: its neighbours on a ring. With three
+     * nodes that would be all of them, so one link is cut instead, and only one node sees both
+     * others.
      */
     static List<Link> majorityRing(List<String> ring) {
       int count = ring.size();

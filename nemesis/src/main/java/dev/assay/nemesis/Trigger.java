@@ -8,13 +8,12 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * A fault may wait for a moment of the protocol and strike right then: narrow windows are not hit
- * at random times.
+ * Makes a fault strike right after a protocol event, since random timing misses narrow windows.
  *
- * @param moment what it waits for; the cluster knows what that means
- * @param delayNanos how long after the moment it strikes
- * @param hitsMomentNode whether it hits the node at which the moment was seen (and others only if
- *     it hits several), or the nodes that were drawn
+ * @param moment the event to wait for, in the cluster's terms
+ * @param delayNanos how long after the event the fault strikes
+ * @param hitsMomentNode whether the fault hits the node where the event occurred (plus others if it
+ *     hits several), rather than the nodes that were drawn
  */
 record Trigger(String moment, long delayNanos, boolean hitsMomentNode) {
   static final String MOMENT = "trigger";
@@ -24,7 +23,7 @@ record Trigger(String moment, long delayNanos, boolean hitsMomentNode) {
   private static final String DRAWN = "drawn";
   private static final int MOST_MICROS = 5_000;
 
-  /** The parameters of a trigger. */
+  /** Draws the parameters of a trigger. */
   static Map<String, Object> draw(List<String> moments, RandomGenerator random) {
     Map<String, Object> parameters = new TreeMap<>();
     parameters.put(MOMENT, moments.get(random.nextInt(moments.size())));
@@ -33,7 +32,7 @@ record Trigger(String moment, long delayNanos, boolean hitsMomentNode) {
     return parameters;
   }
 
-  /** What a fault waits for, if it does. */
+  /** The fault's trigger, if it has one. */
   static Optional<Trigger> of(PlannedFault fault) {
     if (!(fault.parameters().get(MOMENT) instanceof String moment)) {
       return Optional.empty();

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Private nodes: each client is a user of its own and has a node that nobody else may get at, tries
- * the nodes of others, and listens to all that happens. The nodes lie in boxes that go by
- * themselves when they are empty.
+ * Tests ACLs: each client is a separate user with a private node, tries to access the nodes of
+ * others, and watches all changes. The nodes are in boxes (container nodes), which are deleted
+ * automatically when empty.
  */
 record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
   @Override
@@ -36,7 +36,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
     return new AccessGenerator(new Dice(seed), 0, Map.of(), List.of(), new TreeSet<>());
   }
 
-  /** On a session that has not proven who it is. */
+  /** Executes an operation on a session that has not yet authenticated. */
   @Override
   public void carryOut(Operation operation, Conversation conversation) {
     new AccessOperations(paths).carryOut(operation, conversation);
@@ -49,13 +49,12 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Clients enter a box, write, and leave again; between that they try what others have entered
-   * lately. Boxes are given up for fresh ones after some changes.
+   * Clients enter a box, write and leave, and in between probe nodes that others recently created.
+   * Fresh boxes replace old ones after a number of changes.
    *
-   * @param changes how many there were
-   * @param inside by process, the node that it has
-   * @param recent the nodes that were entered lately, the newest last
-   * @param listening the processes that have asked to be told
+   * @param inside each process's own node
+   * @param recent the recently created nodes, newest last
+   * @param listening the processes that have set a watch
    */
   record AccessGenerator(
       Dice dice,
@@ -91,7 +90,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       List<String> others =
           recent.stream().filter(key -> !AccessOperations.owner(key).equals(user)).toList();
       if (!others.isEmpty() && random.nextDouble() < PRIES) {
-        // What came last is what a server may not know yet.
+        // Favours the newest node, which a server may not know yet.
         int back = random.nextBoolean() ? 0 : random.nextInt(others.size());
         List<String> ways = AccessOperations.WAYS;
         Object value = Maps.fields("user", user, "by", ways.get(random.nextInt(ways.size())));
@@ -140,16 +139,16 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Nodes that belong to users. The key is a box, a slash, and the user that the node belongs to;
-   * the value of an operation is a map with the {@code user} that asks, and that of its result says
-   * as {@code found}, too, what came of it: {@code done}, {@code refused}, or {@code nothing} when
-   * there is no such node.
+   * Operations on private nodes. The key is {@code box/owner}. The value is a map with the
+   * requesting {@code user}; the result adds {@code found}: {@code done}, {@code refused}, or
+   * {@code nothing} if the node does not exist.
    *
    * <ul>
-   *   <li>{@code enter} creates the user's own node, and the box if need be; {@code write} changes
-   *       its data, and {@code leave} deletes it;
-   *   <li>{@code pry} tries somebody else's node, in one of the {@link #WAYS}, as {@code by} says;
-   *   <li>{@code listen} asks to be told of every change, until the session ends.
+   * <li>{@code enter} creates the user's node, and the box if necessary; {@code write} changes its
+   *       data, and {@code leave} deletes it;
+   * <li>{@code pry} accesses another user's node in the one of the {@link #WAYS} named by {@code
+   *       by};
+   * <li>{@code listen} watches all changes until the session ends.
    * </ul>
    */
   static final class AccessOperations {
@@ -160,12 +159,12 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
     static final String LISTEN = "listen";
 
     /**
-     * Deleting is none: that is up to the ACL of the box. The last one takes the owner's name, with
-     * a password that nobody else comes upon.
+     * Deletion is not included, since the box's ACL governs it. The last way authenticates with the
+     * owner's name and a password that no other client uses.
      */
     static final List<String> WAYS = List.of("read", "set", "multi", "name");
 
-    /** A box may go again before something is put into it. */
+    /** A box may be deleted again before a node is created in it. */
     private static final int MOST_ATTEMPTS = 5;
 
     private final NodePaths paths;
@@ -179,7 +178,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       return key.substring(key.indexOf('/') + 1);
     }
 
-    /** Who a client is holds as long as its session. */
+    /** Authentication lasts as long as the session. */
     void told(Notice notice) {
       proven &= !(notice instanceof Notice.Expired || notice instanceof Notice.GivenUp);
     }

@@ -13,20 +13,12 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Lists to which unique elements are appended by compare-and-set, and which are read. Several are
- * worked on at once, about one for two clients, each for a bounded number of operations, since
- * every read shows the whole list. At the end every node reads each list.
+ * Appends unique elements to lists by compare-and-set, and reads the lists. About one list per two
+ * clients is active, each for a bounded number of operations, since every read returns the whole
+ * list. The final phase reads each list on every node.
  *
- * <p>Lists on nodes: the data is the elements, as decimal text with spaces between. A list that is
- * absent is empty.
- *
- * <ul>
- *   <li>{@code append} reads list and version, and writes the list with one more element at its end
- *       under the condition of that version. When the version was refused it begins again, now
- *       after a {@code sync}; after a reply that leaves open what happened it does not. Fails with
- *       {@value #CONTENDED} when others come first each time.
- *   <li>{@code read} is {@code sync} + read.
- * </ul>
+ * <p>A list is a node with space-separated decimal elements; an absent node is an empty list.
+ * {@code append} is a {@code Conversation.update}, and {@code read} is {@code sync} + read.
  */
 record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String APPEND = "append";
@@ -66,11 +58,7 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
     return Arrays.stream(text.split(" ")).map(NumberText::shown).toList();
   }
 
-  /**
-   * Appends fresh numbers to one list, and reads it.
-   *
-   * @param nextElement the next fresh number
-   */
+  /** Appends unique numbers to one list, and reads it. */
   record AppendGenerator(Dice dice, long nextElement) implements Eager {
     private static final double READS = 0.4;
 

@@ -21,25 +21,22 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Banks between whose accounts is transferred. Several are worked on at once, about one for two
- * clients, so that transfers meet, and reads still succeed. At the end every node reads each bank.
- *
- * <p>Banks, each account of which is a node; its data is the balance and a mark that makes it
- * unique.
+ * Transfers between bank accounts. About one bank per two clients is active, so that transfers
+ * conflict but reads still succeed. The final phase reads each bank on every node. Each account is
+ * a node that holds the balance and a mark that makes the data unique.
  *
  * <ul>
- *   <li>{@code open} creates all accounts by one multi. Fails with {@value #EXISTS} when they are
- *       there.
- *   <li>{@code transfer} reads both accounts, and writes both by one multi under the condition that
- *       their versions are those that were read. A {@code doomed} one asks for a version of the
- *       second account that it cannot have. What the account does not hold is not given.
- *   <li>{@code read} reads all accounts, and then checks all their versions by one multi: so the
- *       balances that it shows were there at one moment. Fails when a version moved.
+ * <li>{@code open} creates all accounts in one multi, or fails with {@value #EXISTS}.
+ * <li>{@code transfer} reads both accounts, and writes both in one multi conditional on their
+ *       versions. A {@code doomed} one requires an impossible version of the second account.
+ *       Overdrafts fail.
+ * <li>{@code read} reads all accounts, then checks all versions in one multi, so the balances
+ *       existed at one instant. It fails if a version changed.
  * </ul>
  *
- * <p>A read that misses accounts may have been overtaken by the opening, or served by a node that
- * lags. It then reads all of them again after a {@code sync}: accounts are opened together and
- * never closed, so it now finds all, or none (an empty map) if the bank is not open yet.
+ * <p>A read that misses accounts may have raced with the opening, or used a lagging node, so it is
+ * repeated after a {@code sync}. Accounts are opened together and never closed, so it then finds
+ * all, or none (an empty map) if the bank is not open yet.
  */
 record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String OPEN = "open";
@@ -49,7 +46,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String MOVED = "moved";
   static final String DOOMED = "doomed";
 
-  /** No account is changed so often. */
+  /** No account changes this many times. */
   private static final int FAR_AHEAD = 1_000_000_000;
 
   private static final int CLIENTS_PER_BANK = 2;
@@ -211,12 +208,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Opens a bank, until an operation says that it is open, and then transfers and reads. Every
-   * fourth transfer is doomed.
-   *
-   * @param nextId the next fresh mark
-   * @param state whether the bank is open
-   * @param transfers how many there were
+   * Opens a bank until a result shows that it is open, then transfers and reads. Every fourth
+   * transfer is doomed. {@code nextId} is the next unique mark.
    */
   record BankGenerator(Dice dice, long nextId, State state, long transfers) implements Eager {
     static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");

@@ -15,22 +15,18 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Double barriers, for groups of three clients. There is nothing to read at the end: what a barrier
- * promises is about the order of what its parties do.
- *
- * <p>Double barriers by ZooKeeper's recipe, a folder for each round (the key). The value of every
- * operation is a map with the number of the {@code party}, and how many {@code parties} there are.
+ * ZooKeeper's double barrier recipe, for groups of three clients, with one folder per round (the
+ * key). Each value is a map with the {@code party} and the number of {@code parties}. There are no
+ * final reads: a barrier's guarantee concerns only the order of its parties' operations.
  *
  * <ul>
- *   <li>{@code enter} creates the party's node, which ends with its session.
- *   <li>{@code pass} looks, after a {@code sync}, whether all are there; who finds that leaves a
- *       node {@value #READY} for those who look when some have left already.
- *   <li>{@code leave} deletes the party's node.
- *   <li>{@code exit} looks, after a {@code sync}, whether all have left.
+ * <li>{@code enter} creates the party's ephemeral node, and {@code leave} deletes it.
+ * <li>{@code pass} checks after a {@code sync} that all are present, and then creates the node
+ *       {@value #READY} for parties that check after some have left.
+ * <li>{@code exit} checks after a {@code sync} that all have left.
  * </ul>
  *
- * Nothing waits here: {@code pass} and {@code exit} fail with {@value #WAITS}, and are asked for
- * again.
+ * <p>Nothing blocks: {@code pass} and {@code exit} fail with {@value #WAITS}, and are retried.
  */
 record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String ENTER = "enter";
@@ -77,7 +73,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
           if (names.contains(READY)) {
             conversation.ok(null, null);
           } else if (present(names) >= parties) {
-            // All were seen, whatever becomes of the word to the others.
+            // All parties were seen, whether or not creating the marker succeeds.
             conversation.ask(
                 new Request.Create(folder + "/" + READY, Conversation.NOTHING, Mode.PERSISTENT),
                 _ -> conversation.ok(null, null));
@@ -95,14 +91,10 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Groups of clients go through rounds of a double barrier. A round is over when all its parties
-   * are through, or out of it, and at the latest {@value #ROUND_NANOS} ns after its beginning: a
-   * party whose session is lost is not waited for longer. Who still has an operation open then
-   * comes later to the next round.
-   *
-   * @param rounds by group
-   * @param parties by slot
-   * @param rests until when who waits before it goes on
+   * Takes groups of clients through rounds of a double barrier. A round ends when all its parties
+   * have finished or dropped out, or after {@value #ROUND_NANOS} ns, which bounds the wait for a
+   * party whose session is lost. A client with an open operation joins the next round late. {@code
+   * rounds} is keyed by group, and {@code parties} by slot.
    */
   record BarrierGenerator(
       Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses rests)
@@ -114,7 +106,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     record Round(int number, long startNanos) {}
 
-    /** How far a party is in a round. */
+    /** A party's progress in a round. */
     record Party(int round, Stage stage) {}
 
     /** The next operation of a party, in order. */
@@ -123,7 +115,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       PASS,
       LEAVE,
       EXIT,
-      /** It is through, or it was lost. */
+      /** The party has finished or dropped out. */
       OUT;
 
       Stage next() {
@@ -174,7 +166,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       return Math.max(1, context.slots() / GROUP);
     }
 
-    /** The last group takes those that are left over. */
+    /** The last group takes the remaining slots. */
     private static int group(Context context, int slot) {
       return Math.min(slot / GROUP, groups(context) - 1);
     }
@@ -184,7 +176,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       return slots.filter(slot -> group(context, slot) == group).boxed().toList();
     }
 
-    /** The round that a group is in now. */
+    /** A group's current round. */
     private Round current(Context context, int group) {
       Round round = rounds.get(group);
       if (round == null) {
@@ -197,7 +189,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       return over ? new Round(round.number() + 1, context.nowNanos()) : round;
     }
 
-    /** How far a slot's client is in the round of its group. */
+    /** The progress of a slot's client in its group's round. */
     private Party party(Context context, int slot) {
       Round round = rounds.get(group(context, slot));
       int number = round == null ? 0 : round.number();

@@ -5,20 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Until when clients pause, as a value: part of a generator's state.
- *
- * @param untilNanos by slot
- */
+/** The end of each slot's pause, as an immutable part of a generator's state. */
 record ClientPauses(Map<Integer, Long> untilNanos) {
   static final ClientPauses NONE = new ClientPauses(Map.of());
 
-  /**
-   * Who may be asked now.
-   *
-   * @param processes those that are free and do not pause
-   * @param nextNanos when the first of the others that are free ends its pause
-   */
+  /** The free processes that are not pausing, and when the next free one ends its pause. */
   record Ready(List<Integer> processes, long nextNanos) {}
 
   ClientPauses until(int slot, long nanos) {

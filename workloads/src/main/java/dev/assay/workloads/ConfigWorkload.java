@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configuration: a few keys that are changed now and then, and clients that watch all of them. At
- * the end every node looks at each key, each is changed once more, and every node looks again after
- * a sync: in the same session, so that it must have been told, and it sees the last value.
+ * A few configuration keys that change occasionally, and clients that watch them all. The final
+ * phase reads each key on every node, changes it once more, and reads it again after a sync in the
+ * same session, which must then have been notified and must see the last value.
  */
 record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
 
@@ -43,13 +43,13 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Every client watches every key: it looks at it once, and again when it is told of a change.
-   * Some also change keys. A client that has not been told of a key for a while looks at it after a
-   * sync: that is how a missed event shows.
+   * Every client reads and watches every key, and rereads it when notified; some also write. After
+   * a while without a notification a client rereads the key after a sync, which exposes missed
+   * events.
    *
-   * @param changes how many there were; the next value
-   * @param watchers by slot; who is not among them has looked at nothing yet
-   * @param rests of those who change keys
+   * @param changes the number of writes so far, which is also the next value
+   * @param watchers by slot; a missing slot has read nothing yet
+   * @param rests the writers' pauses
    */
   record ConfigGenerator(
       Dice dice, long changes, Map<Integer, Watcher> watchers, ClientPauses rests)
@@ -59,11 +59,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final long FAILURE_PAUSE_NANOS = 50_000_000;
     private static final long WRITER_PAUSE_NANOS = 100_000_000;
 
-    /**
-     * When a process looks at what.
-     *
-     * @param nextNanos by key; those that are missing, at once
-     */
+    /** When a process next reads each key; keys that are missing are read at once. */
     record Watcher(int process, Map<String, Long> nextNanos) {
       static Watcher fresh(int process) {
         return new Watcher(process, Map.of());
@@ -75,7 +71,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
       }
     }
 
-    /** What a process may be asked for. */
+    /** A candidate operation for a process. */
     private record Choice(int process, Operation operation) {}
 
     @Override
@@ -117,7 +113,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
       return watcher == null || watcher.process() != process ? Watcher.fresh(process) : watcher;
     }
 
-    /** Of those on one node every second one; all, where there are not more than one on each. */
+    /** Every second client of a node writes; all do if no node has more than one client. */
     private static boolean writes(Context context, int process) {
       int nodes = context.nodes().size();
       return context.slots() <= nodes || process % context.slots() / nodes % 2 == 1;
@@ -133,7 +129,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
       return new ConfigGenerator(dice, changes, Maps.with(watchers, slot, watcher), later);
     }
 
-    /** What a process has before it, after a line of its own. */
+    /** The watcher after one of its process's entries. */
     private static Watcher after(Watcher watcher, long now, Entry entry) {
       String key = Objects.requireNonNullElse(entry.key(), "");
       boolean looks = entry.f().equals(WatchWorkload.OBSERVE);

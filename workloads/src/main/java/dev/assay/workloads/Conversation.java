@@ -17,20 +17,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a client as a series of requests, of which at most the last one changes
- * anything. So a request that only looks may fail in any way: then nothing was done. What several
- * requests at once amount to is decided by the caller of {@link #ask}.
+ * One client operation as a series of requests, of which at most the last changes the state under
+ * test. Any failure of a read-only request therefore means that the operation had no effect. The
+ * caller of {@link #ask} decides the outcome of concurrent requests.
  */
 final class Conversation {
-  /** The error when others come first each time. */
+  /** The error when every attempt loses a race with another client. */
   static final String CONTENDED = "contended";
 
-  /** A write on a node that comes into being meanwhile is tried again; that happens once. */
+  /** A write is retried if its node is created concurrently, which can happen only once. */
   private static final int MOST_WRITES = 3;
 
   private static final int MOST_UPDATES = 5;
 
-  /** Of nodes that are there for their name or their children. */
+  /** The data of nodes that matter only for their name or their children. */
   static final byte[] NOTHING = {};
 
   private final Coordination session;
@@ -41,7 +41,6 @@ final class Conversation {
     this.completion = completion;
   }
 
-  /** The session's name, as {@link Coordination#session} has it. */
   String session() {
     return session.session();
   }
@@ -50,34 +49,29 @@ final class Conversation {
     return session.tellsBeforeAnswers();
   }
 
-  /** Asks for something, and hands on whatever is answered. */
+  /** Submits a request, and passes on every reply. */
   void ask(Request request, Consumer<Reply> next) {
     session.submit(request, next);
   }
 
-  /** Asks for something that changes nothing; only a definite answer goes on. */
+  /** Submits a read-only request; only a definite reply reaches {@code next}. */
   void look(Request request, Consumer<Reply> next) {
     submit(request, this::fail, reason -> fail("nothing was seen: " + reason), next);
   }
 
-  /** Asks for a change; only a definite answer goes on. */
+  /** Submits a change; only a definite reply reaches {@code next}. */
   void change(Request request, Consumer<Reply> next) {
     submit(request, this::fail, this::unknown, next);
   }
 
-  /**
-   * Asks for a change, where the client knows what the operation may have done; only a definite
-   * answer goes on.
-   */
+  /** The same, but an unknown outcome records {@code maybe} as the possible effect. */
   void change(Request request, Object maybe, Consumer<Reply> next) {
     submit(request, this::fail, reason -> unknown(reason, maybe), next);
   }
 
   /**
-   * Asks for a change.
-   *
-   * @param what its name, where it is refused otherwise
-   * @param refused what follows from the refusals that are to be expected
+   * Submits a change. {@code refused} handles the expected refusals, and {@code what} names the
+   * change in the error for any other.
    */
   void change(
       Request request, String what, Consumer<Reply.Done> done, Map<Refusal, Runnable> refused) {
@@ -85,11 +79,8 @@ final class Conversation {
   }
 
   /**
-   * A handler that dispatches on the reply.
-   *
-   * @param expected receives a reply of this type
-   * @param refused what to do for each expected refusal
-   * @param other receives every other reply
+   * Dispatches a reply: one of {@code type} to {@code expected}, an expected refusal to its handler
+   * in {@code refused}, and the rest to {@code other}.
    */
   static <R extends Reply> Consumer<Reply> expect(
       Class<R> type, Consumer<R> expected, Map<Refusal, Runnable> refused, Consumer<Reply> other) {
@@ -105,11 +96,7 @@ final class Conversation {
     };
   }
 
-  /**
-   * Sends a request that changes nothing, on a node that may be absent.
-   *
-   * @param what the request's name in the error for any other reply
-   */
+  /** Reads a node that may be absent; {@code what} names the request in errors. */
   <R extends Reply> void look(
       Request request, String what, Class<R> type, Consumer<R> present, Runnable absent) {
     Map<Refusal, Runnable> refused = Map.of(Refusal.NO_NODE, absent);
@@ -123,7 +110,7 @@ final class Conversation {
     look(request, expect(type, present, refused, reply -> fail(error + " " + reply)));
   }
 
-  /** As {@link #change}, which is all that the operation does. */
+  /** Submits a change whose success completes the operation. */
   void change(Request request, String what, Map<Refusal, Runnable> refused) {
     change(request, what, this::done, refused);
   }
@@ -140,23 +127,23 @@ final class Conversation {
     change(node, what, done, Map.of(Refusal.NO_NODE, () -> folder(folder, again)));
   }
 
-  /** The same as a whole operation. */
+  /** The same, and success completes the operation. */
   void create(String path, byte[] data, Mode mode, String what) {
     create(path, data, mode, what, this::done);
   }
 
-  /** Deletes a node as a whole operation, which fails with {@code gone} if there is none. */
+  /** Deletes a node and completes the operation, which fails with {@code gone} if it is absent. */
   void delete(String path, String what, String gone) {
     Request delete = new Request.Delete(path, TreeWorkload.ANY_VERSION);
     change(delete, what, Map.of(Refusal.NO_NODE, () -> fail(gone)));
   }
 
-  /** Sets a node, which comes into being with its first write. */
+  /** Sets a node's data, creating the node on its first write. */
   void put(String path, byte[] data, String what, Consumer<Reply.Done> done) {
     put(path, data, what, done, MOST_WRITES);
   }
 
-  /** Every attempt before was refused for certain, so that at most one of them takes effect. */
+  /** Every earlier attempt was definitely refused, so at most one takes effect. */
   private void put(String path, byte[] data, String what, Consumer<Reply.Done> done, int attempts) {
     Runnable again = () -> put(path, data, what, done, attempts - 1);
     Runnable create =
@@ -170,19 +157,19 @@ final class Conversation {
     change(set, "the " + what, done, Map.of(Refusal.NO_NODE, create));
   }
 
-  /** As {@link #put}, which is all that the operation does. */
+  /** As {@link #put}, and success completes the operation. */
   void put(String path, byte[] data, String what) {
     put(path, data, what, this::done);
   }
 
   /**
-   * Replaces a node's text under the condition of its version. After a refusal this starts over,
-   * now with a {@code sync}; after an indefinite reply it does not.
+   * Replaces a node's text, conditional on its version. A conflict restarts the update with a
+   * {@code sync}, until it fails as {@code contended}; an indefinite reply is never retried.
    *
-   * @param what the change's name
-   * @param read the beginning of the error when the node holds something else
-   * @param first the text for a node that is absent
-   * @param next the new text; empty if the node holds something else
+   * @param what the change's name in errors
+   * @param read the error prefix for unexpected content
+   * @param first the text for an absent node
+   * @param next computes the new text; empty for unexpected content
    */
   void update(
       String path,
@@ -214,16 +201,12 @@ final class Conversation {
         () -> write.accept(new Request.Create(path, first.getBytes(US_ASCII), Mode.PERSISTENT)));
   }
 
-  /**
-   * Reads a node.
-   *
-   * @param error the beginning of what is said of another answer
-   */
+  /** Reads a node; {@code error} is the prefix of the error for an unexpected reply. */
   void read(String path, String error, Consumer<Reply.Data> present, Runnable absent) {
     get(new Request.GetData(path), error, Reply.Data.class, present, absent);
   }
 
-  /** Completes with what a node holds, or with what stands for one that is absent. */
+  /** Completes the operation with a node's value, or with {@code absent} if it does not exist. */
   void value(String path, Function<byte[], Object> shown, Object absent) {
     read(
         path,
@@ -232,22 +215,19 @@ final class Conversation {
         () -> ok(absent, null));
   }
 
-  /** Reads the names of a folder's nodes; {@code error} as in {@link #read}. */
+  /** Lists a folder's children; {@code error} is as in {@link #read}. */
   void names(String folder, String error, Consumer<List<String>> present, Runnable absent) {
     Request list = new Request.GetChildren(folder);
     get(list, error, Reply.Names.class, reply -> present.accept(reply.names()), absent);
   }
 
-  /** As {@link #names} of a folder that must be there. */
+  /** As {@link #names}, for a folder that must exist. */
   void names(String folder, String error, Consumer<List<String>> present) {
     Reply absent = new Reply.Refused(Refusal.NO_NODE);
     names(folder, error, present, () -> fail(error + " " + absent));
   }
 
-  /**
-   * Asks for what changes nothing, after something was changed: without a definite answer the
-   * outcome of the operation is unknown.
-   */
+  /** Reads after a change; without a definite reply, the operation's outcome is unknown. */
   void confirm(Request request, Consumer<Reply> next) {
     Consumer<String> lost = reason -> unknown("it was done, but then: " + reason);
     submit(request, lost, lost, next);
@@ -268,17 +248,17 @@ final class Conversation {
 
   /** Brings the session up to date, so that its next plain read is linearizable. */
   void sync(String path, Runnable next) {
-    // The path may not exist yet; only the request's place in the order matters.
+    // The path may not exist yet; only the request's position in the order matters.
     look(new Request.Sync(path), "sync", Reply.Done.class, _ -> next.run(), next);
   }
 
-  /** Creates a folder if it is not there. */
+  /** Creates a folder unless it exists. */
   void folder(String path, Runnable next) {
     Request create = new Request.Create(path, NOTHING, Mode.PERSISTENT);
     change(create, "create " + path, _ -> next.run(), Map.of(Refusal.NODE_EXISTS, next));
   }
 
-  /** What follows when another client has changed or created the node first. */
+  /** Runs {@code next} if another client has changed or created the node first. */
   static Map<Refusal, Runnable> overtaken(Runnable next) {
     return Maps.with(Map.of(Refusal.BAD_VERSION, next), Refusal.NODE_EXISTS, next);
   }
@@ -296,12 +276,12 @@ final class Conversation {
     completion.accept(new Outcome.Info(error));
   }
 
-  /** Whether the operation has done this is unknown. */
+  /** Completes with an unknown outcome, whose possible effect is {@code value}. */
   void unknown(String error, Object value) {
     completion.accept(new Outcome.Info(error, value));
   }
 
-  /** An answer that this request cannot have. A refusal at least says that nothing was done. */
+  /** Handles an unexpected reply: a refusal had no effect, and anything else is unknown. */
   void unexpected(String request, Reply reply) {
     if (reply instanceof Reply.Refused(Refusal refusal)) {
       fail(request + " was refused: " + refusal);

@@ -9,19 +9,11 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Counters that are increased by compare-and-set, and read. Several are worked on at once, about
- * one for two clients, so that increments meet. At the end every node reads each counter.
+ * Increments counters by compare-and-set, and reads them. About one counter per two clients is
+ * active, so that increments conflict. The final phase reads each counter on every node.
  *
- * <p>Counters on nodes: the data is the count, as decimal text; a counter that is absent stands at
- * 0.
- *
- * <ul>
- *   <li>{@code increase} reads count and version, and writes one more under the condition of that
- *       version. When the version was refused it begins again, now after a {@code sync}; after a
- *       reply that leaves open what happened it does not. Fails with {@value #CONTENDED} when
- *       others come first each time.
- *   <li>{@code read} is {@code sync} + read.
- * </ul>
+ * <p>A counter is a node with the count in decimal; an absent node is 0. {@code increase} is a
+ * {@code Conversation.update}, and {@code read} is {@code sync} + read.
  */
 record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String INCREASE = "increase";

@@ -21,22 +21,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elections, one for four clients, and what their leaders publish. There is nothing to read at the
- * end: what an election promises is about the time in which there is a leader.
- *
- * <p>Elections by ZooKeeper's recipe, each with what its leader takes care of. Candidates are
- * ephemeral sequential nodes below the election's own, named {@code c<candidate>-<number>}; the one
- * of the lowest number leads, and that number is its epoch.
+ * ZooKeeper's leader election recipe, with one election per four clients and a resource that its
+ * leader writes. Candidates are ephemeral sequential children named {@code c<candidate>-<number>};
+ * the lowest number leads, and is the leader's epoch. There are no final reads: the guarantee
+ * concerns only the periods of leadership.
  *
  * <ul>
- *   <li>{@code campaign} of a {@code candidate} creates its node. Result: with the {@code epoch}
- *       under which it may lead.
- *   <li>{@code lead} of a {@code candidate} asks, after a {@code sync}, who is there. Done, with
- *       the {@code epoch}, when the candidate is the first; else it fails with {@value #WAITS}, or
- *       with {@value #GONE} when the candidate's node is no more.
- *   <li>{@code publish} of an {@code item} under an {@code epoch}: see {@link FencedResource}.
- *   <li>{@code resign} of a {@code candidate} of an {@code epoch} deletes its node. No two
- *       candidates have the same name, so that it takes away no other, whatever session does it.
+ * <li>{@code campaign} creates the node of a {@code candidate}, and returns its {@code epoch}.
+ * <li>{@code lead} lists the candidates after a {@code sync}. It returns the {@code epoch} if the
+ *       {@code candidate} is first; otherwise it fails with {@value #WAITS}, or with {@value #GONE}
+ *       if its node no longer exists.
+ * <li>{@code publish} writes an {@code item} under an {@code epoch}: see {@link FencedResource}.
+ * <li>{@code resign} deletes the node of a {@code candidate} and {@code epoch}. Names are unique,
+ *       so it never deletes another candidate's node, whichever session sends it.
  * </ul>
  */
 record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
@@ -145,15 +142,13 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Clients campaign, ask now and then whether they are the leader, lead for a while, and resign;
-   * some give up before they lead. Only what a client can know decides what it does: it takes
-   * itself for a candidate, and for the leader, until it is told that its session has ended, that
-   * its candidate is gone, or that its work is refused.
+   * Clients campaign, poll for leadership, lead for a while and resign; some give up before they
+   * lead. A client acts only on its own knowledge: it considers itself a candidate or leader until
+   * it learns that its session has ended, its node is gone, or its write was fenced.
    *
-   * @param elections how many there are
-   * @param nextItem the next fresh number, of a candidate or of what is published
+   * @param nextItem the next unique number for a candidate or a published item
    * @param candidates by slot
-   * @param rests who asks too often otherwise
+   * @param rests the pauses between polls
    */
   record ElectionGenerator(
       Dice dice,
@@ -166,11 +161,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
     private static final double GIVES_UP = 0.02;
     private static final long PAUSE_NANOS = 30_000_000;
 
-    /**
-     * Who stands for election.
-     *
-     * @param session the one in which it campaigned
-     */
+    /** A registered candidate, with the session in which it campaigned. */
     record Candidate(
         int process, String session, String election, long number, long epoch, boolean leads) {
       Candidate leading(long in) {
@@ -220,7 +211,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       return new ElectionGenerator(dice, elections, nextItem, next, later);
     }
 
-    /** What a client takes itself for, after it was told something; null for no candidate. */
+    /** A client's view of its candidacy after an entry; null if it is not a candidate. */
     private static @Nullable Candidate after(
         @Nullable Candidate candidate, int process, Entry entry) {
       boolean ok = entry.type() == EntryType.OK;
@@ -233,7 +224,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       return ok && entry.f().equals(LEAD) ? candidate.leading(epoch(entry)) : candidate;
     }
 
-    /** Some servers tell a candidate its epoch only once it leads. */
+    /** Some servers report a candidate's epoch only once it leads. */
     private static long epoch(Entry entry) {
       return Events.fields(entry).get(EPOCH) instanceof Long epoch ? epoch : -1;
     }
@@ -248,7 +239,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
           : null;
     }
 
-    /** Whether the process may now know that it is a candidate no more. */
+    /** Whether the process can now know that it is no longer a candidate. */
     private static boolean lost(Candidate candidate, int process, Entry entry) {
       return process != candidate.process()
           || (entry.type() == EntryType.FAIL && GONE.equals(entry.error()))

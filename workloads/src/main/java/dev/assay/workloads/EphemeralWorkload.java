@@ -18,14 +18,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Nodes that belong to sessions: they are there as long as their session lives, and gone when it
- * has ended. At the end every node lists what is left, at once, and again when all sessions of the
- * main phase must be over.
+ * Tests that ephemeral nodes exist exactly as long as their session. The final phase lists them on
+ * every node twice: at once, and when all sessions of the main phase must have expired.
  *
- * <p>Nodes that end with their session. {@code own} creates one, named by a number; {@code touch}
- * is a sign of life that is answered; {@code leave} ends the session, and is done when the server
- * says so; {@code die} falls silent, and names the session that was left; {@code move} takes the
- * session to another node; {@code list} answers with all numbers, in order, after a {@code sync}.
+ * <p>{@code own} creates a node named by a number; {@code touch} is an answered heartbeat; {@code
+ * leave} closes the session, and succeeds when the server confirms it; {@code die} abandons the
+ * session and returns its id; {@code move} resumes the session on another server; {@code list}
+ * returns all numbers, sorted, after a {@code sync}.
  */
 record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String OWN = "own";
@@ -67,7 +66,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
   }
 
-  /** Creates an ephemeral node in a folder, which comes into being with its first one. */
+  /** Creates an ephemeral node, and its folder if necessary. */
   static void own(String folder, long number, Conversation conversation) {
     conversation.create(
         path(folder, number), Conversation.NOTHING, Coordination.Mode.EPHEMERAL, "the creation");
@@ -89,7 +88,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
         });
   }
 
-  /** Asked for as a read is: whatever becomes of it, nothing is changed. */
+  /** Treated as a read, since a move changes no data whatever its outcome. */
   private static void move(String node, Conversation conversation) {
     conversation.look(
         new Request.Move(node),
@@ -100,7 +99,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
             reply -> conversation.unexpected("the move", reply)));
   }
 
-  /** Ends the session, with a good-bye or without. */
+  /** Closes the session, or abandons it unless {@code clean}. */
   static void end(boolean clean, Conversation conversation) {
     String session = conversation.session();
     conversation.change(
@@ -126,14 +125,10 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Clients own a few nodes each, show signs of life, look who is there, move to another server now
-   * and then, and end their sessions, with or without a good-bye. Every third client is quiet: it
-   * pauses for up to {@value #LONGEST_PAUSE_NANOS} ns between two operations, so that nothing but
-   * the client library keeps its session alive.
-   *
-   * @param nextNumber the name of the next node
-   * @param owned how many nodes each process owns
-   * @param rests until when who pauses
+   * Clients own a few nodes each, send heartbeats, list nodes, occasionally move to another server,
+   * and close or abandon their sessions. Every third client is quiet: it pauses for up to {@value
+   * #LONGEST_PAUSE_NANOS} ns between operations, so that only the client library keeps its session
+   * alive. {@code owned} counts the nodes of each process.
    */
   record EphemeralGenerator(
       Dice dice, long nextNumber, Map<Integer, Integer> owned, ClientPauses rests)

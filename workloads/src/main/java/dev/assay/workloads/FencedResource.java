@@ -6,21 +6,20 @@ import dev.assay.core.spi.Coordination.Request;
 import java.util.Map;
 
 /**
- * A node that holds the highest number (a token, an epoch) that it has seen, and an item: it is
- * written under the condition that it did not change since it was read, and work under a lower
- * number fails with {@value #FENCED}.
+ * A node that holds an item and the highest number (a token or epoch) that it has seen. Writes are
+ * conditional on the version read, and one with a lower number fails with {@value #FENCED}.
  */
 record FencedResource(String path) {
   static final String FENCED = "fenced";
 
-  /** How often work is tried that meets the work of others. */
+  /** The number of attempts for a write that conflicts with others. */
   private static final int MOST_ATTEMPTS = 3;
 
   void write(long number, long item, Conversation conversation) {
     write(number, item, MOST_ATTEMPTS, conversation);
   }
 
-  /** Every attempt before was refused for certain, so that at most one of them takes effect. */
+  /** Every earlier attempt was definitely refused, so at most one takes effect. */
   private void write(long number, long item, int attempts, Conversation conversation) {
     byte[] mark = NumberText.of(number, item);
     Runnable again = () -> write(number, item, attempts - 1, conversation);

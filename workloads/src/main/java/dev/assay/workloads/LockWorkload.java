@@ -22,29 +22,23 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks, about one for three clients, and work on what they protect. There is nothing to read at
- * the end: what the locks promise is about the time in which they are held.
- *
- * <p>Locks that end with their holder's session, each with a resource. The value of every operation
- * is a map with a fresh number, {@code item}.
+ * Locks that end with their holder's session, about one per three clients, each protecting a
+ * resource. Every value is a map with a unique number, {@code item}. There are no final reads: the
+ * guarantee concerns only the periods in which a lock is held.
  *
  * <ul>
- *   <li>{@code acquire} tries once to create the ephemeral lock node, whose data is the item.
- *       Result: the {@code token}, which is the position of that creation. Fails with {@value
- *       #HELD} when another client has it.
- *   <li>{@code work} under a {@code token} writes to the resource. Without fencing it records the
- *       item, whichever client holds the lock. With fencing the resource holds the highest token
- *       that it has seen, and is written under the condition that it did not change since it was
- *       read; work under a lower token fails with {@value FencedResource#FENCED}.
- *   <li>{@code release}, of the {@code item} that it was acquired with, deletes the lock node.
+ * <li>{@code acquire} tries once to create the ephemeral lock node, with the item as its data. It
+ *       returns the creation's position as the {@code token}, or fails with {@value #HELD}.
+ * <li>{@code work} writes the item to the resource under a {@code token}. Without fencing, the
+ *       write succeeds no matter which client holds the lock; if {@code fenced}, the resource is a
+ *       {@code FencedResource}, which rejects a token below the highest that it has seen.
+ * <li>{@code release}, with the {@code item} of the acquisition, deletes the lock node.
  * </ul>
  *
- * <p>A client may lose its session without knowing, and be given another one: then it must not
- * delete the lock node, which may be another client's. So a second ephemeral node, the witness, is
- * created and deleted together with the lock node: when it is gone, the session is another one, and
- * the release is refused. Its outcome is then unknown, so that the client begins anew.
- *
- * @param fenced whether the resource compares tokens
+ * <p>A client may unknowingly lose its session and get a new one. It must then not delete the lock
+ * node, which may be another client's. A second ephemeral node, the witness, is therefore created
+ * and deleted with the lock node: if it is gone, the session has changed and the release is
+ * refused. That outcome is recorded as unknown, so that the client starts over.
  */
 record LockWorkload(String name, NodePaths paths, boolean fenced) implements TreeWorkload {
   static final String ACQUIRE = "acquire";
@@ -102,8 +96,8 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
   }
 
   /**
-   * On a ring positions begin anew when the lock moves. There the token is how often a child of the
-   * run's folder came or went, which a move keeps.
+   * On a ring, positions restart when the lock moves. The token there is the child version of the
+   * run's folder, which a move preserves.
    */
   private void acquired(String lock, long item, Conversation conversation) {
     if (!paths.moving()) {
@@ -121,7 +115,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
         });
   }
 
-  /** A session sees what it has done. What is not its own node any more, it has lost already. */
+  /** A session reads its own writes, so if the node is not its own, the lock is already lost. */
   private void token(
       String lock, long item, ToLongFunction<Coordination.Stat> token, Conversation conversation) {
     conversation.confirm(
@@ -148,23 +142,18 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
   }
 
   /**
-   * Who holds a lock works for a while and releases it; the others try to acquire one. Only what a
-   * client can know decides what it does: it takes itself for the holder from the acknowledgement
-   * of its acquisition until it is told that its session has ended, or its work was refused.
-   *
-   * @param locks how many there are
-   * @param nextItem the next fresh number
-   * @param holders by slot
+   * A holder works for a while and releases its lock; other clients try to acquire one. A client
+   * acts only on its own knowledge: it considers itself the holder from the acknowledged
+   * acquisition until it learns that its session has ended or its work was fenced. {@code holders}
+   * is keyed by slot.
    */
   record LockGenerator(Dice dice, int locks, long nextItem, Map<Integer, Holder> holders)
       implements Eager {
     private static final double RELEASES = 0.3;
 
     /**
-     * Who takes itself for a holder.
-     *
-     * @param token a number; nil of a lock without tokens
-     * @param item what the lock was acquired with
+     * A client that believes it holds a lock, acquired with {@code item}. The {@code token} is a
+     * number, or nil for a lock without tokens.
      */
     record Holder(int process, String session, String lock, Object token, long item) {}
 
@@ -212,16 +201,15 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
       return null;
     }
 
-    /** Whether the process may now know that it is the holder no more. */
+    /** Whether the process can now know that it is no longer the holder. */
     private static boolean lost(Holder holder, int process, Entry entry) {
       return process != holder.process() || endsHold(entry, holder.session(), RELEASE);
     }
   }
 
   /**
-   * Whether a client's entry shows that it no longer holds what it acquired in this session.
-   *
-   * @param release the operation that gives it up
+   * Whether a client's entry shows that it no longer holds what it acquired in this session. {@code
+   * release} names the operation that gives it up.
    */
   static boolean endsHold(Entry entry, String session, String release) {
     return !session.equals(entry.session())

@@ -16,15 +16,14 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
- * Groups of clients: a member is in its group as long as its session lives and it has not quit. At
- * the end every node shows who is left, at once, and again when all sessions of the main phase must
- * be over.
+ * Group membership by ephemeral nodes: a member stays until it quits or its session ends. The final
+ * phase lists the members on every node twice: at once, and when all sessions of the main phase
+ * must have expired.
  *
- * <p>Groups whose members are nodes that end with their session. {@code join} makes a member, named
- * by a number, of a group (the key); {@code quit} takes it away while its session goes on; {@code
- * leave} ends the session, and is done when the server says so; {@code die} falls silent, and names
- * the session that was left: with a session all its memberships end. {@code members} answers with
- * all numbers of a group, in order, after a {@code sync}.
+ * <p>{@code join} adds a numbered member to a group (the key), and {@code quit} removes it while
+ * the session continues. {@code leave} and {@code die} end the session as in {@code
+ * EphemeralWorkload}, and with it all its memberships. {@code members} returns a group's numbers,
+ * sorted, after a {@code sync}.
  */
 record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String JOIN = "join";
@@ -70,12 +69,9 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
   }
 
   /**
-   * Clients join a few groups, look who is in them, quit one or the other, and end their sessions,
-   * with or without a good-bye. Every third client is quiet, as in {@link EphemeralGenerator}.
-   *
-   * @param nextNumber the name of the next member
-   * @param memberships by process
-   * @param rests until when who pauses
+   * Clients join a few groups, list them, quit some, and close or abandon their sessions. Every
+   * third client is quiet, as in {@link EphemeralGenerator}. {@code memberships} is keyed by
+   * process.
    */
   record MembershipGenerator(
       Dice dice, long nextNumber, Map<Integer, List<Membership>> memberships, ClientPauses rests)
@@ -86,7 +82,7 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
     private static final int QUITS = 15;
     private static final int ENDS = 3;
 
-    /** Who is a member of what, as its process knows. */
+    /** A membership that a process believes it has. */
     record Membership(String group, Object number) {}
 
     @Override

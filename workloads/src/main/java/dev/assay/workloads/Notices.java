@@ -9,11 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a session tells, as events of the history: {@code watch} has the object as its key and the
- * value {@code {"change":"created|deleted|data-changed|children-changed"}}, {@code session} has the
- * value {@code {"state":"connected|disconnected|expired|given-up","session":id}}, and, when
- * connected, the session's timeout and the node. {@code expired} is a server's word; {@code
- * given-up} is what the client makes of a long silence, and the session may live on.
+ * Converts session notices to history events. {@code watch} has the object as its key and the value
+ * {@code {"change":"created|deleted|data-changed|children-changed"}}. {@code session} has the value
+ * {@code {"state":"connected|disconnected|expired|given-up","session":id}}, plus the timeout and
+ * the node when connected. {@code expired} comes from a server; {@code given-up} is the client's
+ * reaction to a long silence, and the session may still be alive.
  */
 record Notices(NodePaths paths) {
   /** The events' names. */
@@ -27,8 +27,8 @@ record Notices(NodePaths paths) {
   private static final String GIVEN_UP = "given-up";
 
   /**
-   * Whether an event says that a client is done with its session: its next request is part of
-   * another one. That the session has ended is not said with it.
+   * Whether an event shows that the client's next request starts a new session. The old session may
+   * still be alive.
    */
   static boolean isOver(Entry event) {
     Object state = event.f().equals(SESSION) ? Events.fields(event).get(STATE) : null;

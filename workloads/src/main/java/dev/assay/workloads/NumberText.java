@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.OptionalLong;
 
-/** Numbers as the data of nodes: decimal text. */
+/** Encodes numbers in node data as decimal text. */
 final class NumberText {
   private static final String NUMBER = "-?[0-9]{1,18}";
 
-  /** Numbers in their order, then the rest. */
+  /** Numbers in ascending order, then other values. */
   static final Comparator<Object> ORDER =
       Comparator.<Object>comparingLong(
               each -> each instanceof Long number ? number : Long.MAX_VALUE)
@@ -25,12 +25,11 @@ final class NumberText {
     return (value + " " + mark).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The number; or the text itself, where a server gives back what was never written. */
+  /** The number, or the raw text if a server returns something that was never written. */
   static Object shown(byte[] data) {
     return shown(new String(data, StandardCharsets.US_ASCII));
   }
 
-  /** The number; or the text itself. */
   static Object shown(String text) {
     return text.matches(NUMBER) ? (Object) Long.valueOf(text) : text;
   }

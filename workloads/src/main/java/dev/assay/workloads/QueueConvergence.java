@@ -19,7 +19,7 @@ final class QueueConvergence implements Convergence {
   private static final class Backlog {
     final Set<Object> waiting = new LinkedHashSet<>();
 
-    /** Elements that came out while they were not waiting, perhaps before their acknowledgement. */
+    /** Elements dequeued while not in {@code waiting}, perhaps before their acknowledgement. */
     final Set<Object> early = new LinkedHashSet<>();
 
     /** Dequeues of unknown outcome that name no element; each may have taken any one. */

@@ -24,25 +24,21 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Queues into which unique elements are put, and out of which they are taken. Several are worked on
- * at once, about one for three clients. At the end every node takes what is left, until it is told
- * that nothing is there.
- *
- * <p>Queues, each a folder, by ZooKeeper's recipe: the elements are nodes to whose names the
- * service adds a growing number; who deletes a node has taken its element.
+ * ZooKeeper's queue recipe with unique elements: a queue is a folder of sequential nodes, and
+ * deleting a node takes its element. About one queue per three clients is active. The final phase
+ * drains the queues through every node. If {@code eventual} ({@code total-queue}), elements may be
+ * delivered late.
  *
  * <ul>
- *   <li>{@code enqueue} creates the node of an element; it is tried once.
- *   <li>{@code dequeue} lists the names after a {@code sync}, reads the data of the lowest, and
- *       deletes it. A node that is gone by then was taken by another client: then it is the next
- *       one's turn, and after the last one another list's. Result: the element; nil if the list was
- *       empty. Fails with {@value #CONTENDED} when others come first each time.
+ * <li>{@code enqueue} tries once to create the element's node.
+ * <li>{@code dequeue} lists the folder after a {@code sync}, then reads and deletes the lowest
+ *       node. If another client took it, the next is tried, and after the last a new list. It
+ *       returns the element, or nil for an empty list, and fails as {@code contended} if it loses
+ *       every race.
  * </ul>
  *
- * <p>A dequeue whose deletion leaves open what happened says in its outcome which element it may
- * have taken. Every deletion before was refused for certain.
- *
- * @param eventual whether elements may be delivered late, as in {@code total-queue}
+ * <p>After an indefinite deletion, the outcome names the element that may have been taken. All
+ * earlier deletions were definitely refused.
  */
 record QueueWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
   static final String ENQUEUE = "enqueue";
@@ -105,7 +101,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     conversation.sync(folder, () -> conversation.names(folder, error, found, empty));
   }
 
-  /** Takes the first of these nodes that is still there; runs {@code none} if all are gone. */
+  /** Takes the first of these nodes that still exists; runs {@code none} if all are gone. */
   private static void take(Iterator<String> left, Runnable none, Conversation conversation) {
     if (!left.hasNext()) {
       none.run();
@@ -131,11 +127,8 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
   }
 
   /**
-   * Puts fresh numbers in and takes some out; more of the one or of the other, so that a queue is
-   * empty now and then, and never long.
-   *
-   * @param nextElement the next fresh number
-   * @param length about how many elements are there, as far as acknowledgements tell
+   * Enqueues unique numbers and dequeues, in a ratio that keeps the queue short and sometimes
+   * empty. {@code length} is estimated from acknowledgements.
    */
   record QueueGenerator(Dice dice, long nextElement, long length) implements Eager {
     private static final long LONG = 15;
@@ -165,11 +158,8 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
   }
 
   /**
-   * Takes from a queue until it is told that nothing is there, with a pause after each failure. It
-   * has one operation open at a time, and follows it by its process.
-   *
-   * @param process whose operation is open; {@link #NONE} or {@link #DONE}
-   * @param notBeforeNanos when the next one may begin
+   * Dequeues until the queue is empty, one operation at a time, pausing after each failure. {@code
+   * process} is that of the open operation, {@link #NONE} or {@link #DONE}.
    */
   record Drain(String key, int process, long notBeforeNanos) implements OfClients {
     private static final int NONE = -1;

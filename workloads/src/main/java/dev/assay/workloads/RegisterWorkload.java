@@ -18,29 +18,26 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers that are read, written and compared-and-set. Several are worked on at once, each for a
- * bounded number of operations, since the search for an order grows with the length of a key's
- * history, and with the operations of unknown outcome.
+ * Reads, writes and compare-and-sets on registers. Several are active at once, each for a bounded
+ * number of operations, since the cost of checking grows with a key's history and its indeterminate
+ * operations. A register is a node with a decimal number; it is absent until first written, and
+ * never deleted.
  *
- * <p>Registers on nodes: a register is absent until it is first written; its value is a number, as
- * decimal text. Nodes are never deleted.
- *
- * <p>A compare-and-set reads value and version after a {@code sync}, and writes under the condition
- * of that version. When it fails it says {@value #MISMATCH}, which a checker takes to mean that at
- * some moment of the operation the value was not the expected one. Both ways to get there imply it:
+ * <p>A compare-and-set reads value and version after a {@code sync}, and writes conditional on that
+ * version. To a checker, the error {@value #MISMATCH} means that the value differed from the
+ * expected one at some point during the operation. Both of its causes imply that:
  *
  * <ul>
- *   <li>the value read was another, or there was none: the read is linearizable;
- *   <li>the server refused the version: another client wrote after our read. That alone would not
- *       say that the value changed. But no value is ever written to a key twice (the generator
- *       counts up, for compare-and-sets too, and nothing is retried after an unknown reply), so the
- *       value after that write is not the one that we read.
+ * <li>the read, which is linearizable, returned another value or none;
+ * <li>the version was refused, so another client wrote after the read. That changed the value,
+ *       because no value is written to a key twice: the generator counts up, for compare-and-sets
+ *       too, and nothing is retried after an unknown reply.
  * </ul>
  *
- * All other failures (not connected, ...) carry another error and say nothing about the value.
+ * <p>Other failures (not connected, ...) have other errors and imply nothing about the value.
  *
- * @param linearizable whether a read is {@code sync} + read (then operations are linearizable) or
- *     plain (then they are sequential, and there is no compare-and-set)
+ * @param linearizable whether reads follow a {@code sync}; if not, operations are only sequentially
+ *     consistent, and there is no compare-and-set
  */
 record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
     implements TreeWorkload {
@@ -113,14 +110,9 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
   }
 
   /**
-   * The operations on one register. Every value that is written, by a write or by a
-   * compare-and-set, is a fresh number: so a read tells which write it saw, and a changed version
-   * tells that the value changed.
-   *
-   * @param compareAndSets whether there are any
-   * @param nextValue the next fresh number
-   * @param lastSeen the last value that an acknowledged operation wrote or saw; {@link #NONE} at
-   *     first
+   * The operations on one register. Every written value is unique, so a read identifies its write,
+   * and a changed version implies a changed value. {@code lastSeen} is the highest value that an
+   * acknowledged operation wrote or read, initially {@link #NONE}.
    */
   record RegisterGenerator(Dice dice, boolean compareAndSets, long nextValue, long lastSeen)
       implements Eager {
@@ -129,7 +121,7 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
     private static final double READS = 0.5;
     private static final double WRITES = 0.3;
 
-    /** How often a compare-and-set expects a value of long ago, and so should fail. */
+    /** The share of compare-and-sets that expect a random old value, and so should fail. */
     private static final double WRONG_GUESSES = 0.1;
 
     @Override

@@ -27,20 +27,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small tree that is changed in all ways that there are. At the end every node shows all of it,
- * twice: the second time when all have shown it once, so that nothing that was shown may be missing
- * or older.
- *
- * <p>A tree of nodes, whose paths begin at the run's folder, {@code /}.
+ * Applies every kind of change to a small tree, whose paths are relative to the run's folder,
+ * {@code /}. The final phase reads the whole tree on every node twice; the second round starts
+ * after the first has finished everywhere, so nothing that was seen may be missing or older.
  *
  * <ul>
- *   <li>{@code change}, a map with the field op: create (with path, data, mode), set (with path and
- *       data), delete (with path), or multi (with a list of parts). The result of a creation also
- *       says as {@code created} which path the service chose.
- *   <li>{@code look}, a map with a path, answers with it and all fields of the node's stat, or
- *       alone with it when there is no such node. A plain read.
- *   <li>{@code inspect} answers with all nodes that there are, each with its place, stat and data.
- *       It walks the tree after a {@code sync}; what goes meanwhile is left out.
+ * <li>{@code change} takes a map whose op is create (with path, data, mode), set (path, data),
+ *       delete (path) or multi (parts). A create's result adds the actual path as {@code created}.
+ * <li>{@code look} is a plain read of a path. It returns the path with all stat fields, or the path
+ *       alone if the node is absent.
+ * <li>{@code inspect} walks the tree after a {@code sync}, and returns each node's path, stat and
+ *       data. Nodes that are deleted meanwhile are left out.
  * </ul>
  */
 record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
@@ -167,10 +164,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     return shown;
   }
 
-  /**
-   * An inspection under way; used by one conversation. It holds the paths to go to yet, and what
-   * was seen so far.
-   */
+  /** An inspection in progress, used by one conversation: the paths left and the nodes seen. */
   private final class Walk {
     private final Conversation conversation;
     private final Deque<String> left = new ArrayDeque<>(List.of("/"));
@@ -216,23 +210,20 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * All kinds of changes to a small tree: folders, each with children of fixed names and some whose
-   * names the service chose. It knows what acknowledged changes made of the tree, if not what
-   * became of the others, and so asks mostly for what is possible.
-   *
-   * @param nextMark the next fresh data
-   * @param known the paths that should be there
+   * Changes a small tree of folders with fixed and sequential children. {@code known} has the paths
+   * that should exist, going by acknowledged changes alone, so most requests are possible. {@code
+   * nextMark} makes data unique.
    */
   record ReplicaGenerator(Dice dice, long nextMark, SortedSet<String> known) implements Eager {
     private static final int FOLDERS = 5;
     private static final int NAMES = 6;
 
-    /** With more, nodes are deleted rather than created. */
+    /** From this many known paths on, every change is a deletion. */
     private static final int MOST_KNOWN = 50;
 
     private static final double LOOKS = 0.4;
 
-    /** How often it asks for what it takes to be impossible. */
+    /** How often a path is chosen regardless of whether it is known to exist. */
     private static final double WRONG_GUESSES = 0.05;
 
     @Override
@@ -248,7 +239,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       return "/t" + random.nextInt(FOLDERS);
     }
 
-    /** A path of a fixed name. */
+    /** A random path with a fixed name. */
     private static String path(RandomGenerator random) {
       String folder = folder(random);
       return random.nextInt(NAMES) == 0 ? folder : folder + "/c" + random.nextInt(NAMES);
@@ -273,7 +264,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       };
     }
 
-    /** A node without children; a folder goes only when it seems empty. */
+    /** A node without known children, so that a folder is deleted only when it seems empty. */
     private String leaf(RandomGenerator random) {
       String chosen = any(random);
       String prefix = chosen + "/";
@@ -302,7 +293,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       return create(folder(random) + "/s", mode, nextMark);
     }
 
-    /** Some of them cannot be done, and then nothing is. */
+    /** A multi; some have an impossible part, and must then have no effect. */
     private Map<String, Object> multi(RandomGenerator random) {
       List<Object> parts = new ArrayList<>();
       parts.add(set(any(random), nextMark));

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats a round of operations, with doubling pauses, until the goal is reached or a round has
- * begun after the waiting time.
+ * begun after {@code waitNanos}.
  *
- * @param round the rest of the current round, which is exhausted only when nothing of it is open
+ * @param round the rest of the current round, exhausted only when none of its operations is open
  * @param startNanos when the first round began; -1 before that
  * @param afterNanos how long after the first round the current one may begin
  * @param last the latest successful completion

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Work was done under one number, and under another one, for one lock or election: with less there
- * is nothing to compare. Without numbers, sessions tell holders apart.
+ * Requires work under two different tokens or epochs for one lock or election; otherwise there is
+ * nothing to compare. Without such numbers, sessions distinguish the holders.
  */
 final class SecondHolderSeen implements RequiredCoverage {
   private final String work;

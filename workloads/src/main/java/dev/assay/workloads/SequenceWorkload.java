@@ -21,13 +21,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sequences that give numbers. Several are worked on at once, each for a bounded number of
- * operations, so that there are many beginnings and many drops of the newest. At the end every node
- * is asked for one more number of each: one that was started from a snapshot must go on counting.
+ * Sequential node numbering. Several sequences are active, each for a bounded number of operations,
+ * so that sequences often start and their newest node is often deleted. The final phase draws one
+ * more number of each on every server: one that started from a snapshot must continue counting.
  *
- * <p>Sequences, each a folder. {@code next} creates a node to whose name the service adds a number;
- * the value is the node's data, the result is the number. {@code drop} deletes the node of a
- * number.
+ * <p>A sequence is a folder. {@code next} creates a sequential node with the value as its data, and
+ * returns its number; {@code drop} deletes the node of a number.
  */
 record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String NEXT = "next";
@@ -36,10 +35,10 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
   private static final int ACTIVE_KEYS = 3;
   private static final Keys KEYS = new Keys("q", 200);
 
-  /** Above the number of keys that are read at the end. */
+  /** More than the number of keys that the final phase reads. */
   private static final long FINAL_KEYS = 100_000;
 
-  /** Asks any free process; the data are unique, since nothing is asked again of a process. */
+  /** Uses any free process, and derives unique data from the process and the key's number. */
   private record Last(String key, long number) implements Generator {
     @Override
     public Next next(Context context) {
@@ -111,11 +110,11 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Asks for numbers, and drops some that were given, the newest or any: so that a server that
-   * counts what is there soon counts to a number that was given before.
+   * Draws numbers and drops some (the newest or any), so that a server that counts existing
+   * children soon issues a duplicate.
    *
-   * @param nextId the next fresh data
-   * @param given numbers that were given and not dropped, in the order of their acknowledgement
+   * @param nextId the next unique data
+   * @param given the numbers issued and not dropped, in acknowledgement order
    */
   record SequenceGenerator(Dice dice, long nextId, List<Long> given) implements Eager {
     private static final double DROPS = 0.35;

@@ -9,11 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * A client on one session: does the set-up that all workloads share, hands on the rest, and makes
- * events of what the session tells.
- *
- * @param work carries out an operation of the workload
- * @param told hears of what the session tells before the history does
+ * A client on one session: performs the set-up that all workloads share, passes other operations to
+ * {@code work}, and turns session notices into events. {@code told} sees each notice before the
+ * history does.
  */
 record SessionClient(
     Coordination coordination,
@@ -21,7 +19,7 @@ record SessionClient(
     BiConsumer<Operation, Conversation> work,
     Consumer<Coordination.Notice> told)
     implements Client {
-  /** The operation that makes the run's folders. */
+  /** The operation that creates the run's folders. */
   static final Operation SET_UP = new Operation("set-up", null, null);
 
   @Override

@@ -20,8 +20,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sessions that ask for several things at once, and move from node to node meanwhile: each sees its
- * own requests in its own order, and never goes back in time.
+ * Sessions that pipeline requests while moving between nodes. Each must see its own requests in
+ * order, and must never see an older state than before.
  */
 record SessionWorkload(String name, NodePaths paths) implements Workload {
   private static final List<String> KEYS = List.of("k0", "k1", "k2", "k3");
@@ -31,7 +31,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
     return Generators.once(SessionClient.SET_UP);
   }
 
-  /** The keys must be there first: the creation of one takes two requests, which is no pipeline. */
+  /** Creates the keys first: creating one on demand takes two requests, which cannot pipeline. */
   @Override
   public Generator main(Seed seed, int concurrency) {
     List<?> creations =
@@ -56,13 +56,10 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
   }
 
   /**
-   * Bursts of {@value #LEAST} to {@value #MOST} requests on one or two of few hot keys; every value
-   * is fresh. In some of them the session moves once: as often before all else, so that what
-   * follows is asked at another node, as somewhere within, so that what was under way is cut off.
-   * Right before and after that it writes to the same key: the first write may arrive late, or
-   * never.
-   *
-   * @param nextValue the next fresh number
+   * Bursts of {@value #LEAST} to {@value #MOST} requests on one or two hot keys, with unique
+   * values. In some bursts the session moves once: half the time first, so that the rest goes to
+   * another node, and otherwise at a random point, cutting off requests in flight. Writes to one
+   * key then surround the move; the first may arrive late or never.
    */
   record BurstGenerator(Dice dice, List<String> keys, long nextValue)
       implements TreeWorkload.Eager {
@@ -107,19 +104,18 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
   }
 
   /**
-   * The operations of one client on its session: each is a list of requests that are submitted at
-   * once, and completes with the same list and what came of each request.
+   * One client's operations. Each is a list of pipelined requests, and completes with the same
+   * list, each request followed by its result.
    *
    * <ul>
-   *   <li>{@code ["w", key, value]}: answered with outcome and version, -1 when it is not known;
-   *   <li>{@code ["r", key]}: with value (nil when absent), outcome and version (-1 when absent);
-   *   <li>{@code ["sync"]} and {@code ["move", node]}: with the outcome.
+   * <li>{@code ["w", key, value]}: the outcome and the version (-1 if unknown);
+   * <li>{@code ["r", key]}: the value (nil if absent), the outcome and the version (-1 if absent);
+   * <li>{@code ["sync"]} and {@code ["move", node]}: the outcome.
    * </ul>
    *
-   * An outcome is {@code ok}, {@code fail} (surely not done) or {@code info} (unknown). {@code
-   * init} creates the keys, and can be done again, since it writes the same values. {@code burst}
-   * is {@code ok} when the session outlived it, whatever came of the requests; it fails when none
-   * of them was done.
+   * <p>An outcome is {@code ok}, {@code fail} (no effect) or {@code info} (unknown). {@code init}
+   * creates the keys, and is repeatable since it writes the same values. A {@code burst} fails if
+   * all its requests failed, and is otherwise {@code ok} if the session outlived it.
    */
   static final class Bursts {
     static final String INIT = "init";
@@ -134,7 +130,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       this.paths = paths;
     }
 
-    /** Something happened to the session. */
+    /** Tracks the session's state. */
     synchronized void told(Notice notice) {
       switch (notice) {
         case Notice.Expired _, Notice.GivenUp _ -> {
@@ -150,7 +146,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       return sessionsLost;
     }
 
-    /** The session's name, or empty when the next request opens one. */
+    /** The session id, or empty if the next request opens a new session. */
     private synchronized String current(Conversation conversation) {
       return between ? "" : conversation.session();
     }
@@ -173,7 +169,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       }
     }
 
-    /** One request: what the history calls it, and what is asked. */
+    /** One request and its form in the history. */
     private record Part(List<?> words, Request request) {}
 
     private Part step(@Nullable Object step, boolean first) {
@@ -201,7 +197,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       throw new IllegalArgumentException("no request of a burst: " + step);
     }
 
-    /** A burst under way. Answers may come from several threads. */
+    /** A burst in progress. Replies may come from several threads. */
     private final class Run {
       private final List<Part> steps;
       private final boolean first;
@@ -256,7 +252,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       }
     }
 
-    /** A key that is there already was created by an earlier attempt, with the same value. */
+    /** An existing key was created by an earlier attempt, with the same value. */
     private static String outcome(Request request, Reply reply) {
       return switch (reply) {
         case Reply.Done _, Reply.Data _ -> "ok";
@@ -288,7 +284,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       return answer;
     }
 
-    /** No write comes before the keys are there: what an earlier attempt created has version 0. */
+    /** No write precedes the keys' creation, so a key from an earlier attempt has version 0. */
     private static long version(Reply reply) {
       return reply instanceof Reply.Done done ? done.version() : 0;
     }

@@ -16,18 +16,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * A set to which unique numbers are added, each one once. Every addition that was acknowledged must
- * be in the final reads of every node.
+ * Adds unique numbers to a set. Every acknowledged element must be in every node's final read.
+ * Element n is the node {@code s<n / 10000>/e<n>}; the buckets keep each list of names within a
+ * client's reply limit (1 MiB by default in ZooKeeper).
  *
- * <p>A set as nodes: element n is the node {@code s<n / 10000>/e<n>}. The buckets keep each list of
- * names within what a client takes in one reply (1 MiB by ZooKeeper's default).
- *
- * <p>An addition creates one node and is tried once. A read is a {@code sync}, then the names of
- * all buckets one after the other: no snapshot, but elements never go away, so that it must hold
- * all whose addition was acknowledged before it began.
- *
- * @param eventual whether reads may lag, as in {@code set-full}; they then leave out the {@code
- *     sync}
+ * <p>An add tries once to create its node. A read lists the buckets in turn after a {@code sync}.
+ * That is not a snapshot, but elements are never removed, so it must contain all that were
+ * acknowledged before it began. If {@code eventual} ({@code set-full}), reads skip the {@code sync}
+ * and may lag.
  */
 record SetWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
   private static final long BUCKET_SIZE = 10_000;
@@ -105,17 +101,15 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
   }
 
   /**
-   * Adds the numbers from 0, and now and then reads. A read answers with all elements, so that
-   * reads come at growing distances: their number grows with the logarithm of the time, and the
-   * history stays small.
-   *
-   * @param readAtNanos when the next read is due; -1 before the first operation
+   * Adds the numbers from 0, and occasionally reads. A read returns all elements, so reads are
+   * spaced exponentially to keep the history small. {@code readAtNanos} is when the next read is
+   * due, or -1 before the first operation.
    */
   record SetGenerator(Dice dice, long nextElement, long startedAtNanos, long readAtNanos)
       implements Eager {
     private static final long FIRST_READ_NANOS = 1_000_000_000;
 
-    /** Each read comes when the time since the start is a quarter longer than at the one before. */
+    /** The factor by which the time since the start grows from one read to the next. */
     private static final double GROWTH = 1.25;
 
     @Override

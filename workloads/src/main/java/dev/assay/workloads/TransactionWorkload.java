@@ -15,17 +15,14 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Transactions of a few steps {@code [f, key, value]}, which read ({@code r}) or change keys with
- * fresh numbers. A few keys are in use at a time and the window moves on, so that transactions meet
- * and lists stay short. Only clients that know transactions carry them out: a tree has none that
- * read.
+ * Transactions of a few steps {@code [f, key, value]}, which read ({@code r}) or {@code change}
+ * keys ({@code append} for lists, {@code w} for registers) with unique numbers. A small sliding
+ * window of keys makes transactions conflict and keeps lists short. It needs a transactional
+ * client: a coordination service has no transactions that read.
  *
- * <p>A register is read before it is written: that tells the order of its versions, which a checker
- * would have to search for otherwise.
- *
- * <p>An operation's key is that of its first change, so that the final phase knows what to read.
- *
- * @param change {@code append} for lists, {@code w} for registers
+ * <p>A register is read before it is written, which reveals the version order that a checker would
+ * otherwise have to search for. An operation's key is that of its first change, so that the final
+ * phase knows what to read.
  */
 record TransactionWorkload(String name, String change) implements Workload {
   private static final String TXN = "txn";

@@ -18,14 +18,14 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What workloads on the tree of a coordination service have in common. */
+/** The common parts of workloads on the tree of a coordination service. */
 interface TreeWorkload extends Workload {
-  /** Of a change that does not ask which version a node has. */
+  /** The expected version of an unconditional change. */
   int ANY_VERSION = -1;
 
   NodePaths paths();
 
-  /** Does one operation of a client. */
+  /** Executes one client operation. */
   void carryOut(Operation operation, Conversation conversation);
 
   @Override
@@ -33,7 +33,7 @@ interface TreeWorkload extends Workload {
     return new SessionClient(session, paths(), this::carryOut, _ -> {});
   }
 
-  /** The key of an operation on something that has one. */
+  /** An operation's key, which must be present. */
   static String key(Operation operation, String what) {
     String key = operation.key();
     if (key == null) {
@@ -42,7 +42,7 @@ interface TreeWorkload extends Workload {
     return key;
   }
 
-  /** The number that is an operation's value; {@code rule} says that it must be one. */
+  /** An operation's numeric value; {@code rule} is the error message if it is not a number. */
   static long value(Operation operation, String rule) {
     if (operation.value() instanceof Long number) {
       return number;
@@ -50,7 +50,7 @@ interface TreeWorkload extends Workload {
     throw new IllegalArgumentException(rule + ": " + operation);
   }
 
-  /** A number among the fields of an operation's value. */
+  /** A numeric field of an operation's value. */
   static long number(Operation operation, String field) {
     if (operation.value() instanceof Map<?, ?> map && map.get(field) instanceof Long number) {
       return number;
@@ -73,7 +73,7 @@ interface TreeWorkload extends Workload {
     }
   }
 
-  /** Asks any client that is free and does not pause, and waits while there is none. */
+  /** Emits for a random free process that is not pausing, and waits while there is none. */
   interface Eager extends OfClients {
     /** An operation, and the generator after it. */
     record Step(Operation operation, Generator after) {
@@ -88,7 +88,7 @@ interface TreeWorkload extends Workload {
       return ClientPauses.NONE;
     }
 
-    /** What a process is asked for. */
+    /** The next operation for this process. */
     Step step(Context context, int process, RandomGenerator random);
 
     @Override
@@ -109,17 +109,13 @@ interface TreeWorkload extends Workload {
     return Generators.once(SessionClient.SET_UP);
   }
 
-  /** Reads nothing, unless a workload needs it. */
+  /** By default there are no final reads. */
   @Override
   default Generator finalReads(List<String> keys) {
     return Generators.sequence(List.of());
   }
 
-  /**
-   * Keys that are used one after the other, each for a bounded number of operations.
-   *
-   * @param prefix what precedes the number in a key's name
-   */
+  /** Keys named {@code prefix} + number, used in turn for {@code operations} operations each. */
   record Keys(String prefix, int operations) {
     /** Works on {@code active} keys at once, at least one; {@code ofKey} gets a key's number. */
     Generator generator(Seed seed, int active, BiFunction<Seed, Long, Generator> ofKey) {
@@ -140,7 +136,7 @@ interface TreeWorkload extends Workload {
     }
   }
 
-  /** Asks for the next operation again and again, with growing pauses, until one succeeds. */
+  /** Retries the next operation with exponential backoff until it succeeds. */
   static Generator untilOk(Generator operation) {
     return Generators.untilOk(operation, 20_000_000, 500_000_000);
   }

@@ -6,18 +6,15 @@ import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 
 /**
- * Two generators one after the other, the second not before a session that was left when the first
- * began must have expired: after twice the longest timeout that a session was granted meanwhile,
- * and {@value #MARGIN_NANOS} ns for the rest.
- *
- * @param startNanos when the first began; -1 before
- * @param timeoutNanos the longest timeout that was heard of
+ * Runs two generators in turn, delaying the second until any session abandoned before the first
+ * began must have expired: twice the longest session timeout seen ({@code timeoutNanos}) plus
+ * {@value #MARGIN_NANOS} ns. {@code startNanos} is -1 until the first begins.
  */
 record TwiceWithPause(Generator first, Generator second, long startNanos, long timeoutNanos)
     implements Generator {
   static final long MARGIN_NANOS = 3_500_000_000L;
 
-  /** The longest wait, whatever a server grants. */
+  /** The longest wait, whatever timeout a server grants. */
   static final long MOST_NANOS = 12_000_000_000L;
 
   private static final long USUAL_TIMEOUT_NANOS = 2_000_000_000L;

@@ -19,19 +19,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes, and sessions that ask to be told of the next one: they are, once, before they see it.
+ * Tests that a watch fires once for the next change, before its session sees that change.
  *
- * <p>Nodes that are watched. {@code write} sets a key, which comes into being with its first write;
- * value {@code [value, version]}. {@code observe} reads a key and sets a watch on it; {@link
- * #SYNCED} after a {@code sync}. {@code add} creates a child of a folder (the key), whose name is
- * the number that is added; {@code list} reads the names of its children and sets a watch on them.
+ * <p>{@code write} sets a key, creating it if necessary, and returns {@code [value, version]}.
+ * {@code observe} reads and watches a key, after a {@code sync} if its value is {@link #SYNCED}.
+ * {@code add} creates a numbered child of a folder (the key); {@code list} reads and watches its
+ * children.
  *
- * <p>What an observation or a list shows says {@code late} where the system may tell of a change
- * later than it shows it, and {@code wakes} on a ring, where a watch may fire on a new connection
- * without a change.
- *
- * <p>An operation sets at most one watch, and what it shows is what the watch starts from: else it
- * would be open which events are due.
+ * <p>The result of {@code observe} or {@code list} has {@code late} if the system may notify after
+ * showing a change, and {@code wakes} on a ring, where a watch may fire on a new connection without
+ * a change. An operation sets at most one watch, and returns the state that the watch starts from;
+ * otherwise the expected events would be ambiguous.
  */
 record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String WRITE = "write";
@@ -39,10 +37,10 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String ADD = "add";
   static final String LIST = "list";
 
-  /** The value of an {@code observe} that shall follow a {@code sync}. */
+  /** The value of an {@code observe} that must follow a {@code sync}. */
   static final Map<String, Object> SYNCED = Map.of("synced", true);
 
-  /** So many keys are looked at on each node at the end: watches of new sessions say little. */
+  /** The keys read on each node in the final phase; few, as new sessions' watches show little. */
   private static final int FINAL_KEYS = 5;
 
   @Override
@@ -135,27 +133,25 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /**
-   * Writers change a few keys and folders; observers, on the same nodes, look at them. Who was told
-   * of a change looks again before anything else, and now and then all look again without having
-   * been told, since that is how a missed event shows.
+   * Writers change a few keys and folders, which observers on the same nodes read. A notified
+   * observer rereads before doing anything else; all also reread unprompted, which exposes missed
+   * events. Fresh keys and folders replace old ones, so that creations are watched too and no
+   * folder grows large.
    *
-   * <p>Keys and folders are given up for fresh ones after some changes, so that creations are
-   * watched for too, and no folder grows large.
-   *
-   * @param changes how many writes and additions there were; the number of the next value
-   * @param due what observers were told of and have not looked at again
+   * @param changes the number of writes and adds so far, which is also the next value
+   * @param due the notifications that observers have not yet followed with a read
    */
   record WatchGenerator(Dice dice, long changes, List<Due> due) implements Eager {
     private static final int ACTIVE_KEYS = 3;
     private static final int ACTIVE_FOLDERS = 2;
 
-    /** After so many changes a fresh key takes the place of the oldest, and a fresh folder too. */
+    /** After this many changes, a fresh key and a fresh folder replace the oldest ones. */
     private static final long GENERATION = 60;
 
     private static final double ADDITIONS = 0.25;
     private static final double LISTS = 0.3;
 
-    /** A process that shall look at an object. */
+    /** A read that a notified process must perform. */
     record Due(int process, String f, String key) {}
 
     WatchGenerator {
@@ -175,7 +171,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
       return Eager.super.next(context);
     }
 
-    /** The key that is to come next is watched too. */
+    /** Observers also watch the key that becomes active next. */
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       if (!writes(context, process, random)) {

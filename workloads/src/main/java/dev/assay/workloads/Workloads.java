@@ -73,17 +73,15 @@ public final class Workloads {
     return Stream.concat(names().stream(), transactional().stream()).toList();
   }
 
-  /** As {@link #named(String, String)}, for a cluster that is used for one run. */
+  /** As {@link #named(String, String)}, for a cluster that is used for only one run. */
   public static Workload named(String name) {
     return named(name, "run");
   }
 
   /**
-   * A workload.
-   *
-   * @param scope a name that no other run on the same cluster uses; letters, digits, dashes
-   * @throws IllegalArgumentException if there is none of this name; the message lists the known
-   *     ones
+   * The workload of this name; an unknown name throws {@code IllegalArgumentException}, which lists
+   * the known ones. {@code scope} (letters, digits, dashes) must be unique among runs on the
+   * cluster.
    */
   public static Workload named(String name, String scope) {
     if (!scope.matches("[A-Za-z0-9-]{1,100}")) {
@@ -98,11 +96,7 @@ public final class Workloads {
             () -> new IllegalArgumentException(KnownNames.unknown("workload", name, all())));
   }
 
-  /**
-   * A workload for a ring of ensembles.
-   *
-   * @param key where its nodes lie if they must have one owner
-   */
+  /** A workload for a ring; its znodes are below {@code key} if they must share an owner. */
   public static Workload onRing(String name, String key) {
     WorkloadKind kind = kind(name);
     return create(kind, kind.data() == Data.KEYS ? NodePaths.beside(key) : NodePaths.below(key));

@@ -1,13 +1,12 @@
 /**
- * What clients do. A workload says which operations are asked for and how they are carried out on a
- * session of a coordination service; what must hold of the outcome is declared by its name, for the
- * checkers to find.
+ * The workloads. Each defines which operations clients invoke, and how they are executed on a
+ * session of a coordination service. Its name selects the checkers.
  *
- * <p>Everything is asynchronous: a client's operation is a short conversation of requests and
- * replies, and nothing is ever tried again after a reply that leaves open what happened.
+ * <p>Everything is asynchronous: an operation is a short conversation of requests and replies, and
+ * nothing is retried after an indefinite reply.
  *
- * <p>All nodes of a run live under one <em>scope</em>, a folder that no other run uses, so that a
- * cluster can be used again.
+ * <p>All znodes of a run are under one <em>scope</em>, a folder that no other run uses, so that a
+ * cluster can be reused.
  */
 @NullMarked
 package dev.assay.workloads;

@@ -1,7 +1,7 @@
 /**
- * The runner and what it runs against. {@code spi} are the seams (driver, client, coordination
- * operations, workload, cluster, system), {@code fault} is the plain data of what goes wrong,
- * {@code run} a run and its files.
+ * The test runner and its interfaces. {@code spi} has the extension points (driver, client,
+ * coordination operations, workload, cluster, system), {@code fault} has faults as plain data, and
+ * {@code run} describes a run and its files.
  */
 @NullMarked
 package dev.assay.core;

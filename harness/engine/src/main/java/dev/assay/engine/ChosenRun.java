@@ -10,13 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run in which everything is decided.
+ * A fully specified run.
  *
- * @param faultWords the words that its faults were given by
- * @param plan the plan of an earlier run that is repeated as it was; null for one that the seed
- *     gives
- * @param brought the system, when it is an object that the program holds; null for one that its
- *     name or jar file leads to
+ * @param faultWords the faults as the user named them
+ * @param plan the plan of an earlier run to replay; null to draw one from the seed
+ * @param brought the system as an in-process object; null to find it by name or jar file
  */
 public record ChosenRun(
     RunSpec spec,
@@ -36,10 +34,10 @@ public record ChosenRun(
   }
 
   /**
-   * A system that no command line can name.
+   * A system that cannot be named on the command line.
    *
-   * @param again the command that repeats a run of it, but for the seed, which follows
-   * @param containers its nodes, where the user has started them
+   * @param again the command that repeats a run, to which the seed is appended
+   * @param containers the nodes, if the user has started them
    */
   public record Brought(
       SystemUnderTest system, String again, @Nullable UsersContainers containers) {
@@ -49,13 +47,12 @@ public record ChosenRun(
   }
 
   /**
-   * Carries it out, and judges it.
+   * Executes and checks the run, writing its files under {@code out}.
    *
-   * @param out the folder of the runs
-   * @throws UsageException for a setting that is none
-   * @throws dev.assay.cluster.EnvironmentException when this machine lacks what it needs
-   * @throws NotStartedException when the servers did not serve
-   * @throws InterruptedRunException when the user has ended it
+   * @throws UsageException for an invalid setting
+   * @throws dev.assay.cluster.EnvironmentException if this machine lacks a prerequisite
+   * @throws NotStartedException if the servers did not serve
+   * @throws InterruptedRunException if the user interrupted the run
    */
   public JudgedRun run(Path out, RunListener listener) throws IOException, InterruptedException {
     return Run.execute(this, out, listener);

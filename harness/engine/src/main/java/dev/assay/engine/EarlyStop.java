@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a history while it is recorded, and reports the first violation that no later line can
- * undo. The verdict is still that of the whole history.
+ * Checks a history while it is recorded, and reports the first violation that no later entry can
+ * undo. The verdict still comes from checking the whole history.
  */
 public final class EarlyStop implements HistorySink {
   private static final Logger LOG = LoggerFactory.getLogger(EarlyStop.class);
 
-  /** Beyond about this much state it reports nothing. */
+  /** With more than about this much state, the checker reports nothing. */
   private static final long MOST_BYTES = 256L << 20;
 
   private final StreamingChecker checker;

@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * A schedule file: lines {@code key=value} that describe the run, and one line for each fault, as a
- * {@link WrittenPlan} has them. The format is in {@code docs/explore.md}.
+ * A schedule file: {@code key=value} lines that describe the run, and one line per fault in the
+ * syntax of {@link WrittenPlan}. The format is described in {@code docs/explore.md}.
  */
 public final class FaultSchedule {
   private static final int MOST_BYTES = 1 << 16;
@@ -36,7 +36,7 @@ public final class FaultSchedule {
   private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
   private static final String ROLE = "leader|[fn][1-9]";
 
-  /** The form of each key's value. */
+  /** The pattern for each key's value. */
   private static final Map<String, String> KEYS =
       Map.of(
           "workload",
@@ -54,7 +54,7 @@ public final class FaultSchedule {
           PlanStep.WATCH_DISKS,
           "true|false");
 
-  /** The form of each parameter that is no figure of the fault's kind. */
+  /** The pattern for each parameter that is not specific to a fault kind. */
   private static final Map<String, String> PARAMETERS =
       Map.ofEntries(
           Map.entry(PlanStep.ROLES, ROLE),
@@ -69,7 +69,7 @@ public final class FaultSchedule {
           Map.entry("named", "[\\w.*-]+"),
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
 
-  /** What is drawn for other runs, and follows from the roles here. */
+  /** Parameters that other runs draw at random, and that follow from the roles here. */
   private static final Set<String> OF_TARGETS =
       Set.of(
           Parameters.ORDER,
@@ -83,7 +83,7 @@ public final class FaultSchedule {
 
   private FaultSchedule() {}
 
-  /** Throws {@link UsageException}, with the line, for a mistake in the file. */
+  /** Reads a file; throws {@link UsageException} with the line number if it is malformed. */
   public static FaultSchedule read(Path file) {
     byte[] bytes =
         NoInputException.unlessRead(
@@ -101,7 +101,7 @@ public final class FaultSchedule {
     return schedule;
   }
 
-  /** As {@link #read}; messages call the text {@code name}. */
+  /** Like {@link #read}; {@code name} identifies the text in messages. */
   public static FaultSchedule parse(String name, String text) {
     FaultSchedule schedule = new FaultSchedule();
     List<String> lines = text.lines().toList();
@@ -125,7 +125,7 @@ public final class FaultSchedule {
     }
   }
 
-  /** The step, with a fixed default for each figure that its kind needs. */
+  /** Validates a step, and adds a fixed default for each parameter that its kind needs. */
   private static Step completed(Step step) {
     require(
         FaultKind.of(step.kind()).isPresent(),
@@ -162,7 +162,7 @@ public final class FaultSchedule {
     return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
   }
 
-  /** Draws the figures of a fault, such as the length of a delay. */
+  /** Draws the kind-specific parameters of a fault, such as the length of a delay. */
   public static Map<String, Object> figures(FaultKind kind, RandomGenerator random) {
     Map<String, Object> drawn = Parameters.draw(kind, List.of("n1", "n2", "n3"), random);
     drawn.keySet().removeAll(OF_TARGETS);
@@ -196,9 +196,8 @@ public final class FaultSchedule {
   }
 
   /**
-   * The run of this schedule on the cluster and with the clients of {@code spec}.
-   *
-   * @throws UsageException if the cluster is simulated, or lacks a node that a fault names
+   * This schedule as a run with the cluster and clients of {@code spec}. Throws {@code
+   * UsageException} if the cluster is simulated or lacks a node that a fault names.
    */
   public ChosenRun on(RunSpec spec) {
     UsageException.refuse(

@@ -72,7 +72,7 @@ public final class FollowedCheck {
     this.checker = source.checkers().apply(Meaning.ASSAY);
   }
 
-  /** Ends the file where the reader is. Called from any thread. */
+  /** Treats the current read position as the end of the file. Thread-safe. */
   public void stop() {
     stopped.countDown();
   }

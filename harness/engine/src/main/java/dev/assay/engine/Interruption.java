@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C and SIGTERM: the work is asked to end, and the process lives on until it has, within a
- * deadline. The virtual machine then ends with 130 or 143.
+ * Handles Ctrl-C and SIGTERM: asks the work to stop, and keeps the process alive until it has or a
+ * deadline passes. The JVM then exits with 130 or 143.
  */
 public final class Interruption implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 30;
@@ -16,17 +16,14 @@ public final class Interruption implements AutoCloseable {
 
   private Interruption() {}
 
-  /**
-   * Watches until it is closed, which is to come after all else that must be put in order: from
-   * then on the virtual machine ends.
-   */
+  /** Starts watching. Close it after all other cleanup, since the JVM may then exit. */
   public static Interruption watch() {
     Interruption interruption = new Interruption();
     Runtime.getRuntime().addShutdownHook(interruption.hook);
     return interruption;
   }
 
-  /** Runs an action when the work is asked to end; at once if it already was. */
+  /** Runs an action on interruption, or at once if that has already happened. */
   public void then(Runnable action) {
     var _ = asked.thenRun(action);
   }
@@ -35,7 +32,7 @@ public final class Interruption implements AutoCloseable {
     return asked.isDone();
   }
 
-  /** Blocks until the work is asked to end. For servers, which have no deadline. */
+  /** Blocks until interruption. For servers, which have no deadline. */
   public void await() throws InterruptedException {
     CountDownLatch ended = new CountDownLatch(1);
     then(ended::countDown);
@@ -57,7 +54,7 @@ public final class Interruption implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException goingDown) {
-      // The hook is running: it was this that it waited for.
+      // The hook is already running, and was waiting for this call.
     }
   }
 }

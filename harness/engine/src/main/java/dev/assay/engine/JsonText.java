@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class JsonText {
   private JsonText() {}
 
-  /** Takes records, maps, collections, paths, numbers, booleans and strings, nested at will. */
+  /** Accepts records, maps, collections, paths, numbers, booleans and strings, nested freely. */
   public static String of(Object value) {
     return EntryJson.valueText(plain(value));
   }

@@ -35,11 +35,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A run that was judged: what came of it, and its files.
+ * A checked run, with its result and its files.
  *
- * @param seeded whether the plan of faults is the one that the seed gives
- * @param unavailable the kinds of fault that were asked for by a group and were not possible, and
- *     why not
+ * @param seeded whether the fault plan is the one drawn from the seed
+ * @param unavailable the fault kinds of the named groups that could not be used, with reasons
  */
 public record JudgedRun(
     ChosenRun chosen,
@@ -52,10 +51,7 @@ public record JudgedRun(
     return chosen.spec();
   }
 
-  /**
-   * Writes verdict.json, report.html, summary.md, junit.xml, trace.json, and failure.dot if there
-   * is one.
-   */
+  /** Writes verdict.json, report.html, summary.md, junit.xml, trace.json and any failure.dot. */
   public void write(List<Entry> history) {
     RunDescription run =
         NoInputException.unlessRead(files.run(), () -> RunSpecJson.read(files.run()));
@@ -83,14 +79,14 @@ public record JudgedRun(
       if (!judgement.graph().isEmpty()) {
         Files.writeString(files.failure(), FailureDot.of(judgement.graph()));
       }
-      // Last, since it leads to the others.
+      // Written last, since it links to the others.
       ReportWriter.write(input, files.report());
     } catch (IOException full) {
       throw OutputException.cannotWrite(files.folder(), full);
     }
   }
 
-  /** What shows the first violation that there is evidence of; empty if there is none. */
+  /** The evidence of the first violation that has any; empty if there is none. */
   static List<Entry> evidence(Judgement judgement) {
     return judgement.guarantees().stream()
         .filter(guarantee -> guarantee.verdict() == Verdict.INVALID)
@@ -123,7 +119,7 @@ public record JudgedRun(
     }
   }
 
-  /** What ran, as the run says; and what judged it now, where that is another. */
+  /** The versions that the run recorded, plus the checking version of Assay if it differs. */
   public static Map<String, String> versions(Map<String, String> ran) {
     Map<String, String> versions = new TreeMap<>(ran);
     if (!Versions.assay().equals(ran.get("assay"))) {
@@ -132,7 +128,7 @@ public record JudgedRun(
     return versions;
   }
 
-  /** What the nodes logged around it. */
+  /** The nodes' logs around the violation. */
   private List<LogExcerpt> logs(String runBegan, List<Entry> history) {
     List<Entry> evidence = evidence(judgement);
     if (evidence.isEmpty()) {
@@ -155,8 +151,8 @@ public record JudgedRun(
   }
 
   /**
-   * The command that brings a failure back: by the moments in which the faults struck, which the
-   * seed does not know. Empty where {@link #repeatCommand} does as much.
+   * The command that replays a failure with the faults' actual timing, which the seed does not
+   * determine. Empty if {@link #repeatCommand} does as well.
    */
   public Optional<String> replayCommand() {
     boolean again =

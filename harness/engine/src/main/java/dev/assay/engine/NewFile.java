@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A file that is there as a whole or not at all: it is written under another name in the same
- * folder, and moved at the end. Whatever cannot be written is an {@link OutputException}.
+ * A file that appears atomically: it is written under a temporary name in the same folder, and then
+ * renamed. Write failures throw {@link OutputException}.
  */
 public final class NewFile implements AutoCloseable {
   private final Path target;
@@ -26,7 +26,7 @@ public final class NewFile implements AutoCloseable {
     this.stream = stream;
   }
 
-  /** Begins; a name that ends in {@code .gz} has its content compressed. */
+  /** Starts a file, which is compressed if its name ends in {@code .gz}. */
   public static NewFile begin(Path target) {
     String name = String.valueOf(target.getFileName());
     Path part = target.resolveSibling(".%s.%d.part".formatted(name, ProcessHandle.current().pid()));
@@ -42,18 +42,18 @@ public final class NewFile implements AutoCloseable {
     }
   }
 
-  /** Where the content goes; is to be closed before {@link #keep}. */
+  /** The stream for the content; close it before {@link #keep}. */
   public OutputStream stream() {
     return stream;
   }
 
-  /** All is written: now it is there. */
+  /** Moves the finished file into place. */
   public void keep() {
     CopyOption[] how = {StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING};
     OutputException.unlessWritten(target, () -> Files.move(part, target, how));
   }
 
-  /** Removes what was not kept. */
+  /** Deletes the temporary file unless it was kept. */
   @Override
   public void close() {
     try (stream) {
@@ -63,7 +63,7 @@ public final class NewFile implements AutoCloseable {
     }
   }
 
-  /** Says of what cannot be written that it is the output that failed. */
+  /** Reports write failures as output errors. */
   private static final class Telling extends FilterOutputStream {
     private final Path target;
 

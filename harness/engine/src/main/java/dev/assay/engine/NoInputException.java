@@ -5,7 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** An input cannot be read. The message is one line: which, and why. */
+/** An input cannot be read. The one-line message names the input and the reason. */
 public final class NoInputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,6 @@ public final class NoInputException extends RuntimeException {
     super(message, cause);
   }
 
-  /** Reads a file. */
   public interface Reading<T> {
     /** Throws {@link IllegalArgumentException} if the content is malformed. */
     T read() throws IOException;
@@ -28,7 +27,7 @@ public final class NoInputException extends RuntimeException {
     }
   }
 
-  /** For a cause whose message says already which file it is. */
+  /** For a cause whose message already names the file. */
   public static NoInputException of(Exception cause) {
     String message =
         cause instanceof NoSuchFileException
@@ -37,7 +36,7 @@ public final class NoInputException extends RuntimeException {
     return new NoInputException("cannot read " + message, cause);
   }
 
-  /** For a file that cannot be read: says why in words rather than class names. */
+  /** An exception that names the file and the reason, in words rather than class names. */
   public static NoInputException of(Path file, Exception cause) {
     String why =
         cause instanceof NoSuchFileException

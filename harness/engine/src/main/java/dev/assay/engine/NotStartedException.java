@@ -3,7 +3,7 @@ package dev.assay.engine;
 import java.io.IOException;
 import java.io.Serial;
 
-/** The servers did not serve when the run was to begin: nothing was tried. Says why, and where. */
+/** The servers did not serve, so nothing was tested. The message has the reason and location. */
 public final class NotStartedException extends IOException {
   @Serial private static final long serialVersionUID = 1;
 

@@ -53,8 +53,8 @@ public record RecordedRun(
   }
 
   /**
-   * Reads a run's folder, or its {@code run.json}. If a real run's history is there, the plan has
-   * the moments at which the faults struck.
+   * Reads a run's folder or its {@code run.json}. If the run was real and its history exists, the
+   * plan has the faults' actual timing.
    */
   static RunDescription forReplay(Path path) {
     Path file = Files.isDirectory(path) ? path.resolve("run.json") : path;

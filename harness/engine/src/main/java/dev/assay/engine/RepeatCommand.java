@@ -12,7 +12,7 @@ public final class RepeatCommand {
   /** {@code faultWords} are the faults as the user named them. */
   public static String of(RunSpec spec, List<String> faultWords) {
     PastedCommand command = system("run", spec);
-    // A description has defaults of its own, so nothing is left out for it.
+    // A description file has its own defaults, so no option is omitted for it.
     boolean described = !spec.own().file().isEmpty();
     if (spec.own().endpoints().isEmpty() && spec.own().compose().isEmpty()) {
       command.option("--nodes", spec.nodes(), described ? "" : "3");

@@ -20,16 +20,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What differs in a run on a ring of ensembles, simulated or real. */
+/** Adapts a simulated or real run to a ring of ensembles. */
 public final class RingRuns {
-  /** The setting that says how many ensembles there are; without it there is no ring. */
+  /** The setting for the number of ensembles; without it there is no ring. */
   public static final String ENSEMBLES = "ring.ensembles";
 
   public static final int MOST_ENSEMBLES = 16;
   private static final int LIMIT_MILLIS = 30_000;
   private static final int MOST_BYTES = 4_096;
 
-  /** Workloads whose checks ask for what a ring does not promise, and why. */
+  /** The workloads that check something a ring does not guarantee, each with the reason. */
   private static final Map<String, String> UNSERVED =
       Map.of(
           "replicas",
@@ -37,7 +37,7 @@ public final class RingRuns {
 
   private RingRuns() {}
 
-  /** How many, or 0 for no ring; throws {@link IllegalArgumentException} for any other text. */
+  /** The number of ensembles, or 0 for no ring; throws {@link IllegalArgumentException} if bad. */
   public static int ensembles(Map<String, String> settings) {
     String text = settings.get(ENSEMBLES);
     if (text != null && (!text.matches("[1-9]\\d?") || Integer.parseInt(text) > MOST_ENSEMBLES)) {
@@ -47,7 +47,7 @@ public final class RingRuns {
     return text == null ? 0 : Integer.parseInt(text);
   }
 
-  /** What can be done to a cluster with these settings, of what can be done to any of its kind. */
+  /** Adjusts a backend's usual capabilities to the ring settings. */
   public static Capabilities capabilities(Capabilities usual, Map<String, String> settings) {
     int ensembles = ensembles(settings);
     Capabilities all =
@@ -60,12 +60,12 @@ public final class RingRuns {
         : all.without(Map.of(ActionKind.UPGRADE, "the older version cannot be part of a ring"));
   }
 
-  /** The same in the simulator. */
+  /** The actions that the simulator supports with these settings. */
   public static Set<ActionKind> simulated(Map<String, String> settings) {
     return capabilities(Capabilities.of(SimCluster.ACTIONS, ""), settings).actions();
   }
 
-  /** The workloads that cannot be judged with these settings, each with the reason. */
+  /** The workloads that cannot be checked with these settings, each with the reason. */
   public static Map<String, String> unserved(Map<String, String> settings) {
     return ensembles(settings) == 0 ? Map.of() : UNSERVED;
   }
@@ -76,7 +76,7 @@ public final class RingRuns {
     return why == null ? "" : "a ring does not serve the workload " + workload + ": " + why;
   }
 
-  /** A run's workload, with nodes that get other owners when the ring changes. */
+  /** A run's workload; on a ring, its znodes change owner when the ring changes. */
   public static Workload workload(RunSpec spec, String scope) {
     int ensembles = ensembles(spec.settings());
     return ensembles == 0
@@ -84,7 +84,7 @@ public final class RingRuns {
         : Workloads.onRing(spec.workload(), new TestedRing(ensembles, spec.nodes()).movingKey());
   }
 
-  /** Settings with so many ensembles; null leaves them as they are. */
+  /** A copy of the settings with this number of ensembles; null changes nothing. */
   public static Map<String, String> with(
       Map<String, String> settings, @Nullable Integer ensembles) {
     Map<String, String> all = new TreeMap<>(settings);
@@ -94,7 +94,7 @@ public final class RingRuns {
     return all;
   }
 
-  /** The cluster, with changes of its ring if the run has one. */
+  /** Wraps the cluster to support ring changes, if the run has a ring. */
   public static Cluster around(RealCluster cluster, Driver driver, Map<String, String> settings) {
     RingCluster.Mover mover =
         (node, version, done) ->
@@ -103,7 +103,7 @@ public final class RingRuns {
     return ensembles == 0 ? cluster : new RingCluster(cluster, driver, ensembles, mover);
   }
 
-  /** Asks a real node to change its ring, over the link of clients. */
+  /** Asks a real node to change its ring, over the client link. */
   private static String ask(String address, long version) {
     String[] parts = address.split(":", -1);
     try (Socket socket = new Socket()) {

@@ -53,7 +53,7 @@ public final class Run {
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     Backend backend = Backends.of(asked.spec());
-    // A simulated run is over before anyone could follow its progress.
+    // A simulated run is too fast for progress reports.
     RunListener listener = backend.simulated() ? _ -> {} : around;
     Backend.Prepared prepared = backend.prepare(asked, out, listener);
     ChosenRun chosen =
@@ -91,10 +91,8 @@ public final class Run {
   }
 
   /**
-   * Runs the workload and the plan on a stage.
-   *
-   * @param replay whether the plan is that of an earlier run, so that no faults are added to it
-   * @return the faults that were added to test failover
+   * Runs the workload and the plan on a stage, and returns the faults that were added to test
+   * failover. With {@code replay}, the plan comes from an earlier run and no new faults are added.
    */
   public static List<PlannedFault> drive(
       Stage stage, RunSpec spec, List<PlannedFault> plan, boolean replay, HistorySink sink)
@@ -181,7 +179,7 @@ public final class Run {
       RunFiles files,
       Stopwatch clock,
       RunListener listener) {
-    /** Records it in this process. Added faults go into run.json, for replays. */
+    /** Records the history in this process. Added faults go into run.json, for replays. */
     public Consumer<List<Entry>> here() throws IOException, InterruptedException {
       RunSpec spec = UserSystem.claimed(run.spec(), prepared.system());
       try (HistoryWriter writer = HistoryWriter.create(files.history());

@@ -3,14 +3,14 @@ package dev.assay.engine;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Receives the progress of a run, from the thread that runs it and from a timer. */
+/** Receives a run's progress, from the run's thread and from a timer. */
 public interface RunListener {
-  /** One line for a person to read: where the run's files are, how it goes. Must not throw. */
+  /** Reports one line for the user, such as the location of the run's files. Must not throw. */
   void tell(String line);
 
   /**
-   * How it goes: takes the place of what was said so before, where lines can be written over. Empty
-   * when there is no more to say. Called by a timer; must not throw.
+   * Reports a progress line, which replaces the previous one where lines can be overwritten. Empty
+   * when progress ends. Called by a timer; must not throw.
    */
   default void status(String line) {
     if (!line.isEmpty()) {
@@ -18,12 +18,12 @@ public interface RunListener {
     }
   }
 
-  /** How often it wants to be told so. */
+  /** The interval between progress lines. */
   default Duration statusEvery() {
     return Duration.ofSeconds(5);
   }
 
-  /** From now on the harness's log belongs to the run whose file this is. */
+  /** Directs the harness's log to this run's log file from now on. */
   default void logTo(Path file) {}
 
   /** Whether the cluster stays up after a run, until the program is interrupted. */
@@ -32,8 +32,8 @@ public interface RunListener {
   }
 
   /**
-   * Whether clients stop as soon as a promise is surely broken, where the run's workload is one of
-   * {@link EarlyStop#workloads}. A run on virtual time goes to its end.
+   * Whether clients stop as soon as a guarantee is definitely violated. Applies only to {@link
+   * EarlyStop#workloads}; simulated runs always finish.
    */
   default boolean stopEarly() {
     return false;

@@ -39,12 +39,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked for: what is null or empty comes from an earlier run, or is the default.
+ * A request for runs. Null or empty values come from an earlier run or from the defaults.
  *
- * @param workloads several run one after the other
- * @param faults kinds and groups
- * @param from the folder of an earlier run that is repeated
- * @param times of faults
+ * @param workloads run one after the other
+ * @param faults fault kinds and groups
+ * @param from the folder of an earlier run to repeat
+ * @param times the timing of faults
  */
 public record RunRequest(
     @Nullable String system,
@@ -62,7 +62,7 @@ public record RunRequest(
     @Nullable Path from,
     FaultPolicy times) {
 
-  /** A run for which nothing was asked, but without faults. */
+  /** The default run, but without faults. */
   public static final RunSpec DEFAULTS =
       new RunSpec("reference", "process", 3, "register", List.of(), 10, 0, 30_000, 0, "", Map.of());
 
@@ -70,7 +70,7 @@ public record RunRequest(
   private static final int MOST_NODES = 9;
   private static final int MOST_CLIENTS = 500;
 
-  /** One for each workload. Throws {@link UsageException} for what is not there. */
+  /** One run per workload. Throws {@link UsageException} for an invalid request. */
   public List<ChosenRun> chosen() throws IOException {
     RunSpec base = defaults();
     List<String> words =
@@ -106,7 +106,7 @@ public record RunRequest(
     return all;
   }
 
-  /** Where runs are done, and on what; whichever workloads the system serves. */
+  /** The requested cluster and system, regardless of which workloads the system supports. */
   public RunSpec place() throws IOException {
     RunSpec spec = spec(defaults(), DEFAULTS.workload(), faults, 0);
     requireRingPossible(spec);
@@ -129,7 +129,7 @@ public record RunRequest(
     }
   }
 
-  /** On a ring, changes of the ring belong to the groups that mix faults. */
+  /** On a ring, the groups {@code mixed} and {@code all} include ring changes. */
   private List<String> withRingChanges(List<String> words, RunSpec base) {
     boolean ring = UsageException.unlessGiven(() -> RingRuns.ensembles(settings(base))) > 1;
     String change = ActionKind.RING_CHANGE.word();
@@ -152,7 +152,7 @@ public record RunRequest(
     refuse(!why.isEmpty(), why);
   }
 
-  /** A repeated run keeps its times even if shrinking has left them no room. */
+  /** A repeated run keeps its fault timing even if shrinking has left no room for it. */
   private RunSpec fitted(RunSpec spec, FaultPolicy earlier, List<String> words, FaultPolicy usual) {
     if (sameCluster() && !times.paced() && timeLimit == null) {
       return spec.withFaultPolicy(
@@ -164,7 +164,7 @@ public record RunRequest(
         () -> fit.applied(spec, words, usual, Backends.of(spec).simulated()));
   }
 
-  /** A run is repeated with the kinds of fault that its groups stood for where it was made. */
+  /** Whether a run is repeated on the same cluster, and so keeps its expanded fault kinds. */
   private boolean sameCluster() {
     return from != null
         && faults.isEmpty()
@@ -174,7 +174,7 @@ public record RunRequest(
         && own.none();
   }
 
-  /** In the simulator, and if nothing else is asked for, the very run that a hunt tries. */
+  /** The run for a seeded bug; in the simulator, by default, exactly the one a search tries. */
   private RunSpec hunted(Hunt hunt, long drawn) {
     boolean processes = hunt.where().contains("process");
     boolean simulated = cluster == null ? !processes : Backends.named(cluster).simulated();
@@ -263,7 +263,7 @@ public record RunRequest(
     return where;
   }
 
-  /** Servers that run already cannot be started in another way. */
+  /** Rejects options for starting servers, since these are already running. */
   private void requireNothingOfServers(RunSpec base) {
     boolean bugs = bug != null || !base.bug().isEmpty();
     boolean set = !settings.isEmpty() || !base.settings().isEmpty();
@@ -274,7 +274,7 @@ public record RunRequest(
     refuse(!wrong.isEmpty(), wrong + " says how to start servers, and with --endpoints they run");
   }
 
-  /** Null when the system is one of Assay's. */
+  /** The user-supplied system; null for a built-in one. */
   private @Nullable SystemUnderTest brought(RunSpec base, RunSpec.Own mine) throws IOException {
     refuse(!mine.client().isEmpty() && system != null, "--client stands in place of --system");
     refuse(!mine.file().isEmpty() && system != null, "--file stands in place of --system");
@@ -302,7 +302,7 @@ public record RunRequest(
     }
   }
 
-  /** A setting without effect on the reference server would give a verdict on something else. */
+  /** Rejects settings that the reference server would ignore, making the verdict misleading. */
   public static void requireKnown(Map<String, String> settings) {
     Set<String> ofClusters = Set.of("firstPort", "heap", "image", RingRuns.ENSEMBLES);
     Set<String> keys = new TreeSet<>(ServerConfig.keys());
@@ -321,7 +321,7 @@ public record RunRequest(
     });
   }
 
-  /** The short ticks of the harness's own nodes would demand too quick a failover of others. */
+  /** The harness's short default tick would demand too fast a failover of the user's servers. */
   private static Map<String, String> ofUsersServers(String system, Map<String, String> settings) {
     Map<String, String> all = new TreeMap<>(settings);
     if (Set.of(DEFAULTS.system(), "zookeeper").contains(system)) {
@@ -331,10 +331,8 @@ public record RunRequest(
   }
 
   /**
-   * This run on containers that the user has started. Its settings then say how their servers are
-   * configured.
-   *
-   * @param again the command that repeats it, but for the seed
+   * This request on containers that the user has started; its settings then describe how their
+   * servers are configured. {@code again} is the command that repeats it, without the seed.
    */
   public RunRequest on(UsersContainers containers, String again) throws IOException {
     refuse(

@@ -2,7 +2,7 @@ package dev.assay.engine;
 
 import java.time.Instant;
 
-/** The real clock of runs and commands; {@code beganNanos} is by {@link System#nanoTime}. */
+/** The real clock of runs and commands; {@code beganNanos} is from {@link System#nanoTime}. */
 public record Stopwatch(Instant began, long beganNanos) {
   public Stopwatch() {
     this(Instant.now(), System.nanoTime());

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
+/** Parses durations such as {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
 public final class TimeSpan {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
   private TimeSpan() {}
 
-  /** Throws {@link IllegalArgumentException} for a text that is none, and for zero. */
+  /** Throws {@link IllegalArgumentException} for a malformed or zero duration. */
   public static Duration parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -33,7 +33,7 @@ public final class TimeSpan {
     return duration;
   }
 
-  /** Reads {@code 5s} or {@code 2s-8s}. Throws {@link IllegalArgumentException} for other texts. */
+  /** Parses {@code 5s} or {@code 2s-8s}; throws {@link IllegalArgumentException} otherwise. */
   public static TimeRange range(String text) {
     String[] ends = text.split("-", -1);
     if (ends.length > 2 || !Stream.of(ends).allMatch(FORM.asMatchPredicate())) {

@@ -4,7 +4,7 @@ import dev.assay.checker.KnownNames;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** Wrong usage. The message is one line: what is wrong, and what would be right. */
+/** A usage error. The one-line message states what is wrong and how to correct it. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class UsageException extends RuntimeException {
     super(cause.getMessage(), cause);
   }
 
-  /** What is asked for; an {@link IllegalArgumentException} says that there is no such thing. */
+  /** Calls the supplier, and turns an {@link IllegalArgumentException} into a usage error. */
   public static <T> T unlessGiven(Supplier<T> asked) {
     try {
       return asked.get();
@@ -25,19 +25,17 @@ public final class UsageException extends RuntimeException {
     }
   }
 
-  /** Throws if {@code wrong}. */
   public static void refuse(boolean wrong, String why) {
     if (wrong) {
       throw new UsageException(why);
     }
   }
 
-  /** A name that is not known. */
   public static UsageException unknown(String what, String name, Collection<String> known) {
     return new UsageException(KnownNames.unknown(what, name, known));
   }
 
-  /** The number that an option has, if it lies between two others. */
+  /** Returns an option's value, or throws if it is outside the inclusive range. */
   public static int within(String option, int value, int least, int most) {
     if (value < least || value > most) {
       throw new UsageException(

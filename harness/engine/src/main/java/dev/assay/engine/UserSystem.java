@@ -17,22 +17,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user brings along for a run.
- *
- * @param given what options say; what they leave empty comes from an earlier run
- * @param brought a system as an object
+ * The user-supplied parts of a request. {@code given} has the options, whose empty values come from
+ * an earlier run; {@code brought} is a system as an in-process object.
  */
 public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought) {
   public UserSystem(ChosenRun.@Nullable Brought brought) {
     this(RunSpec.Own.NONE, brought);
   }
 
-  /** Whether nothing is brought along. */
   boolean none() {
     return given.equals(RunSpec.Own.NONE) && brought == null;
   }
 
-  /** Overrides an earlier run's. Throws {@link UsageException} for bad or conflicting options. */
+  /** Overrides {@code base}; throws {@link UsageException} for bad or conflicting options. */
   RunSpec.Own chosen(RunSpec.Own base) {
     boolean described = !given.file().isEmpty();
     RunSpec.Own speaker =
@@ -110,7 +107,7 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     refuse(
         names.size() != own.endpoints().size() || Set.copyOf(names).size() < names.size(),
         "commands must tell the nodes apart: give --node-names, another one for each endpoint");
-    // Then a name is one word and no option, inside a command's quotes too.
+    // This keeps a name one word and not an option, even inside a command's quotes.
     names.forEach(name ->
         refuse(
             !name.matches("[\\w:/][\\w.:/@-]*"),
@@ -133,7 +130,7 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
         .word();
   }
 
-  /** The endpoints of a run. */
+  /** Parses endpoints, and rejects duplicates. */
   public static List<Endpoint> parsed(List<String> texts) {
     List<Endpoint> parsed =
         UsageException.unlessGiven(() -> texts.stream().map(Endpoint::parse).toList());

@@ -12,20 +12,17 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * A plan of faults that is written down instead of drawn: the same few faults again and again, with
- * a little chance in their times. What needs several faults in one order, each within a narrow
- * window, is found by an exercise of that kind, and by random plans in years.
+ * A scripted fault schedule: a few faults, repeated every {@code periodMillis} with a little
+ * jitter. It finds bugs that need several faults in a fixed order, each within a narrow window,
+ * which would take random plans years.
  *
- * <p>As a text, which is how a run's description holds it, a drill is its period in milliseconds
- * and its faults, with semicolons between them; a fault is its kind, when it begins and how long it
- * lasts, and its parameters as they stand in a plan: {@code 4000; partition-leader 0 900;
- * power-loss 100 1500 trigger=newleader-acked size=3}. A list has plus signs between its elements.
- *
- * @param periodMillis after so long it begins anew
- * @param steps the faults of one period
+ * <p>The text form, stored in a run's description, is the period in milliseconds and the faults,
+ * separated by semicolons. A fault is its kind, start, duration and plan parameters: {@code 4000;
+ * partition-leader 0 900; power-loss 100 1500 trigger=newleader-acked size=3}. List elements are
+ * joined by plus signs.
  */
 public record WrittenPlan(long periodMillis, List<Step> steps) {
-  /** Each fault begins up to so much later than it says. */
+  /** The maximum random delay of a fault's start. */
   private static final long CHANCE_MILLIS = 60;
 
   /** One fault; {@code atMillis} counts from the start of the period. */
@@ -42,7 +39,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     }
   }
 
-  /** The kinds of its faults, each once. */
+  /** The distinct kinds of its faults. */
   public List<String> kinds() {
     return steps.stream().map(Step::kind).distinct().sorted().toList();
   }
@@ -87,7 +84,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     return Long.parseLong(text);
   }
 
-  /** One period without any chance, as a {@linkplain PlanStep stepwise} plan for real nodes. */
+  /** One period without jitter, as a {@linkplain PlanStep stepwise} plan for real nodes. */
   public List<PlannedFault> stepwise() {
     return stepwise(steps);
   }
@@ -102,7 +99,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     return numbered(faults);
   }
 
-  /** The plan: whole periods, as many as fit. */
+  /** A plan of as many whole periods as fit in the limit. */
   public List<PlannedFault> plan(long limitMillis, Seed seed) {
     RandomGenerator dice = seed.fork("drill").random();
     List<PlannedFault> faults = new ArrayList<>();

@@ -1,12 +1,11 @@
 /**
- * Carries out one run and judges it: the one place where generator, client, cluster and nemesis
- * meet, for the command line and for tests.
+ * Executes and checks one run. This is the only place that wires together generator, client,
+ * cluster and nemesis, for both the command line and tests.
  *
- * <p>A {@link dev.assay.engine.RunRequest} is what the user asks for, with gaps; it becomes {@link
- * dev.assay.engine.ChosenRun}s, in which everything is decided. One of them is run on virtual time
- * or on real servers, and ends as a {@link dev.assay.engine.JudgedRun}: a judgement, and files. A
- * {@link dev.assay.engine.RunListener} is the program around it, which is told how it goes; nothing
- * here prints, or ends the process.
+ * <p>A partial {@link dev.assay.engine.RunRequest} is resolved into fully specified {@link
+ * dev.assay.engine.ChosenRun}s. Each runs in the simulator or on real servers, and yields a {@link
+ * dev.assay.engine.JudgedRun} with a verdict and files. Progress goes to a {@link
+ * dev.assay.engine.RunListener}; the engine itself never prints or exits the process.
  */
 @NullMarked
 package dev.assay.engine;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Makes a test of each seed. What is wrong with the attributes is said once, before any run. */
+/** Creates one test per seed. Invalid attributes are reported once, before any run. */
 final class AssayExtension implements TestTemplateInvocationContextProvider {
   @Override
   public boolean supportsTestTemplate(ExtensionContext context) {
@@ -50,7 +50,7 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
   private static List<TestTemplateInvocationContext> seeded(
       AssayTest test, ExtensionContext context) throws IOException {
     Requests requests = Requests.of(test, context);
-    // The module for Testcontainers leaves them there.
+    // The Testcontainers module stores the containers here.
     UsersContainers declared =
         context
             .getStore(ExtensionContext.Namespace.GLOBAL)

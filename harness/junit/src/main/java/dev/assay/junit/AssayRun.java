@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The run of a test, for a method that looks further. It was judged, and is valid. */
+/** A test's run, for further assertions in the test method. It has been checked and is valid. */
 public final class AssayRun {
   private final JudgedRun judged;
 
@@ -17,22 +17,22 @@ public final class AssayRun {
     this.judged = judged;
   }
 
-  /** Everything that was chosen for it, its seed too. */
+  /** All parameters of the run, including its seed. */
   public RunSpec spec() {
     return judged.spec();
   }
 
-  /** What the history proves, and what was exercised. */
+  /** The checkers' verdicts, and what the run exercised. */
   public Judgement judgement() {
     return judged.judgement();
   }
 
-  /** Everything that clients and the nemesis did and saw, in the order in which it was recorded. */
+  /** The history of the clients and the nemesis, in recorded order. */
   public List<Entry> history() throws IOException {
     return History.read(judged.files().history()).entries();
   }
 
-  /** Where all files of the run are. */
+  /** The folder with all files of the run. */
   public Path folder() {
     return judged.files().folder();
   }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * A test that is a run: servers are started, clients work on them, faults break them meanwhile, and
- * the recorded history is judged. There is one test for each seed. It has failed when a promise was
- * broken, and then the method is not called; otherwise the method is called, and may take the
- * {@link AssayRun} as a parameter.
+ * Marks a test that executes a run: it starts servers, drives clients while injecting faults, and
+ * checks the recorded history. There is one test per seed. If a guarantee is violated, the test
+ * fails without calling the method; otherwise the method is called, and may take an {@link
+ * AssayRun}.
  *
- * <p>The attributes are the options of {@code assay run}; what is empty or 0 is as it has it. No
- * two runs of one virtual machine are done at the same time.
+ * <p>The attributes are the options of {@code assay run}; empty or 0 selects its default. Runs in
+ * one JVM never execute concurrently.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -26,19 +26,16 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(AssayExtension.class)
 @ResourceLock(AssayTest.LOCK)
 public @interface AssayTest {
-  /** What runs of one virtual machine share. */
+  /** The name of the JUnit resource lock. */
   String LOCK = "dev.assay.junit.run";
 
-  /**
-   * A server of one's own, by a class with a constructor without parameters. {@code OwnServer}
-   * itself stands for none.
-   */
+  /** Your own server class, with a no-argument constructor. {@code OwnServer} means none. */
   Class<? extends OwnServer> server() default OwnServer.class;
 
-  /** The path of a description file (docs/describing.md), from the working directory. */
+  /** The path of a description file (docs/describing.md), relative to the working directory. */
   String file() default "";
 
-  /** A system of Assay's own: {@code reference}, {@code zookeeper}, {@code etcd}. */
+  /** A built-in system: {@code reference}, {@code zookeeper}, {@code etcd}. */
   String system() default "";
 
   /** {@code process}, {@code docker} or {@code sim}. */
@@ -48,15 +45,15 @@ public @interface AssayTest {
 
   String workload() default "";
 
-  /** Kinds and groups of faults, or {@code none}. */
+  /** Fault kinds and groups, or {@code none}. */
   String[] faults() default {};
 
   int concurrency() default 0;
 
-  /** Operations a second over all clients; 0 for a closed loop. */
+  /** Operations per second across all clients; 0 for a closed loop. */
   double rate() default 0;
 
-  /** How long clients work: {@code 500ms}, {@code 30s}, {@code 5m}. */
+  /** How long clients run: {@code 500ms}, {@code 30s}, {@code 5m}. */
   String timeLimit() default "";
 
   /** How long each fault lasts: a time, or a range such as {@code 2s-8s}. */
@@ -66,12 +63,12 @@ public @interface AssayTest {
   String faultInterval() default "";
 
   /**
-   * One test for each. When there is none, {@link #runs} fresh ones are drawn. The property {@code
-   * assay.seeds} ({@code 7,8}) stands in place of both.
+   * The seeds, one test each; if empty, {@link #runs} random seeds are drawn. The property {@code
+   * assay.seeds} ({@code 7,8}) overrides both.
    */
   long[] seeds() default {};
 
-  /** How many fresh seeds. */
+  /** The number of random seeds. */
   int runs() default 1;
 
   /** A seeded bug of the reference server. */
@@ -80,9 +77,9 @@ public @interface AssayTest {
   /** Settings of the server, each {@code key=value}. */
   String[] settings() default {};
 
-  /** The folder of the runs. */
+  /** The output folder for runs. */
   String out() default "target/assay";
 
-  /** What it is to the test when the verdict is unknown. */
+  /** The test's outcome when the verdict is unknown. */
   WhenUnknown unknown() default WhenUnknown.FAIL;
 }

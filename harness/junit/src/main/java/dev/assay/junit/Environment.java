@@ -5,14 +5,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** What it is to a test that this machine lacks something which it needs. */
+/** Decides a test's outcome when this machine lacks a prerequisite. */
 final class Environment {
-  /** Whether it is a failure; the variable {@code ASSAY_REQUIRE=1} says the same. */
+  /** The property that makes this a failure, as does the variable {@code ASSAY_REQUIRE=1}. */
   static final String REQUIRE = "assay.require";
 
   private Environment() {}
 
-  /** The test is skipped, unless the build demands that nothing is missing. */
+  /** Skips the test, or fails it if the build requires all prerequisites. */
   static RuntimeException absent(
       EnvironmentException lacking, AssayTest test, ExtensionContext context) {
     if (context.getConfigurationParameter(REQUIRE).map(Boolean::valueOf).orElse(false)

@@ -23,19 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * What the attributes of a test ask for.
- *
- * @param again the command that repeats the test, but for the seed, which follows
- */
+/** The run requests of a test; {@code again} followed by a seed is the command to repeat it. */
 record Requests(
     AssayTest test, List<Long> seeds, String again, ChosenRun.@Nullable Brought brought) {
-  /** The seeds in place of those of the attributes. */
+  /** The property that overrides the annotation's seeds. */
   static final String SEEDS = "assay.seeds";
 
   private static final int MOST_RUNS = 1_000;
 
-  /** Throws {@link UsageException} for an attribute that is wrong. */
+  /** Throws {@link UsageException} for an invalid attribute. */
   static Requests of(AssayTest test, ExtensionContext context) {
     String again = again(context);
     List<Long> seeds =
@@ -47,7 +43,7 @@ record Requests(
     return new Requests(test, seeds, again, brought(test, again));
   }
 
-  /** A run with that seed, as the command line asks for it. */
+  /** The request for this seed, as the command line would build it. */
   RunRequest request(long seed) {
     return new RunRequest(
         given(test.system()),

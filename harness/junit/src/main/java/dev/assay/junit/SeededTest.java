@@ -24,10 +24,8 @@ import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /**
- * One test: executes the run of one seed before the method is called, and passes it to the method.
- *
- * @param out the folder of the runs
- * @param again the command that repeats the test, without the seed, which follows
+ * One test: executes the run of one seed under {@code out}, then passes it to the test method.
+ * {@code again} followed by a seed is the command to repeat the test.
  */
 record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
     implements TestTemplateInvocationContext, BeforeTestExecutionCallback, ParameterResolver {

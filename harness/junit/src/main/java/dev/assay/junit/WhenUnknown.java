@@ -1,9 +1,9 @@
 package dev.assay.junit;
 
-/** What becomes of a test whose run decided nothing. */
+/** The outcome of a test whose run has the verdict unknown. */
 public enum WhenUnknown {
-  /** It has failed: what was not looked at is no pass. */
+  /** The test fails: an inconclusive run is not a pass. */
   FAIL,
-  /** It is reported as skipped, with the reason. */
+  /** The test is reported as skipped, with the reason. */
   ABORT
 }

@@ -1,10 +1,10 @@
 /**
- * Runs under faults as tests of JUnit: a method with {@link dev.assay.junit.AssayTest} is one test
- * for each seed. The run goes first; when its verdict is not valid the test has failed, and the
- * verdict's story is the message; else the method's body looks at what it likes.
+ * Fault-injection runs as JUnit tests. A method with {@link dev.assay.junit.AssayTest} is one test
+ * per seed. The run comes first: unless its verdict is valid, the test fails with the verdict's
+ * explanation; otherwise the method can make further assertions.
  *
- * <p>Everything is carried out and judged by the engine, as {@code assay run} does it; here is only
- * what attributes mean, and how a verdict becomes the end of a test.
+ * <p>The engine executes and checks runs as for {@code assay run}. This package only maps
+ * attributes to requests, and verdicts to test outcomes.
  */
 @NullMarked
 package dev.assay.junit;

@@ -8,9 +8,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a static field with a container, or a collection of them, as nodes of every {@link
- * dev.assay.junit.AssayTest} of its class. Clients use the first exposed port. Containers that do
- * not run yet are started before the tests, and stopped after them.
+ * Marks a static field that holds a container, or a collection of them, as the nodes of every
+ * {@link dev.assay.junit.AssayTest} in its class. Clients use the first exposed port. Containers
+ * that are not yet running are started before the tests and stopped afterwards.
  */
 @Documented
 @Target(ElementType.FIELD)

@@ -4,10 +4,7 @@ import dev.assay.plugin.Node;
 import dev.assay.plugin.OwnServer;
 import java.util.List;
 
-/**
- * A server of your own whose nodes are your containers: it has a name, tells when a node is ready,
- * and opens clients.
- */
+/** Your own server, run in your containers. It supplies a name, a readiness check and clients. */
 public interface ContainerServer extends OwnServer {
   @Override
   default List<String> command(Node node) {
@@ -15,7 +12,7 @@ public interface ContainerServer extends OwnServer {
         name() + " runs in containers: mark them with @AssayNodes");
   }
 
-  /** All packets between the containers are hit, whatever their ports. */
+  /** A placeholder: faults affect all packets between the containers, whatever their ports. */
   @Override
   default List<String> peerPorts() {
     return List.of("peer");

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.containers.GenericContainer;
 
-/** A run on your containers, by code. What is left out is as {@code assay run} has it. */
+/** Builds and executes a run on your containers, with the defaults of {@code assay run}. */
 public final class ContainerTrial {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerTrial.class);
   private static final String AGAIN = "the same ContainerTrial with the seed ";
@@ -41,68 +41,68 @@ public final class ContainerTrial {
   }
 
   /**
-   * Clients use the first exposed port. Containers that do not run yet are started for the run, and
-   * stopped after it.
+   * Creates a trial on these nodes; clients use the first exposed port. Containers that are not yet
+   * running are started for the run and stopped afterwards.
    */
   public static ContainerTrial of(Collection<? extends GenericContainer<?>> nodes) {
     return new ContainerTrial(List.copyOf(nodes));
   }
 
-  /** What the nodes are: {@code reference}, {@code zookeeper} or {@code etcd}. */
+  /** The system that the nodes run: {@code reference}, {@code zookeeper} or {@code etcd}. */
   public ContainerTrial system(String system) {
     this.system = system;
     return this;
   }
 
-  /** In place of a system: a server of your own. */
+  /** Your own server, instead of a built-in system. */
   public ContainerTrial server(OwnServer server) {
     this.server = server;
     return this;
   }
 
-  /** What clients do. */
+  /** The name of the workload. */
   public ContainerTrial workload(String workload) {
     this.workload = workload;
     return this;
   }
 
-  /** Kinds and groups of faults, or {@code none}. */
+  /** Fault kinds and groups, or {@code none}. */
   public ContainerTrial faults(String... faults) {
     this.faults = List.of(faults);
     return this;
   }
 
-  /** How many clients. */
+  /** The number of clients. */
   public ContainerTrial concurrency(int concurrency) {
     this.concurrency = concurrency;
     return this;
   }
 
-  /** How long clients work. */
+  /** How long clients run. */
   public ContainerTrial timeLimit(Duration timeLimit) {
     this.timeLimit = timeLimit;
     return this;
   }
 
-  /** Repeats the plan of an earlier run. */
+  /** The seed, to repeat the plan of an earlier run. */
   public ContainerTrial seed(long seed) {
     this.seed = seed;
     return this;
   }
 
-  /** How the servers are configured, where what they promise depends on it. */
+  /** The servers' configuration, where their guarantees depend on it. */
   public ContainerTrial settings(Map<String, String> settings) {
     this.settings = Map.copyOf(settings);
     return this;
   }
 
-  /** The folder of the runs. */
+  /** The output folder for runs. */
   public ContainerTrial out(Path out) {
     this.out = out;
     return this;
   }
 
-  /** What came of a run. */
+  /** The result of a run. */
   public record Outcome(Judgement judgement, long seed, Path report) {
     /** Throws an {@link AssertionError} if the verdict is invalid or unknown. */
     public void requireValid() {
@@ -114,7 +114,7 @@ public final class ContainerTrial {
     }
   }
 
-  /** Breaks the nodes while clients work, and judges the history. */
+  /** Injects faults while clients run, and checks the history. */
   public Outcome run() throws IOException, InterruptedException {
     if (system != null && server != null) {
       throw new IllegalArgumentException("server and system both say what is tested");

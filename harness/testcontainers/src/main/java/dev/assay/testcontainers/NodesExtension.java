@@ -14,7 +14,7 @@ import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.testcontainers.containers.GenericContainer;
 
-/** Starts the containers of {@link AssayNodes}, and leaves them where {@code AssayTest} looks. */
+/** Starts the containers of {@link AssayNodes}, and stores them for {@code AssayTest}. */
 final class NodesExtension implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {

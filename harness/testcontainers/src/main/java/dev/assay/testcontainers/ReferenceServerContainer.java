@@ -21,7 +21,7 @@ public final class ReferenceServerContainer extends GenericContainer<ReferenceSe
 
   private final Map<String, String> settings = new TreeMap<>();
 
-  /** One server alone. */
+  /** A standalone server. */
   public ReferenceServerContainer() {
     super(IMAGE);
     addExposedPorts(CLIENT_PORT, ADMIN_PORT);
@@ -33,10 +33,9 @@ public final class ReferenceServerContainer extends GenericContainer<ReferenceSe
   }
 
   /**
-   * Servers that form an ensemble, with the aliases {@code server1}, {@code server2}, ... Each is
-   * ready when a quorum runs, so start them together: {@code Startables.deepStart}.
-   *
-   * @param settings keys of {@code zoo.cfg}, for all of them
+   * An ensemble with the aliases {@code server1}, {@code server2}, ... and these {@code zoo.cfg}
+   * settings. A server is ready only with a quorum, so start them with {@code
+   * Startables.deepStart}.
    */
   public static List<ReferenceServerContainer> ensemble(
       int size, Network network, Map<String, String> settings) {
@@ -46,7 +45,7 @@ public final class ReferenceServerContainer extends GenericContainer<ReferenceSe
           new ReferenceServerContainer()
               .withNetwork(network)
               .withNetworkAliases("server" + id)
-              // The name of a server that is down is not looked for outside.
+              // Keeps lookups of a stopped server's name away from external DNS.
               .withCreateContainerCmdModifier(
                   command -> Objects.requireNonNull(command.getHostConfig()).withDns("127.0.0.1"));
       server.settings.put("myid", Integer.toString(id));
@@ -66,10 +65,7 @@ public final class ReferenceServerContainer extends GenericContainer<ReferenceSe
     return this;
   }
 
-  /**
-   * Where a client connects, {@code host:port}. The engine is asked, since the port changes with
-   * each start.
-   */
+  /** The current {@code host:port} for clients; the port changes with each start. */
   public String getConnectString() {
     var bound =
         getCurrentContainerInfo()

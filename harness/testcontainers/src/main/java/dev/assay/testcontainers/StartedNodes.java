@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.lifecycle.Startables;
 
-/** Starts the containers that do not run yet, and stops just those again. */
+/** Starts the containers that are not yet running, and later stops only those. */
 final class StartedNodes implements AutoCloseable {
   private static final long LIMIT_MINUTES = 15;
   private final List<GenericContainer<?>> nodes;
@@ -17,7 +17,7 @@ final class StartedNodes implements AutoCloseable {
     idle = nodes.stream().filter(node -> node.getContainerId() == null).toList();
   }
 
-  /** All at once, since one may wait for a quorum. */
+  /** Starts them all at once, since each may wait for a quorum. */
   UsersContainers start() {
     List<Integer> ports =
         nodes.stream()

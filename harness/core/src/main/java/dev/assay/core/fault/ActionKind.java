@@ -5,35 +5,35 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a cluster can do to its nodes and links; a kind of fault is one of these, done to targets
- * that are its own. Sorted by their words, which stand in histories.
+ * The actions that a cluster can apply to its nodes and links. A fault kind is one of these plus a
+ * choice of targets. Sorted by the names used in histories.
  */
 public enum ActionKind {
-  /** A link lets through {@code bytesPerSecond}. */
+  /** Limits a link to {@code bytesPerSecond}. */
   BANDWIDTH,
 
-  /** One {@code bit} of a {@code file} of the node is flipped, {@code millionths} of it behind. */
+  /** Flips one {@code bit} of a node's {@code file}, at {@code millionths} of its length. */
   BIT_FLIP,
 
   /** The monotonic clock runs at {@code ratePermille}. */
   CLOCK_DRIFT,
 
-  /** The wall clock is set by {@code offsetMillis}, far. */
+  /** Shifts the wall clock by a large {@code offsetMillis}. */
   CLOCK_JUMP,
 
-  /** The wall clock is set by {@code offsetMillis}, a little. */
+  /** Shifts the wall clock by a small {@code offsetMillis}. */
   CLOCK_SKEW,
 
-  /** {@code cpuPercent} of one core is left to the node. */
+  /** Limits the node to {@code cpuPercent} of one core. */
   CPU,
 
-  /** Nothing gets over a link. */
+  /** Blocks all traffic on a link. */
   CUT,
 
-  /** A link takes {@code delayMillis} more, give or take {@code jitterMillis}. */
+  /** Adds {@code delayMillis}, plus or minus {@code jitterMillis}, to a link's latency. */
   DELAY,
 
-  /** The next {@code write} or {@code sync} fails, as {@code failing} says. */
+  /** Fails the next {@code write} or {@code sync}, as selected by {@code failing}. */
   DISK_ERROR,
 
   DISK_FULL,
@@ -42,13 +42,10 @@ public enum ActionKind {
   /** Each sync takes {@code syncMillis} more. */
   DISK_SLOW,
 
-  /** Ends the process at once, by SIGKILL. */
+  /** Sends SIGKILL to the process. */
   KILL,
 
-  /**
-   * {@code lossPercent} of the datagrams are lost, and connections end after {@code lifeMillis} on
-   * average.
-   */
+  /** Drops {@code lossPercent} of datagrams; connections last {@code lifeMillis} on average. */
   LOSS,
 
   /** A member leaves the cluster and joins it again. */
@@ -59,31 +56,30 @@ public enum ActionKind {
 
   PAUSE,
 
-  /** The node is killed, and what was not synced may be gone. */
+  /** Kills the node; unsynced data may be lost. */
   POWER_LOSS,
 
-  /** Connections over a link are ended. */
+  /** Resets the connections on a link. */
   RESET,
 
   /** An ensemble leaves a ring; healing lets it join again. */
   RING_CHANGE,
-  /** Asks the process to end, by SIGTERM. */
+  /** Sends SIGTERM to the process. */
   STOP,
 
-  /** A {@code file} of the node ends {@code millionths} of it behind its beginning. */
+  /** Truncates a node's {@code file} to {@code millionths} of its length. */
   TRUNCATE,
 
-  /** The next version of the server takes the node's place. */
+  /** Replaces the node's server with the next version. */
   UPGRADE;
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-  /** The kind of this word, if there is one. */
   public static Optional<ActionKind> of(String word) {
     return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();
   }
 
-  /** The word that stands in histories. */
+  /** The name used in histories. */
   public String word() {
     return word;
   }

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a probe saw.
+ * The result of probing a fault.
  *
- * @param proven whether it saw the fault in effect (or, after healing, gone)
- * @param proof one sentence: what was probed and what was seen
- * @param details figures, for machines
+ * @param proven whether the fault was seen in effect (or, after healing, gone)
+ * @param proof one sentence stating what was probed and what was observed
+ * @param details machine-readable measurements
  */
 public record Evidence(boolean proven, String proof, Map<String, Object> details) {
   public Evidence {

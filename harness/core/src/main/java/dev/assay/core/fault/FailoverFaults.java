@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The faults that a run may add after its time limit, until failover is tested. */
 public interface FailoverFaults {
-  /** The parameter that marks an added fault. In a repeated plan it comes after the others. */
+  /** The parameter that marks an added fault. In a replayed plan, added faults come last. */
   String ADDED = "failover";
 
   /** The kinds that may be added, the preferred one first. Empty if none may. */

@@ -5,13 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a cluster is asked to do.
+ * An action for a cluster to apply to the given nodes and directed links.
  *
- * @param id the planned fault's
- * @param kind what to do
- * @param nodes the nodes it is done to
- * @param links the directed links it is done to
- * @param parameters figures: {@code delayMillis}, {@code jitterMillis}, ...
+ * @param id the id of the planned fault
+ * @param parameters {@code delayMillis}, {@code jitterMillis}, ...
  */
 public record FaultAction(
     int id, ActionKind kind, List<String> nodes, List<Link> links, Map<String, Object> parameters) {
@@ -29,7 +26,7 @@ public record FaultAction(
     return new FaultAction(id, kind, others, List.of(), parameters);
   }
 
-  /** A figure; throws {@link IllegalArgumentException} when it is missing. */
+  /** A numeric parameter; throws {@link IllegalArgumentException} if it is missing. */
   public long figure(String name) {
     if (parameters.get(name) instanceof Number number) {
       return number.longValue();
@@ -37,12 +34,12 @@ public record FaultAction(
     throw new IllegalArgumentException("%s without %s: %s".formatted(kind, name, this));
   }
 
-  /** A figure, or what it is when the action does not say. */
+  /** A numeric parameter, or {@code otherwise} if it is missing. */
   public long figure(String name, long otherwise) {
     return parameters.containsKey(name) ? figure(name) : otherwise;
   }
 
-  /** A parameter that is one text or a list; empty if it is missing. */
+  /** A string or list parameter as a list; empty if it is missing. */
   public List<String> texts(String name) {
     return PlannedFault.texts(parameters.getOrDefault(name, List.of()));
   }

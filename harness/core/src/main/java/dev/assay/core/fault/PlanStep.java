@@ -5,35 +5,30 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The beginning or the end of a fault in a <em>stepwise</em> plan. The clock of such a plan stands
- * still until a step is answered, so its steps keep their order and their distances however slow
+ * The beginning or end of a fault in a <em>stepwise</em> plan. The plan's clock, to which {@code
+ * atNanos} refers, stops until a step completes, so steps keep their order and spacing however slow
  * the machine is.
- *
- * @param atNanos by the plan's clock
  */
 public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
-  /** The parameter that every fault of a stepwise plan has, as true. */
+  /** The parameter that is true for every fault of a stepwise plan. */
   public static final String STEPWISE = "stepwise";
 
-  /**
-   * The parameter of a fault that needs the next step to come into effect, as true: its beginning
-   * is waited for together with that step.
-   */
+  /** True if a fault needs the next step to take effect; the two are then awaited together. */
   public static final String WITH_NEXT = "withNext";
 
-  /** If true for all faults, their steps are taken while the cluster starts for the first time. */
+  /** If true for all faults, their steps run during the cluster's first start. */
   public static final String DURING_START = "duringStart";
 
   /** If true for all faults, the nodes' data are on the harness's file system where possible. */
   public static final String WATCH_DISKS = "watchDisks";
 
-  /** The nodes that a fault hits: roles, or names. */
+  /** The nodes that a fault hits, by role or name. */
   public static final String ROLES = "roles";
 
-  /** The nodes that must serve, led by one of them, before a fault's beginning is answered. */
+  /** The nodes that must serve, led by one of them, before a fault's begin step completes. */
   public static final String SERVE = "serve";
 
-  /** The nodes that must serve before its end is answered. */
+  /** The nodes that must serve before a fault's end step completes. */
   public static final String REJOIN = "rejoin";
 
   /** The disk call that a fault holds or fails, and the calls that must pass before it. */
@@ -44,7 +39,7 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
   /** The log line or the role of its first node that a fault waits for. */
   public static final String WHEN = "when";
 
-  /** The limit for each of these waits. */
+  /** The timeout for each of these waits. */
   public static final String WAIT_MILLIS = "waitMillis";
 
   /** Whether a plan has faults, and this parameter is true for all of them. */
@@ -52,12 +47,11 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
     return !plan.isEmpty() && plan.stream().allMatch(fault -> fault.has(parameter));
   }
 
-  /** Whether a plan is worked off in steps. */
   public static boolean isStepwise(List<PlannedFault> plan) {
     return all(plan, STEPWISE);
   }
 
-  /** The steps of a plan, in their order. */
+  /** The steps of a plan, in time order. */
   public static List<PlanStep> of(List<PlannedFault> plan) {
     List<PlanStep> steps = new ArrayList<>();
     for (PlannedFault fault : plan) {
@@ -68,7 +62,7 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
     return List.copyOf(steps);
   }
 
-  /** Whether the next step follows without this one's answer. */
+  /** Whether the next step starts without waiting for this one to complete. */
   public boolean withNext() {
     return begins && fault.has(WITH_NEXT);
   }

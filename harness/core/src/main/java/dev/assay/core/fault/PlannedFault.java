@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One line of the schedule, drawn from the seed before the run.
+ * One entry of the fault plan, which is drawn from the seed before the run.
  *
- * @param id from 0, in the order of time
- * @param kind the word of the command line: {@code partition}, {@code kill-leader}, ...
- * @param atNanos when it begins, counted from the start of the main phase
- * @param durationNanos how long it lasts
- * @param parameters what else was drawn: the selector, a permutation of the nodes, milliseconds
+ * @param id counts from 0, in time order
+ * @param kind the command-line name: {@code partition}, {@code kill-leader}, ...
+ * @param atNanos the start time, relative to the start of the main phase
+ * @param parameters other random choices: the selector, a permutation of the nodes, milliseconds
  */
 public record PlannedFault(
     int id, String kind, long atNanos, long durationNanos, Map<String, Object> parameters) {
@@ -19,12 +18,12 @@ public record PlannedFault(
     parameters = new TreeMap<>(parameters);
   }
 
-  /** The same fault under another number, at another time. */
+  /** The same fault with another id and start time. */
   public PlannedFault at(int number, long nanos) {
     return new PlannedFault(number, kind, nanos, durationNanos, parameters);
   }
 
-  /** A parameter that is one text or a list; empty if it is missing. */
+  /** A string or list parameter as a list; empty if it is missing. */
   public List<String> texts(String name) {
     return texts(parameters.getOrDefault(name, List.of()));
   }

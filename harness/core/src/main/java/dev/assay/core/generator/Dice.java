@@ -4,23 +4,19 @@ import dev.assay.core.run.Seed;
 import java.util.random.RandomGenerator;
 
 /**
- * Randomness as a value: the same dice give the same numbers however often they are asked; {@link
- * #next} are other dice.
- *
- * @param rolls how often they were rolled before
+ * An immutable source of randomness: a seed and the number of earlier rolls. An instance always
+ * yields the same numbers; {@link #next} returns the instance for the next roll.
  */
 public record Dice(Seed seed, long rolls) {
-  /** Dice that were never rolled. */
   public Dice(Seed seed) {
     this(seed, 0);
   }
 
-  /** The stream of this roll. */
+  /** The random stream of this roll. */
   public RandomGenerator random() {
     return seed.fork(rolls).random();
   }
 
-  /** The dice after this roll. */
   public Dice next() {
     return new Dice(seed, rolls + 1);
   }

@@ -14,28 +14,27 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The generators there are, and how they are put together. Times are in nanoseconds. */
+/** The built-in generators and their combinators. Times are in nanoseconds. */
 public final class Generators {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private Generators() {}
 
-  /** Draws one operation after the other without end. The function has no state. */
+  /** Emits random operations forever. {@code draw} must be stateless. */
   public static Generator repeat(Seed seed, Function<RandomGenerator, Operation> draw) {
     return new Repeat(new Dice(seed), draw);
   }
 
-  /** One operation, once. */
   public static Generator once(Operation operation) {
     return sequence(List.of(operation));
   }
 
-  /** Each of them once, in order. */
+  /** Emits each operation once, in order. */
   public static Generator sequence(List<Operation> operations) {
     return new Sequence(operations, 0);
   }
 
-  /** Operations at a mean distance, over all processes together. */
+  /** Spaces operations {@code meanNanos} apart on average, across all processes. */
   public static Generator stagger(Seed seed, long meanNanos, Generator inner) {
     if (meanNanos < 0) {
       throw new IllegalArgumentException("a distance is not negative: " + meanNanos);
@@ -43,7 +42,7 @@ public final class Generators {
     return new Stagger(new Dice(seed), meanNanos, inner, -1);
   }
 
-  /** So many operations a second on average, over all processes together. */
+  /** Emits {@code perSecond} operations a second on average, across all processes. */
   public static Generator rate(Seed seed, double perSecond, Generator inner) {
     if (!(perSecond > 0)) {
       throw new IllegalArgumentException("a rate is positive: " + perSecond);
@@ -51,43 +50,40 @@ public final class Generators {
     return stagger(seed, Math.round(NANOS_PER_SECOND / perSecond), inner);
   }
 
-  /** Ends so long after its first operation. */
+  /** Ends {@code limitNanos} after its first operation. */
   public static Generator timeLimit(long limitNanos, Generator inner) {
     return new TimeLimit(limitNanos, inner, -1);
   }
 
-  /** At most so many operations. */
   public static Generator limit(long operations, Generator inner) {
     return new Limit(operations, inner);
   }
 
-  /** One after the other, each when all operations of the one before are completed. */
+  /** Runs generators in turn; each waits until all operations of the previous one complete. */
   public static Generator phases(Generator... phases) {
     return Phases.of(List.of(phases), true);
   }
 
-  /** One after the other, each as soon as the one before is exhausted. */
+  /** Runs generators in turn; each starts as soon as the previous one is exhausted. */
   public static Generator concat(List<Generator> generators) {
     return Phases.of(generators, false);
   }
 
-  /** A copy for every node that a slot is pinned to. */
+  /** Runs a copy of the template for every node that a slot is pinned to. */
   public static Generator eachNode(Generator template) {
     return new EachNode(template, List.of());
   }
 
   /**
-   * The first operation of a generator, again and again until it succeeds.
-   *
-   * @param pauseNanos the pause after the first failure; it doubles with each
-   * @param mostPauseNanos what it may grow to
+   * Retries the template's first operation until it succeeds. The pause starts at {@code
+   * pauseNanos} and doubles with each failure, up to {@code mostPauseNanos}.
    */
   public static Generator untilOk(Generator template, long pauseNanos, long mostPauseNanos) {
     return new UntilOk(
         template, new UntilOk.Pause(pauseNanos, mostPauseNanos), UntilOk.NONE, Long.MIN_VALUE);
   }
 
-  /** Several keys at once; an exhausted one is replaced by a fresh one. Without end. */
+  /** Works on several keys at once, forever; a fresh key replaces each exhausted one. */
   public static Generator perKey(Seed seed, int activeKeys, KeyGenerators keys) {
     if (activeKeys <= 0) {
       throw new IllegalArgumentException("at least one key is active: " + activeKeys);
@@ -95,7 +91,7 @@ public final class Generators {
     return PerKey.of(new Dice(seed), activeKeys, keys);
   }
 
-  /** Draws one operation after the other, for any free process, without end. */
+  /** Emits random operations for random free processes, forever. */
   record Repeat(Dice dice, Function<RandomGenerator, Operation> draw) implements Generator {
     @Override
     public Next next(Context context) {
@@ -109,7 +105,6 @@ public final class Generators {
     }
   }
 
-  /** At most so many operations. */
   record Limit(long left, Generator inner) implements Generator {
     @Override
     public Next next(Context context) {
@@ -130,7 +125,7 @@ public final class Generators {
     }
   }
 
-  /** Each operation once, in order, for the free process of the lowest slot. */
+  /** Emits each operation once, in order, for the free process of the lowest slot. */
   record Sequence(List<Operation> operations, int position) implements Generator {
     Sequence {
       operations = List.copyOf(operations);
@@ -153,15 +148,13 @@ public final class Generators {
   }
 
   /**
-   * Spaces operations in time, over all processes together: the distance to the next one is uniform
-   * between 0 and twice the mean.
-   *
-   * @param nextNanos the earliest time of the next operation; -1 before the first
+   * Spaces operations across all processes; each gap is uniform between 0 and twice the mean.
+   * {@code nextNanos} is the earliest time of the next operation, or -1 before the first.
    */
   record Stagger(Dice dice, long meanNanos, Generator inner, long nextNanos) implements Generator {
     /**
-     * A timer is late by up to a millisecond or so. So much is caught up, so that the rate is kept;
-     * a longer pause is not followed by a burst.
+     * Timers fire up to about 1 ms late. Lag up to this limit is made up to keep the rate; a longer
+     * pause causes no burst.
      */
     private static final long CATCH_UP_NANOS = 10_000_000;
 
@@ -190,10 +183,8 @@ public final class Generators {
   }
 
   /**
-   * Ends some time after its first operation. (Jepsen's does not end while its inner generator has
-   * nothing to say; this one does.)
-   *
-   * @param endNanos when it ends; -1 before the first operation
+   * Ends a fixed time after its first operation, even while the inner generator is pending (unlike
+   * Jepsen's). {@code endNanos} is -1 before the first operation.
    */
   record TimeLimit(long limitNanos, Generator inner, long endNanos) implements Generator {
     @Override
@@ -223,11 +214,10 @@ public final class Generators {
   }
 
   /**
-   * One after the other.
+   * Runs generators in turn.
    *
-   * @param position which one is current
-   * @param current what has become of it; null when none is left
-   * @param barrier whether the next one waits until all operations are completed
+   * @param current the state of the generator at {@code position}; null when none is left
+   * @param barrier whether the next generator waits until all operations have completed
    */
   record Phases(List<Generator> all, int position, @Nullable Generator current, boolean barrier)
       implements Generator {
@@ -272,19 +262,18 @@ public final class Generators {
   }
 
   /**
-   * An operation, and again after a growing pause as long as it does not succeed. It has one
-   * operation open at a time, and follows it by its process, so that it also ends when the process
-   * is renamed.
+   * Retries an operation with exponential backoff until it succeeds. The single open attempt is
+   * tracked by its process, so its completion is seen even if the process is then renumbered.
    *
-   * @param process whose operation is open; {@link #NONE} or {@link #DONE}
-   * @param notBeforeNanos when the next attempt may begin
+   * @param process the process of the open attempt, {@link #NONE} or {@link #DONE}
+   * @param notBeforeNanos the earliest time of the next attempt
    */
   record UntilOk(Generator template, Pause pause, int process, long notBeforeNanos)
       implements Generator {
     static final int NONE = -1;
     static final int DONE = -2;
 
-    /** The pause after the next failure, and what it may grow to. */
+    /** The pause after the next failure, and its upper bound. */
     record Pause(long nanos, long mostNanos) {
       Pause longer() {
         return new Pause(Math.min(2 * nanos, mostNanos), mostNanos);
@@ -323,10 +312,8 @@ public final class Generators {
   }
 
   /**
-   * A copy of a generator for every node; each copy sees only its own slots. A node that no slot is
-   * pinned to has no copy.
-   *
-   * @param parts the copies; empty before the first question
+   * One copy of a generator per node that has a slot; each copy sees only its node's slots. {@code
+   * parts} holds the copies, and is empty before the first call.
    */
   record EachNode(Generator template, List<Generator> parts) implements Generator {
     EachNode {
@@ -395,11 +382,9 @@ public final class Generators {
   }
 
   /**
-   * Several keys at once, each with a generator of its own; when one is exhausted, a fresh key
-   * takes its place. They are skewed: of three keys the first one gets more than half of the
-   * operations. Completions for a key that was given up are ignored.
-   *
-   * @param nextKey the number of the next fresh key
+   * Works on several keys at once, each with its own generator; a fresh key, number {@code
+   * nextKey}, replaces an exhausted one. The choice is skewed: the first of three keys gets more
+   * than half of the operations. Completions for retired keys are ignored.
    */
   record PerKey(Dice dice, KeyGenerators keys, List<Keyed> active, long nextKey)
       implements Generator {
@@ -472,12 +457,11 @@ public final class Generators {
     }
   }
 
-  /** The keys of a workload by number, and what is done with each. Pure, like a generator. */
+  /** Maps key numbers to names and generators. Must be pure, like a generator. */
   public interface KeyGenerators {
-    /** The name of a key. */
     String key(long number);
 
-    /** What is done with it; ends at some time, after at least one operation. */
+    /** The key's generator, which must be finite and emit at least one operation. */
     Generator generator(long number);
   }
 }

@@ -1,16 +1,15 @@
 /**
- * Pure generators in the manner of Jepsen: immutable values that say what comes next, and are
- * replaced by what they answer.
+ * Pure generators, as in Jepsen: immutable values that return the next operation together with the
+ * generator to use afterwards.
  *
- * <p>A generator may be asked twice, and the first answer thrown away: it then answers the same
- * again. Randomness is therefore carried as an immutable seed and counter (a <em>dice</em>), never
- * as a random generator with a state of its own.
+ * <p>A result may be discarded, and the same call must then return it again. Randomness is
+ * therefore an immutable seed and counter ({@code Dice}), never a stateful random generator.
  *
- * <p>Only clients are asked for here: the nemesis works off a plan of its own, so that no generator
- * can hand an operation to it by mistake, and {@code slots} counts clients alone.
+ * <p>Generators drive only clients. The nemesis follows its own plan, so no generator can hand it
+ * an operation by mistake, and {@code slots} counts only clients.
  *
- * <p>Glossary: a <em>slot</em> is a place for a client; a <em>process</em> is who sits on it, and
- * changes after an operation whose outcome is unknown.
+ * <p>A <em>slot</em> holds one client at a time. Its <em>process</em> is the client's identity in
+ * the history, and changes after an operation with an unknown outcome.
  */
 @NullMarked
 package dev.assay.core.generator;

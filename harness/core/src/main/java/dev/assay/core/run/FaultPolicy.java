@@ -9,15 +9,15 @@ package dev.assay.core.run;
  *     nodes have caught up
  */
 public record FaultPolicy(TimeRange duration, TimeRange interval, boolean keepsData) {
-  /** Short faults, whose times follow from the time limit and which may overlap. */
+  /** Short faults that may overlap; their timing is derived from the time limit. */
   public static final FaultPolicy DEFAULT = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, true);
 
-  /** Whether times are given. Faults then come one at a time. */
+  /** Whether a duration or interval is given. Faults then run one at a time. */
   public boolean paced() {
     return duration.given() || interval.given();
   }
 
-  /** The times of this policy where they are given, and everything else from the other. */
+  /** This policy's times where they are given, and everything else from {@code other}. */
   public FaultPolicy over(FaultPolicy other) {
     return new FaultPolicy(
         duration.or(other.duration), interval.or(other.interval), other.keepsData);

@@ -2,12 +2,11 @@ package dev.assay.core.run;
 
 import dev.assay.checker.history.Entry;
 
-/** Where a history goes while it happens. Called by one thread, in order. */
+/** Receives a history while it is recorded. Called by one thread, in order. */
 public interface HistorySink {
   /**
-   * Takes the next entry; when this returns, the entry survives the death of this process.
-   *
-   * @throws OutputException if it cannot be kept
+   * Appends an entry, which survives the death of this process once the call returns. Throws {@code
+   * OutputException} if the entry cannot be stored.
    */
   void append(Entry entry);
 }

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes a history as one JSON object a line. Each line is handed to the operating system before
- * {@link #append} returns, in one write and without a buffer of our own, so that a harness that is
- * killed at any moment leaves all that it saw, but for a last line that may be cut short.
+ * Writes a history as one JSON object per line. Each line goes to the operating system in one
+ * unbuffered write before {@link #append} returns, so killing the harness can only truncate the
+ * last line.
  */
 public final class HistoryWriter implements HistorySink, AutoCloseable {
   private final Path file;
@@ -23,11 +23,7 @@ public final class HistoryWriter implements HistorySink, AutoCloseable {
     this.out = out;
   }
 
-  /**
-   * Begins a new file.
-   *
-   * @throws OutputException if it cannot be created, or is there already
-   */
+  /** Creates the file; throws {@code OutputException} if that fails or the file exists. */
   public static HistoryWriter create(Path file) {
     try {
       return new HistoryWriter(

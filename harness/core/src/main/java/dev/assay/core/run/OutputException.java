@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file or folder of a run cannot be written; the message is one clear line. */
+/** A file or folder of a run cannot be written. The message is one line, meant for the user. */
 public final class OutputException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -15,13 +15,12 @@ public final class OutputException extends RuntimeException {
     super(message, cause);
   }
 
-  /** What writes something. */
   @FunctionalInterface
   public interface Writing {
     void write() throws IOException;
   }
 
-  /** Writes to a path; where that fails, the path is named. */
+  /** Runs a write, and throws an exception that names the path if it fails. */
   public static void unlessWritten(Path path, Writing writing) {
     try {
       writing.write();
@@ -30,7 +29,7 @@ public final class OutputException extends RuntimeException {
     }
   }
 
-  /** Says which path cannot be written and why, in words rather than class names. */
+  /** An exception that names the path and the reason, in words rather than class names. */
   public static OutputException cannotWrite(Path path, IOException cause) {
     return new OutputException("cannot write " + path + ": " + reason(path, cause), cause);
   }
@@ -48,7 +47,7 @@ public final class OutputException extends RuntimeException {
       case NoSuchFileException _ -> "its folder does not exist" + where;
       case FileSystemException failure when failure.getReason() != null ->
           failure.getReason() + where;
-      // Of a write that the kernel refuses, a full disk say, this class says nothing.
+      // For a write that the kernel refuses (a full disk), the class name adds nothing.
       case IOException plain
           when plain.getClass() == IOException.class && plain.getMessage() != null ->
           plain.getMessage();

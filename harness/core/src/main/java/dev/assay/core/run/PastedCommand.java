@@ -6,16 +6,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands of Assay that are printed to be pasted. They begin as the user has begun his own one, so
- * that they work in the folder in which he stands, and as their paths are meant.
+ * Builds Assay commands for the user to paste. They invoke the launcher the way the user did, so
+ * that they and their paths work in the user's working directory.
  */
 public final class PastedCommand {
-  /** How the launcher was called; it sets this property. */
+  /** The system property in which the launcher records how it was invoked. */
   private static final String CALLED = "assay.command";
 
   private final StringBuilder line;
 
-  /** A command that starts with these words. */
   public PastedCommand(String... words) {
     line = new StringBuilder(assay());
     words(List.of(words));
@@ -50,17 +49,17 @@ public final class PastedCommand {
     return line.toString();
   }
 
-  /** The command with these words, each as a shell takes it for one. */
+  /** The command with these arguments, each shell-quoted. */
   public static String of(String... words) {
     return new PastedCommand(words).toString();
   }
 
-  /** The first word of each command, as a shell takes it for one. */
+  /** The shell-quoted launcher, which is the first word of every command. */
   public static String assay() {
     return quoted(System.getProperty(CALLED, "./assay"));
   }
 
-  /** What a shell takes for this one word. */
+  /** Quotes a word for the shell if necessary. */
   public static String quoted(String word) {
     return word.matches("[A-Za-z0-9_=,.:/+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }

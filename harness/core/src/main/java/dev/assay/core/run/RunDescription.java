@@ -6,14 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What {@code run.json} says of a run.
+ * The contents of {@code run.json}.
  *
- * @param spec what was chosen
- * @param faultWords the faults as the user named them, groups not expanded
- * @param started when, as an ISO 8601 instant; of a run on real servers the history's time 0
- * @param versions of what took part: {@code assay}, {@code java}, ...
- * @param plan the plan of faults
- * @param unavailable the kinds of the groups among the words that were not possible, and why not
+ * @param faultWords the faults as the user named them, with groups not expanded
+ * @param started the start as an ISO 8601 instant; with real servers, time 0 of the history
+ * @param versions the version of each component: {@code assay}, {@code java}, ...
+ * @param unavailable the fault kinds of the named groups that could not be used, with reasons
  */
 public record RunDescription(
     RunSpec spec,
@@ -29,7 +27,7 @@ public record RunDescription(
     unavailable = new TreeMap<>(unavailable);
   }
 
-  /** One in which every kind was possible that was asked for. */
+  /** A run in which all requested fault kinds were available. */
   public RunDescription(
       RunSpec spec,
       List<String> faultWords,

@@ -16,31 +16,29 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The folder of a run, and the files in it.
- *
- * @param folder {@code <workload>-<faults>-<system>/<UTC time>-<seed>} below the results
+ * The files of a run, in {@code <workload>-<faults>-<system>/<UTC time>-<seed>} under the results
+ * folder.
  */
 public record RunFiles(Path folder) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Longer words are cut, since file names have a limit. */
+  /** Longer words are truncated, since file names are limited in length. */
   private static final int LONGEST_WORD = 60;
 
-  /** Runs of the same kind and seed that may begin in one second. */
+  /** The maximum number of runs of one kind and seed that may start in the same second. */
   private static final int MOST_TWINS = 1_000;
 
   private static final String LATEST = "latest";
 
-  /** More than what may be left of a full disk between the blocks of files that grow. */
+  /** More than the space that may remain on a full disk between the blocks of growing files. */
   private static final int PROBE_BYTES = 1 << 20;
 
   /**
-   * Creates the folder of a new run; two runs never get the same one. It becomes the latest.
+   * Creates a unique folder for a new run under {@code results} (created if absent) and makes it
+   * the latest. {@code faultWords} are the faults as the user named them.
    *
-   * @param results the folder of all runs; created when absent
-   * @param faultWords the faults as the user named them
-   * @throws OutputException if it cannot be created
+   * @throws OutputException if the folder cannot be created
    */
   public static RunFiles create(
       Path results, RunSpec spec, List<String> faultWords, Instant started) {
@@ -65,13 +63,13 @@ public record RunFiles(Path folder) {
     return cut.isEmpty() || cut.startsWith(".") ? "_" + cut : cut;
   }
 
-  /** Deletes a folder and all that is in it; no symbolic link is followed. */
+  /** Deletes a folder recursively, without following symbolic links. */
   public static void delete(Path folder) throws IOException {
     empty(folder);
     Files.delete(folder);
   }
 
-  /** Deletes all that is in a folder, and not the folder itself. */
+  /** Deletes the contents of a folder, but not the folder itself. */
   public static void empty(Path folder) throws IOException {
     try (Stream<Path> tree = Files.walk(folder)) {
       for (Path each : tree.skip(1).sorted(Comparator.reverseOrder()).toList()) {
@@ -88,23 +86,20 @@ public record RunFiles(Path folder) {
       try {
         return Files.createDirectory(folder);
       } catch (FileAlreadyExistsException e) {
-        // Another run of the same second and seed; the next name.
+        // Another run has the same second and seed; try the next name.
       }
     }
     throw new FileAlreadyExistsException(parent.resolve(name).toString());
   }
 
   /**
-   * Makes it the latest again, after other runs have come.
-   *
-   * @param results the folder of all runs, in which it lies
-   * @throws OutputException if the link cannot be written
+   * Points the latest link in {@code results} back to this run, or throws {@code OutputException}.
    */
   public void becomeLatest(Path results) {
     OutputException.unlessWritten(results, () -> pointLatestTo(results, folder));
   }
 
-  /** In one step, so that the link always leads to a run. */
+  /** Replaces the link atomically, so that it always points to a run. */
   private static void pointLatestTo(Path results, Path folder) throws IOException {
     Path fresh = results.resolve("." + LATEST + "-" + folder.getFileName());
     Files.deleteIfExists(fresh);
@@ -118,10 +113,8 @@ public record RunFiles(Path folder) {
   }
 
   /**
-   * That the folder is there and takes files: what a run could not write there, its nodes could not
-   * either, and no verdict holds that against them.
-   *
-   * @throws OutputException if it does not; says why
+   * Throws {@code OutputException} unless the folder exists and accepts files. If the run cannot
+   * write there, neither can its nodes, and no verdict should blame them for that.
    */
   public void requireWritable() {
     Path probe = folder.resolve(".writable");
@@ -158,12 +151,12 @@ public record RunFiles(Path folder) {
     return folder.resolve("junit.xml");
   }
 
-  /** What came of it, as Markdown. */
+  /** The result, as Markdown. */
   public Path summary() {
     return folder.resolve("summary.md");
   }
 
-  /** What simulated nodes told each other around a violation. */
+  /** The messages that simulated nodes exchanged around a violation. */
   public Path messages() {
     return folder.resolve("messages.jsonl");
   }
@@ -177,7 +170,7 @@ public record RunFiles(Path folder) {
     return folder.resolve("trace.json");
   }
 
-  /** The failure as a graph; only there when the run is invalid and the failure can be drawn. */
+  /** The failure as a graph; exists only if the run is invalid and the failure can be drawn. */
   public Path failure() {
     return folder.resolve("failure.dot");
   }

@@ -9,21 +9,17 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * A run as one value: everything that was chosen. Stored with the run, so that it can be repeated.
+ * All parameters of a run. Stored with the run so that it can be repeated.
  *
- * @param system the system under test
- * @param cluster where its nodes live: {@code process}, {@code sim}, ...
- * @param nodes how many
- * @param workload what clients do
- * @param faults the kinds of fault, groups expanded, sorted; empty for none
- * @param concurrency how many clients
- * @param rate operations a second over all clients; 0 for a closed loop
- * @param timeLimitMillis length of the main phase
- * @param seed where all randomness comes from
- * @param bug a seeded bug of the server, or empty
- * @param settings settings of the server
- * @param own what the user brings along; {@link Own#NONE} for what Assay has itself
- * @param faultPolicy how long faults last, and how far they may go
+ * @param cluster where the nodes run: {@code process}, {@code sim}, ...
+ * @param faults the fault kinds, sorted, with groups expanded; empty for none
+ * @param concurrency the number of clients
+ * @param rate operations per second across all clients; 0 for a closed loop
+ * @param timeLimitMillis the length of the main phase
+ * @param seed the source of all randomness
+ * @param bug a seeded server bug, or empty
+ * @param settings the server's settings
+ * @param own the user-supplied parts; {@link Own#NONE} if everything is built in
  */
 public record RunSpec(
     String system,
@@ -44,7 +40,7 @@ public record RunSpec(
     settings = new TreeMap<>(settings);
   }
 
-  /** A run with the default policy of faults. */
+  /** A run with the default fault policy. */
   public RunSpec(
       String system,
       String cluster,
@@ -74,7 +70,7 @@ public record RunSpec(
         FaultPolicy.DEFAULT);
   }
 
-  /** A run of what Assay has itself. */
+  /** A run without user-supplied parts. */
   public RunSpec(
       String system,
       String cluster,
@@ -103,19 +99,19 @@ public record RunSpec(
   }
 
   /**
-   * What the user brings along; each is empty when it is not.
+   * The user-supplied parts of a run; each is empty if not given.
    *
-   * @param endpoints where the nodes of a cluster listen that runs already, {@code host:port}
-   * @param client the command line of a program that is the client
-   * @param plugin the jar file that holds the system
+   * @param endpoints {@code host:port} of each node of an already running cluster
+   * @param client the command line of an external client program
+   * @param plugin the jar file that contains the system
    * @param server the command line that starts a node
-   * @param consistency the model that transactions are held to, in place of the system's own claim
-   * @param faultCommands the commands that break and heal the endpoints' nodes, by what they do
-   * @param nodeNames what those commands call the nodes
-   * @param faultTimeoutMillis how long such a command and its proof may take; 0 for the default
+   * @param consistency the model to check transactions against, overriding the system's claim
+   * @param faultCommands the commands that break and heal the endpoints' nodes, keyed by action
+   * @param nodeNames the node names that those commands use
+   * @param faultTimeoutMillis the timeout for such a command and its proof; 0 for the default
    * @param connect TLS and credentials for the endpoints: paths and user names, never a secret
-   * @param file the description file of the system
-   * @param compose the Compose file that the nodes come from
+   * @param file the system's description file
+   * @param compose the Compose file that defines the nodes
    */
   public record Own(
       List<String> endpoints,
@@ -169,7 +165,7 @@ public record RunSpec(
       this(endpoints, client, plugin, "", "", Map.of(), List.of());
     }
 
-    /** The options of the command line that say this, each word by itself. */
+    /** The equivalent command-line options, one word per element. */
     public List<String> options() {
       List<String> words = new ArrayList<>();
       BiConsumer<String, String> option =
@@ -190,7 +186,7 @@ public record RunSpec(
     }
   }
 
-  /** The names of its nodes: {@code n1}, {@code n2}, ... */
+  /** The node names: {@code n1}, {@code n2}, ... */
   public List<String> nodeNames() {
     return IntStream.rangeClosed(1, nodes).mapToObj(number -> "n" + number).toList();
   }
@@ -232,7 +228,6 @@ public record RunSpec(
     return with("own", other);
   }
 
-  /** The same run with another number of clients, rate and length. */
   public RunSpec withClients(int clients, double perSecond, long millis) {
     return withConcurrency(clients).withRate(perSecond).withTimeLimitMillis(millis);
   }
@@ -257,17 +252,15 @@ public record RunSpec(
     return with("concurrency", other);
   }
 
-  /** The same run with so many operations a second, 0 for a closed loop. */
+  /** The same run at another rate, in operations per second; 0 for a closed loop. */
   public RunSpec withRate(double other) {
     return with("rate", other);
   }
 
-  /** The same run with another length of its main phase. */
   public RunSpec withTimeLimitMillis(long other) {
     return with("timeLimitMillis", other);
   }
 
-  /** The same run with another seeded bug, or none. */
   public RunSpec withBug(String other) {
     return with("bug", other);
   }
@@ -276,7 +269,7 @@ public record RunSpec(
     return with("settings", other);
   }
 
-  /** The same run, whose transactions are held to this model. */
+  /** The same run, with transactions checked against another consistency model. */
   public RunSpec withConsistency(String other) {
     return withOwn(copyWith(Own.class, own, "consistency", other));
   }

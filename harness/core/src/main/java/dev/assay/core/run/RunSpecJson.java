@@ -26,7 +26,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes and reads {@code run.json}. Fields may be added, never renamed; unknown ones are ignored.
+ * Reads and writes {@code run.json}. Fields may be added, never renamed; unknown ones are ignored.
  */
 public final class RunSpecJson {
   private static final JsonMapper MAPPER =
@@ -39,7 +39,7 @@ public final class RunSpecJson {
 
   private RunSpecJson() {}
 
-  /** A field that files may lack, and that is left out when it is empty. */
+  /** An optional field, which is omitted when empty. */
   @Retention(RetentionPolicy.RUNTIME)
   @JacksonAnnotationsInside
   @JsonInclude(Include.NON_DEFAULT)
@@ -48,7 +48,7 @@ public final class RunSpecJson {
 
   private record Unavailable(String fault, String why) {}
 
-  /** The file's fields, in its order. */
+  /** The fields of the file, in order. */
   private record RunFile(
       String system,
       String cluster,
@@ -168,21 +168,12 @@ public final class RunSpecJson {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(RunFile.of(run)) + "\n";
   }
 
-  /**
-   * Writes the file.
-   *
-   * @throws OutputException if it cannot be written
-   */
+  /** Writes the file, or throws {@code OutputException}. */
   public static void write(Path file, RunDescription run) {
     OutputException.unlessWritten(file, () -> Files.writeString(file, toText(run)));
   }
 
-  /**
-   * Reads a file.
-   *
-   * @throws IOException if it cannot be read
-   * @throws IllegalArgumentException if it is not what {@link #write} writes; says what is wrong
-   */
+  /** Reads a file; throws {@code IllegalArgumentException} with the reason if it is malformed. */
   public static RunDescription read(Path file) throws IOException {
     String text = Files.readString(file);
     try {
@@ -192,11 +183,7 @@ public final class RunSpecJson {
     }
   }
 
-  /**
-   * Reads the text of a file.
-   *
-   * @throws IllegalArgumentException as {@link #read}
-   */
+  /** Parses the text of a file; rejects malformed text as {@link #read} does. */
   public static RunDescription parse(String text) {
     try {
       JsonNode json = MAPPER.readTree(text);

@@ -4,8 +4,8 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * The one seed that all randomness comes from. It is forked by purpose, so that drawing more or
- * less for one purpose does not change another.
+ * The source of all randomness. It is forked by purpose, so that drawing more or fewer numbers for
+ * one purpose does not affect another.
  */
 public record Seed(long value) {
   /** The seed of a part of the run. */
@@ -17,7 +17,7 @@ public record Seed(long value) {
     return new Seed(mix(hash ^ 0x9e3779b97f4a7c15L));
   }
 
-  /** The seed of a numbered part, say of the n-th draw of a series. */
+  /** The seed of a numbered part, such as the n-th draw of a series. */
   public Seed fork(long number) {
     return new Seed(mix(mix(value) ^ number));
   }

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A fault that a run has left in a cluster that outlives it.
  *
- * @param node the node's name in the history, {@code n1}, ...
+ * @param node the node's name in the history: {@code n1}, ...
  * @param name the node's name in the fault commands
  * @param fault {@code kill}, {@code stop} or {@code pause}
  * @param reason why the node does not count as healed
@@ -34,7 +34,7 @@ public record StillBroken(String node, String name, String fault, String reason,
     Files.writeString(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(all) + "\n");
   }
 
-  /** Empty if the file does not exist. */
+  /** Reads the list; empty if the file does not exist. */
   public static List<StillBroken> read(Path file) throws IOException {
     if (!Files.exists(file)) {
       return List.of();

@@ -1,6 +1,6 @@
 package dev.assay.core.run;
 
-/** A range of times, with both ends included. */
+/** An inclusive range of durations. */
 public record TimeRange(long leastMillis, long mostMillis) {
   /** No range was chosen. */
   public static final TimeRange NONE = new TimeRange(0, 0);
@@ -8,7 +8,7 @@ public record TimeRange(long leastMillis, long mostMillis) {
   public static final long LONGEST_MILLIS = 24 * 3_600_000L;
   private static final long SHORTEST_MILLIS = 100;
 
-  /** Throws {@link IllegalArgumentException} unless it rises, within 100 ms to 24 h. */
+  /** Throws {@link IllegalArgumentException} unless ascending and within 100 ms to 24 h. */
   public TimeRange {
     boolean none = leastMillis == 0 && mostMillis == 0;
     if (!none
@@ -24,7 +24,6 @@ public record TimeRange(long leastMillis, long mostMillis) {
     return mostMillis > 0;
   }
 
-  /** This range if it is given, or else the other. */
   public TimeRange or(TimeRange other) {
     return given() ? this : other;
   }
@@ -37,7 +36,7 @@ public record TimeRange(long leastMillis, long mostMillis) {
         : text(leastMillis) + (leastMillis == mostMillis ? "" : "-" + text(mostMillis));
   }
 
-  /** One time as on the command line. */
+  /** Formats a duration as on the command line. */
   public static String text(long millis) {
     return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
   }

@@ -1,4 +1,4 @@
-/** A run as one value, its seed, and the files that it leaves. */
+/** A run's parameters, its seed and its output files. */
 @NullMarked
 package dev.assay.core.run;
 

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stage in which clients work: drives a scheduler, opens a client for a slot when it is first
- * needed, and closes all of them at the end.
+ * A stage in which clients run: drives a scheduler, opens each slot's client on first use, and
+ * closes all clients at the end.
  */
 final class ClientStage {
   private final RunnerTasks turns;
@@ -31,11 +31,8 @@ final class ClientStage {
   private boolean over;
 
   /**
-   * A stage that has not started.
-   *
-   * @param journal where its operations are written
-   * @param begun is run right after the first invocation
-   * @param done is run when the generator is exhausted and nothing is open
+   * Creates a stage that records in {@code journal}. It runs {@code begun} right after the first
+   * invocation, and {@code done} once the generator is exhausted and no operation is open.
    */
   ClientStage(
       RunnerTasks turns,
@@ -82,15 +79,13 @@ final class ClientStage {
     pump();
   }
 
-  /** Nothing new; the stage is done when what is open is completed or given up. */
+  /** Starts no more operations; the stage is done when the open ones complete or time out. */
   void stop() {
     scheduler.stop();
     pump();
   }
 
-  /**
-   * Ends at once: open operations are recorded as unknown, and the stage does not report its end.
-   */
+  /** Ends at once: records open operations as unknown, and does not run {@code done}. */
   void abandon(String why) {
     if (!over) {
       over = true;
@@ -107,7 +102,7 @@ final class ClientStage {
     }
   }
 
-  /** A number above those of all processes so far. */
+  /** A process number above all those used so far. */
   int unusedProcess() {
     return scheduler.unusedProcess();
   }
@@ -135,8 +130,8 @@ final class ClientStage {
   }
 
   /**
-   * Sets no timer when an earlier one is set: that one looks again. With one for each wait, timers
-   * would pile up behind long deadlines.
+   * Sets no timer if an earlier one is pending, since that one polls again. With one timer per
+   * wait, timers would pile up behind long deadlines.
    */
   private void wakeAt(long nanos) {
     if (nanos == Long.MAX_VALUE || (!wakes.isEmpty() && wakes.first() <= nanos)) {
@@ -191,7 +186,7 @@ final class ClientStage {
     });
   }
 
-  /** Under the number of the process that the client was opened for; not after it was closed. */
+  /** Records a notice under the process that the client was opened for, unless it is closed. */
   @SuppressWarnings("ReferenceEquality") // This very client, not one like it.
   private void noticed(OpenOperation first, Client client, Client.Notice notice) {
     String session = client.session();

@@ -18,10 +18,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a run tests failover. A fault that has removed a minority is <em>held</em> past
- * its planned end until the majority serves or the declared failover time has passed. If the plan
- * has not tested the leader (or each node, if no leader is known) by the time limit, faults are
- * <em>added</em>, one at a time on a cluster that serves. Used on the driver alone.
+ * Ensures that a run tests failover. A fault that has removed a minority is <em>held</em> past its
+ * planned end until the majority serves or the declared failover time has passed. If the plan has
+ * not tested the leader (or each node, if no leader is known) by the time limit, faults are
+ * <em>added</em>, one at a time while the cluster serves. Confined to the driver.
  */
 final class FailoverSteering {
   private static final long LOOK_NANOS = 20_000_000;
@@ -32,7 +32,7 @@ final class FailoverSteering {
   /** The checker must see that the failover time has passed. */
   private static final long MARGIN_NANOS = 300_000_000;
 
-  /** Added faults beyond one for each node: the leader may change, or a proof may fail. */
+  /** Added faults allowed beyond one per node: the leader may change, or a proof may fail. */
   private static final int SPARE_ATTEMPTS = 2;
 
   private final RunnerTasks turns;
@@ -48,7 +48,7 @@ final class FailoverSteering {
   private @Nullable PlannedFault current;
   private boolean cancelled;
 
-  /** Whether the last hold ran out. The checker decides whether the system is to blame. */
+  /** Whether the last hold timed out. The checker decides whether the system is to blame. */
   private boolean expired;
 
   FailoverSteering(
@@ -70,14 +70,14 @@ final class FailoverSteering {
     return fault.has(FailoverFaults.ADDED);
   }
 
-  /** Adds to the run's first event that the checker must insist on a tested failover. */
+  /** Notes in the run's first event that the checker must require a tested failover. */
   void describe(Map<String, Object> run) {
     if (!source.kinds().isEmpty()) {
       run.put(Events.FAILOVER_TEST, source.targets());
     }
   }
 
-  /** An upper bound of what {@link #finish} takes. */
+  /** An upper bound on the duration of {@link #finish}. */
   long mostNanos() {
     long each = settings.recoveryNanos() + 2 * settings.nemesisNanos() + mostHoldNanos();
     return (mostAdded + repeated.size() + 1) * each;
@@ -91,7 +91,7 @@ final class FailoverSteering {
     return List.copyOf(added);
   }
 
-  /** Sees every line of the history. */
+  /** Receives every history entry. */
   void accept(Entry entry) {
     coverage.accept(entry);
     Map<?, ?> fields = Events.fields(entry);
@@ -110,7 +110,7 @@ final class FailoverSteering {
     mainBegunNanos = turns.now();
   }
 
-  /** Whether a fault whose planned end was at this time must go on. */
+  /** Whether a fault must continue past its planned end. */
   boolean holds(PlannedFault fault, long plannedEndNanos) {
     Removal removal = coverage.soleRemoval(fault.id()).orElse(null);
     long now = turns.now();
@@ -127,7 +127,7 @@ final class FailoverSteering {
     return !expired;
   }
 
-  /** Called at the time limit, while clients go on. Runs {@code done} when they may stop. */
+  /** Called at the time limit, while clients still run. Runs {@code done} when they may stop. */
   void finish(FaultTrack faults, Runnable done) {
     faults.dropPlan();
     long limit = turns.now();

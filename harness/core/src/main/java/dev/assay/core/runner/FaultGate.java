@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Decides whether the next fault may begin. A plan cannot know how long proofs, healing and
- * catching up take, so the {@link FaultPolicy} is enforced here as well. Used on the driver alone.
+ * catching up take, so the {@link FaultPolicy} is enforced here too. Confined to the driver.
  */
 final class FaultGate {
   /** A node may serve shortly before it has received all data. */
@@ -31,13 +31,13 @@ final class FaultGate {
   /** {@code healthySince} tests whether all nodes have reported health since a time. */
   FaultGate(RunnerTasks turns, RunSpec spec, LongPredicate healthySince) {
     this.turns = turns;
-    // Changes of a ring are meant to meet other faults.
+    // Ring changes are meant to overlap with other faults.
     boolean ring = spec.faults().contains(FaultKind.RING_CHANGE.word());
     this.policy = ring ? FaultPolicy.DEFAULT : spec.faultPolicy();
     this.healthySince = healthySince;
   }
 
-  /** Sees every line of the history. */
+  /** Receives every history entry. */
   void accept(Entry entry) {
     if (entry.actor() instanceof Actor.Nemesis && entry.type() == EntryType.INFO) {
       lastEndNanos = turns.now();

@@ -18,11 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Works off the plan of faults: begins each at its time, ends it when it has lasted, and writes
- * both down. A fault that began late ends late, so that it is in effect as long as planned; one
- * whose beginning was never answered is ended all the same, since it may be in effect. In a
- * {@linkplain PlanStep stepwise} plan each beginning and end waits for the one before. After a
- * {@linkplain Events#HEAL_FAILED failed heal} no new fault begins.
+ * Executes the fault plan: begins and ends each fault on time, and records both. A fault that began
+ * late ends late, so that it lasts as long as planned. A fault whose begin call never returned is
+ * still ended, since it may be in effect. In a {@linkplain PlanStep stepwise} plan each step waits
+ * for the previous one. After a {@linkplain Events#HEAL_FAILED failed heal} no new fault begins.
  */
 final class FaultTrack {
   private static final long LOOK_NANOS = 20_000_000;
@@ -48,7 +47,7 @@ final class FaultTrack {
   private boolean planDropped;
   private boolean closed;
 
-  /** Decides whether a fault goes on. Faults that are due meanwhile are postponed. */
+  /** Decides whether a fault continues. Faults that become due meanwhile are postponed. */
   interface Hold {
     boolean holds(PlannedFault fault, long plannedEndNanos);
   }
@@ -89,9 +88,7 @@ final class FaultTrack {
     this.gate = gate;
   }
 
-  /**
-   * Counts the times of the plan from now. A stepwise plan lasts until its clock shows the limit.
-   */
+  /** Starts the plan's clock. A stepwise plan lasts until that clock reaches the limit. */
   void start(List<PlannedFault> plan, long limitNanos) {
     if (PlanStep.isStepwise(plan)) {
       steps.limitNanos = limitNanos;
@@ -103,7 +100,7 @@ final class FaultTrack {
     }
   }
 
-  /** From now on a fault goes on past its planned end as long as {@code rule} says so. */
+  /** From now on, extends faults past their planned end for as long as {@code rule} holds. */
   void holdWhile(Hold rule) {
     hold = rule;
   }
@@ -146,7 +143,7 @@ final class FaultTrack {
     }
   }
 
-  /** Begins a fault now, and ends it when it has lasted. */
+  /** Begins a fault now, and ends it after its duration. */
   void add(PlannedFault fault) {
     begin(fault, this::endInTime);
   }
@@ -156,7 +153,6 @@ final class FaultTrack {
     planDropped = true;
   }
 
-  /** Whether a fault that is in effect passes the test. */
   boolean anyActive(Predicate<PlannedFault> test) {
     return running.stream().anyMatch(each -> each.state == State.ACTIVE && test.test(each.fault));
   }
@@ -170,14 +166,14 @@ final class FaultTrack {
     return running.isEmpty();
   }
 
-  /** Whether a stepwise plan has steps left, or a fault has not yet lasted as long as was asked. */
+  /** Whether a stepwise plan has steps left, or a paced fault has not yet run its duration. */
   boolean unfinished() {
     boolean stepping =
         !steps.left.isEmpty() || steps.unanswered > 0 || turns.now() < steps.endNanos;
     return stepping || (gate.paced() && !isHealing());
   }
 
-  /** Begins nothing more, ends all that is active, and then runs the task. */
+  /** Begins no more faults, ends the active ones, and then runs {@code healed}. */
   void healAll(Runnable healed) {
     closed = true;
     whenHealed.add(healed);
@@ -255,7 +251,7 @@ final class FaultTrack {
     }
   }
 
-  /** One call of the nemesis, with its two entries; exactly one of answer and deadline counts. */
+  /** Calls the nemesis and records both entries. The first of answer and timeout wins. */
   private void call(
       PlannedFault fault,
       String phase,
@@ -312,7 +308,7 @@ final class FaultTrack {
     return value;
   }
 
-  /** Takes the steps of a stepwise plan. */
+  /** Executes a stepwise plan. */
   private final class Steps {
     private final Deque<PlanStep> left = new ArrayDeque<>();
     private long clockNanos;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Gives indexes and times, and writes each entry at once. Used on the driver alone. */
+/** Assigns indexes and times to entries, and writes each at once. Confined to the driver. */
 final class Journal {
   private final Driver driver;
   private final HistorySink sink;
@@ -37,7 +37,7 @@ final class Journal {
     return nextIndex;
   }
 
-  /** Something about the run as a whole. */
+  /** Records an event about the run as a whole. */
   void event(String f, Object value) {
     event(new Actor.Nemesis(), f, value);
   }
@@ -46,7 +46,7 @@ final class Journal {
     write(EntryType.EVENT, actor, f, -1, null, HistoryValues.of(value), null, null, null, null);
   }
 
-  /** Something that a client was told without asking. */
+  /** Records a notice that a client received. */
   Entry noticed(int process, String node, String session, Client.Notice notice) {
     return write(
         EntryType.EVENT,
@@ -121,7 +121,7 @@ final class Journal {
     return entry;
   }
 
-  /** Brings what plugins report (any kind of number, any object) into the values of a history. */
+  /** Converts what plugins report (any number type, any object) to history values. */
   static final class HistoryValues {
     private HistoryValues() {}
 

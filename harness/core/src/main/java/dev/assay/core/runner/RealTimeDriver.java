@@ -7,10 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/**
- * Time as it passes: one thread takes the tasks in the order of their times. Time 0 is when the
- * driver is made, unless it is told.
- */
+/** A real-time driver: one thread runs the tasks in time order. */
 public final class RealTimeDriver implements Driver, AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
 
@@ -36,19 +33,14 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
   }
 
   /**
-   * A running driver.
-   *
-   * @param crashed is told, on the driver's thread, when a task throws; the driver then goes on
+   * Starts a driver whose time 0 is now. If a task throws, the driver calls {@code crashed} on its
+   * own thread and continues.
    */
   public RealTimeDriver(Consumer<Throwable> crashed) {
     this(System.nanoTime(), crashed);
   }
 
-  /**
-   * The same.
-   *
-   * @param origin time 0, as {@link System#nanoTime} said it
-   */
+  /** Starts a driver whose time 0 is {@code origin}, a value of {@link System#nanoTime}. */
   public RealTimeDriver(long origin, Consumer<Throwable> crashed) {
     this.origin = origin;
     this.crashed = crashed;
@@ -72,7 +64,7 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
     }
   }
 
-  /** Ends the thread after its current task; tasks that wait are dropped. */
+  /** Stops the thread after its current task, and drops pending tasks. */
   @Override
   public void close() {
     closed = true;
@@ -95,7 +87,7 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
           task.action().run();
         }
       } catch (Throwable e) {
-        // Also an interrupt: only a task could send one, and no task may stop this thread.
+        // Includes interrupts: only a task could send one, and no task may stop this thread.
         crashed.accept(e);
       }
     }

@@ -29,26 +29,23 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, from the start of the cluster to the final reads:
+ * Executes one run, from starting the cluster to the final reads. Every wait has a deadline.
  *
- * <ol>
- *   <li>event {@code run}; the cluster starts and serves; the workload's set-up succeeds on every
- *       node (it is no part of the history);
- *   <li>event {@code phase main}; the clients work, and the faults begin, counted from the first
- *       operation;
- *   <li>after the time limit, once failover is tested, nothing new is asked; what is open completes
- *       or is given up;
- *   <li>the faults that are still active end; event {@code healed};
- *   <li>the nodes are asked until all serve, one leads and all follow the same epoch, and until an
- *       operation succeeds on every node; event {@code serving}, which is missing when the time in
- *       which the system promised to recover passes before;
- *   <li>event {@code phase final}; every node is read by new processes; event {@code end}.
- * </ol>
- *
- * Every answer that the runner waits for has a deadline.
+ * <ul>
+ * <li>Set-up: event {@code run}. The cluster starts and serves, and the workload's set-up succeeds
+ *       on every node (outside the history).
+ * <li>Main phase: event {@code phase main}. Clients run, and faults are timed from the first
+ *       operation. After the time limit, once failover is tested, no new operations start; open
+ *       ones complete or time out.
+ * <li>Healing: the active faults end; event {@code healed}.
+ * <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and an
+ *       operation succeeds on each. Event {@code serving} follows, unless the system's guaranteed
+ *       recovery time passes first.
+ * <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
+ * </ul>
  */
 public final class Runner {
-  /** How often it is looked at whether a main phase that goes on has shown what it has to. */
+  /** How often an extended main phase checks whether it has the required coverage. */
   private static final long LOOK_NANOS = 50_000_000;
 
   private static final long FIRST_PAUSE_NANOS = 20_000_000;
@@ -57,7 +54,7 @@ public final class Runner {
   /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
   private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
 
-  /** So many keys are read on each node in the final phase. */
+  /** The maximum number of keys read on each node in the final phase. */
   private static final int MOST_FINAL_KEYS = 500;
 
   private final RunParts parts;
@@ -73,7 +70,7 @@ public final class Runner {
   private final @Nullable FailoverSteering failover;
   private final List<PlannedFault> planned;
 
-  /** A scripted run ends as soon as a node is dead for good, instead of waiting for deadlines. */
+  /** A scripted run ends once a node is permanently dead, instead of waiting for deadlines. */
   private final boolean scripted;
 
   private final boolean duringStart;
@@ -98,9 +95,9 @@ public final class Runner {
   }
 
   /**
-   * A runner that tests failover with these faults (see {@link FailoverSteering}). It keeps to its
-   * plan if they are null, the system declares no failover, the cluster is not the harness's own,
-   * or there is only one client, which may be attached to the removed node.
+   * Creates a runner that tests failover with {@code removals} (see {@link FailoverSteering}). It
+   * only follows its plan if they are null, the system declares no failover, the cluster is
+   * external, or there is only one client, which may be attached to the removed node.
    */
   public Runner(RunParts parts, RunnerSettings settings, @Nullable FailoverFaults removals) {
     this.parts = parts;
@@ -157,7 +154,7 @@ public final class Runner {
     }
   }
 
-  /** The faults that were added to the plan to test failover. Ask once the run has ended. */
+  /** The faults that were added to the plan to test failover. Call after the run has ended. */
   public List<PlannedFault> addedFaults() {
     return failover == null ? List.of() : failover.added();
   }
@@ -169,10 +166,8 @@ public final class Runner {
   }
 
   /**
-   * Begins the run, once.
-   *
-   * @return how it ends; exceptionally for a bug of the harness, or with an {@code OutputException}
-   *     when the history cannot be written
+   * Starts the run; call once. The result completes exceptionally on a harness bug, or with an
+   * {@code OutputException} if the history cannot be written.
    */
   public CompletableFuture<RunCompletion> start() {
     turns.soon(this::begin);
@@ -180,18 +175,14 @@ public final class Runner {
   }
 
   /**
-   * Ends the run early: what is open is written down as unknown, active faults are healed, and the
-   * history is complete as far as it goes. A second call does not wait for the healing. Callable
-   * from any thread.
+   * Aborts the run: records open operations as unknown and heals active faults, leaving a complete
+   * history up to this point. A second call skips the wait for healing. Thread-safe.
    */
   public void cancel() {
     turns.soon(this::interrupt);
   }
 
-  /**
-   * Clients stop now, if they work; then all goes on as when their time is up. Callable from any
-   * thread.
-   */
+  /** Ends the main phase now, if it is running, as if its time were up. Thread-safe. */
   public void enough() {
     turns.soon(this::stopMain);
   }
@@ -321,7 +312,7 @@ public final class Runner {
             this::enterHealing);
     clients = main;
     main.start();
-    // The limit counts from the first operation. If that never comes, the phase ends all the same.
+    // The limit counts from the first operation; end the phase even if there never is one.
     turns.after(
         settings.timeLimitNanos() + mostOvertimeNanos() + settings.operationNanos(),
         this::stopMain);
@@ -365,7 +356,7 @@ public final class Runner {
     }
   }
 
-  /** The verdict cannot be valid any more, and the user should soon learn what is still broken. */
+  /** The verdict can no longer be valid, so finish soon and report what is still broken. */
   private void healFailed() {
     mostWaitNanos = UNHEALED_WAIT_NANOS;
     stopMain();
@@ -399,7 +390,7 @@ public final class Runner {
     giveUpIfDead();
   }
 
-  /** After healing, nothing starts a node again. */
+  /** No node is restarted after healing. */
   private void giveUpIfDead() {
     if (scripted
         && stage == Stage.RECOVERING
@@ -419,7 +410,7 @@ public final class Runner {
     }
   }
 
-  /** Above all processes of the main phase, and slot 0 again. */
+  /** The first process number that is above those of the main phase and maps to slot 0. */
   private int firstFinalProcess() {
     int unused = clients == null ? 0 : clients.unusedProcess();
     int slots = nodes().size();
@@ -460,7 +451,7 @@ public final class Runner {
     return new ClientStage(turns, parts.clients(), schedule, generator, journal, begun, done);
   }
 
-  /** One slot for each node; what it does is not part of the history. */
+  /** A stage with one slot per node, whose operations are not part of the history. */
   private ClientStage unrecorded(Generator generator, Runnable done) {
     Scheduler.Settings schedule =
         new Scheduler.Settings(nodes().size(), 0, nodes(), settings.operationNanos());
@@ -486,7 +477,7 @@ public final class Runner {
   private void end(RunCompletion end) {
     stage = Stage.OVER;
     if (end instanceof RunCompletion.Completed) {
-      // Without it a history was cut off, and its end must not be taken for the end of the run.
+      // A history without this event is truncated, and must not pass for a complete run.
       journal.event("end", Map.of("entries", journal.entries()));
     }
     closeAll();
@@ -514,9 +505,9 @@ public final class Runner {
     }
   }
 
-  /** The keys that operations named, in the order in which they first came. */
+  /** The keys of invoked operations, in order of first use. */
   static final class KeysSeen {
-    /** More are not remembered: a run of days goes through keys without end. */
+    /** Bounds memory: a run that lasts for days keeps using new keys. */
     private static final int MOST = 100_000;
 
     private final Set<String> keys = new LinkedHashSet<>();
@@ -527,7 +518,7 @@ public final class Runner {
       }
     }
 
-    /** So many of them, spread evenly over the run; all, if there are not more. */
+    /** Up to {@code most} keys, spread evenly over the run. */
     List<String> sample(int most) {
       List<String> all = List.copyOf(keys);
       if (all.size() <= most) {
@@ -542,11 +533,8 @@ public final class Runner {
   }
 
   /**
-   * What a run is put together from. The cluster and the sink belong to the caller: the runner
-   * starts the one and writes to the other, and closes neither.
-   *
-   * @param spec what was chosen
-   * @param plan the plan of faults, drawn from the seed
+   * The components of a run. The caller owns the cluster and the sink: the runner starts the former
+   * and writes to the latter, but closes neither.
    */
   public record RunParts(
       RunSpec spec,
@@ -562,12 +550,11 @@ public final class Runner {
     }
   }
 
-  /** How a run ended. Whether the system kept its promises is for the checkers to say. */
+  /** How a run ended. The checkers decide whether the system kept its guarantees. */
   public sealed interface RunCompletion {
-    /** All stages were gone through. */
+    /** All stages ran. */
     record Completed() implements RunCompletion {}
 
-    /** The run was interrupted. */
     record Interrupted() implements RunCompletion {}
 
     /** The cluster did not start, or never served. */

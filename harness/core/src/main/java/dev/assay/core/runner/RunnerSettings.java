@@ -1,17 +1,17 @@
 package dev.assay.core.runner;
 
 /**
- * How long the runner waits for whom, in nanoseconds.
+ * The runner's time limits.
  *
- * @param timeLimitNanos length of the main phase
- * @param graceNanos how much longer it goes on at most, as long as a kind of operation has not
- *     succeeded, or a kind of fault has not come into effect
- * @param operationNanos how long an operation of a client may stay open
- * @param nemesisNanos how long the beginning or the end of a fault may take
- * @param startNanos how long the cluster may take to start, and again to serve for the first time
+ * @param timeLimitNanos the length of the main phase
+ * @param graceNanos the maximum extension of the main phase while a kind of operation has not
+ *     succeeded or a kind of fault has not taken effect
+ * @param operationNanos how long a client operation may stay open
+ * @param nemesisNanos how long beginning or ending a fault may take
+ * @param startNanos how long the cluster may take to start, and again to first serve
  * @param recoveryNanos how long the cluster may take to serve again after healing
- * @param failoverMillis by when a majority that a fault leaves alone must serve, in the system's
- *     own words; 0 when it promises no such thing, -1 when it is not known
+ * @param failoverMillis the time within which the system claims that an unaffected majority serves;
+ *     0 if it guarantees no failover, -1 if unknown
  * @param finalNanos how long the final reads may take
  * @param interruptNanos how long healing may take after an interrupt
  */
@@ -40,12 +40,12 @@ public record RunnerSettings(
     }
   }
 
-  /** The same with more time for the beginning and the end of a fault. */
+  /** A copy with more time for beginning and ending a fault. */
   public RunnerSettings withSlowerNemesis(long extraNanos) {
     return with(nemesisNanos + extraNanos, startNanos);
   }
 
-  /** The same with enough time for a bootstrap, and for nodes to serve after it. */
+  /** A copy with enough time for a bootstrap, and for nodes to serve after it. */
   public RunnerSettings withInit(long initNanos) {
     return with(nemesisNanos, Math.max(startNanos, initNanos + 2 * recoveryNanos));
   }
@@ -63,12 +63,12 @@ public record RunnerSettings(
         interruptNanos);
   }
 
-  /** The usual ones, for a main phase and a promise of recovery of these lengths. */
+  /** The defaults for the given time limit and guaranteed recovery time. */
   public static RunnerSettings of(long timeLimitMillis, long recoveryMillis) {
     return of(timeLimitMillis, 0, recoveryMillis, -1);
   }
 
-  /** The usual ones, for a main phase that may go on for this much longer. */
+  /** The defaults, with a grace period and a failover time as well. */
   public static RunnerSettings of(
       long timeLimitMillis, long graceMillis, long recoveryMillis, long failoverMillis) {
     return new RunnerSettings(

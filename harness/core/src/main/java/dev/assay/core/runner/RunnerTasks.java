@@ -3,10 +3,7 @@ package dev.assay.core.runner;
 import dev.assay.core.spi.Driver;
 import java.util.function.Consumer;
 
-/**
- * Runs the runner's tasks on the driver. A task that throws ends the run with that exception; after
- * the end no task is run.
- */
+/** Runs the runner's tasks on the driver until the run ends. A task that throws fails the run. */
 final class RunnerTasks {
   private final Driver driver;
   private final Consumer<Throwable> crashed;
@@ -34,7 +31,7 @@ final class RunnerTasks {
     at(now() + nanos, turn);
   }
 
-  /** Runs no task from now on. */
+  /** Discards all further tasks. */
   void end() {
     over = true;
   }

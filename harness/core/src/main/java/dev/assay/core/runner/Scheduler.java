@@ -15,27 +15,26 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who does what when. It has no thread and no clock: its caller says what time it is and
- * what completed, and carries out the steps that it answers.
+ * Decides which process runs which operation, and when. It has no thread or clock: the caller
+ * supplies the time and the completions, and executes the returned steps.
  *
- * <p>After an operation of unknown outcome the process is never used again: its number grows by the
- * number of slots, so that slot and node stay the same, and it gets a new client. The generator
- * hears of the completion before, under the old number.
+ * <p>A process is retired after an unknown outcome. Its slot gets a new client, and the process
+ * number grows by the number of slots, so slot and node stay the same. The generator sees the
+ * completion first, under the old number.
  *
- * <p>A slot whose operations fail one after the other pauses for longer and longer, so that a
- * client that fails at once does not spin; after several failures in a row its client is replaced
- * too, since its session may be gone for good. A new session is a new process for checkers what a
- * session may see.
+ * <p>A slot backs off after consecutive failures, so that a client that fails at once does not
+ * spin. After several, its client is replaced too, since its session may be lost. The new session
+ * is a new process, for the checkers of session guarantees.
  */
 final class Scheduler {
-  /** Failures in a row that are followed by no pause: a compare-and-set often fails rightly. */
+  /** Consecutive failures before backoff starts: a compare-and-set often fails legitimately. */
   private static final int FREE_FAILURES = 2;
 
   private static final int FAILURES_BEFORE_REPLACEMENT = 10;
   private static final long FIRST_PAUSE_NANOS = 1_000_000;
   private static final int MOST_DOUBLINGS = 8;
 
-  /** A generator that asks to be asked again at once is not asked more often than this. */
+  /** The minimum interval for polling a pending generator. */
   private static final long LEAST_RETRY_NANOS = 1_000_000;
 
   private final Settings settings;
@@ -47,11 +46,11 @@ final class Scheduler {
   private boolean exhausted;
 
   /**
-   * How the scheduler works.
+   * The scheduler's parameters.
    *
-   * @param slots how many clients
-   * @param firstProcess the process of slot 0; a multiple of the number of slots
-   * @param nodes slot s is pinned to the node of index s modulo their number
+   * @param slots the number of clients
+   * @param firstProcess the process of slot 0; a multiple of {@code slots}
+   * @param nodes slot s is pinned to the node at index s modulo the number of nodes
    * @param deadlineNanos how long an operation may stay open
    */
   record Settings(int slots, int firstProcess, List<String> nodes, long deadlineNanos) {
@@ -89,9 +88,7 @@ final class Scheduler {
     }
   }
 
-  /**
-   * The next step. Ask until it is {@link SchedulerStep.Wait} or {@link SchedulerStep.Finished}.
-   */
+  /** The next step. Call until it returns {@code Wait} or {@code Finished}. */
   SchedulerStep next(long now) {
     expire(now);
     @Nullable SchedulerStep step = ready.poll();
@@ -101,7 +98,7 @@ final class Scheduler {
     return exhausted ? idle(Long.MAX_VALUE) : ask(now);
   }
 
-  /** Tells of a completion. One that comes too late, or a second one, changes nothing. */
+  /** Reports a completion. Late and duplicate completions are ignored. */
   void completed(long now, long op, Outcome outcome) {
     @Nullable OpenOperation operation = open.get(op);
     if (operation != null) {
@@ -109,17 +106,17 @@ final class Scheduler {
     }
   }
 
-  /** Tells the generator of something that a client was told. */
+  /** Passes a client's notice to the generator. */
   void noticed(long now, Entry event) {
     generator = generator.update(context(now), event);
   }
 
-  /** Asks the generator no more; what is open may still complete. */
+  /** Stops polling the generator; open operations may still complete. */
   void stop() {
     exhausted = true;
   }
 
-  /** Gives up what is open, at once. */
+  /** Stops, and completes all open operations as unknown. */
   void abandon(long now, String why) {
     stop();
     for (OpenOperation operation : List.copyOf(open.values())) {
@@ -127,13 +124,13 @@ final class Scheduler {
     }
   }
 
-  /** A process number that this scheduler has not used, nor any below it. */
+  /** A process number above all that this scheduler has used. */
   int unusedProcess() {
     return slots.stream().mapToInt(slot -> slot.process).max().orElseThrow() + 1;
   }
 
   private void expire(long now) {
-    // All have the same time to live, so the oldest comes first.
+    // All operations have the same timeout, so the oldest expires first.
     while (!open.isEmpty()) {
       OpenOperation oldest = open.values().iterator().next();
       if (oldest.deadlineNanos() > now) {
@@ -155,7 +152,7 @@ final class Scheduler {
       }
       case Generator.Next.Emit emit -> {
         if (emit.atNanos() > now) {
-          // Whatever happens until then may change the answer: it is asked for again.
+          // Events until then may change the result, so discard it and ask again.
           yield idle(emit.atNanos());
         }
         yield invoke(now, emit);
@@ -233,34 +230,26 @@ final class Scheduler {
     return new Context(now, free, settings.slots(), settings.nodes());
   }
 
-  /**
-   * An operation that was invoked and is not completed yet.
-   *
-   * @param op its id in the history
-   * @param slot whose client carries it out
-   * @param process who asked for it
-   * @param node the node that the client is pinned to
-   * @param deadlineNanos when it is given up
-   */
+  /** An operation that was invoked and has not completed; {@code op} is its id in the history. */
   record OpenOperation(
       long op, int slot, int process, String node, Operation operation, long deadlineNanos) {}
 
-  /** What the scheduler wants done next. */
+  /** The next action for the scheduler's caller. */
   sealed interface SchedulerStep {
-    /** Hand it to the client of its slot; it is already written down. */
+    /** Pass the operation to its slot's client; the invocation is already recorded. */
     record Invoke(OpenOperation open) implements SchedulerStep {}
 
     /** Close the slot's client; the next operation of the slot gets a new one. */
     record Replace(int slot) implements SchedulerStep {}
 
-    /** Nothing until an operation completes, or until this time. */
+    /** Wait until an operation completes, or until this time. */
     record Wait(long untilNanos) implements SchedulerStep {}
 
-    /** Nothing any more: the generator is exhausted and no operation is open. */
+    /** The generator is exhausted and no operation is open. */
     record Finished() implements SchedulerStep {}
   }
 
-  /** Writes down what the scheduler decides, and gives numbers to operations. */
+  /** Records the scheduler's decisions and numbers the operations. */
   interface Recorder {
     long nextOperation();
 

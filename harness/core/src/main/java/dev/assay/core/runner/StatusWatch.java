@@ -14,19 +14,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks every node how it is, again and again, and writes down each leader when it is first seen. A
- * node that does not answer is asked again after a while, and its late answer is ignored. When it
- * is late itself, it writes that down too.
+ * Polls every node's status, and records each leader when it is first seen. An unanswered query is
+ * repeated after a timeout, and its late answer ignored. Late polls are recorded too.
  */
 final class StatusWatch {
   private static final long CALM_NANOS = 250_000_000;
   private static final long KEEN_NANOS = 100_000_000;
   private static final long GIVE_UP_NANOS = 3_000_000_000L;
 
-  /** A turn that is so late says that this machine is short of time, for nodes as well. */
+  /** A poll this late shows that the machine is overloaded, which also affects the nodes. */
   private static final long LATE_NANOS = 250_000_000;
 
-  /** Leaders seen that are remembered; a cluster that changes more often is written down anyway. */
+  /** The maximum number of leaders remembered; further ones are still recorded. */
   private static final int MOST_LEADERS = 10_000;
 
   private static final String FOLLOW =
@@ -37,7 +36,7 @@ final class StatusWatch {
   private final Journal journal;
   private final Map<String, Asked> asked = new LinkedHashMap<>();
 
-  /** The newest answered question to each node. */
+  /** The newest answered query for each node. */
   private final Map<String, Asked> answers = new TreeMap<>();
 
   private final Set<Leader> leaders = new LinkedHashSet<>();
@@ -49,7 +48,7 @@ final class StatusWatch {
 
   private record Watching(long sinceNanos, Runnable healthy) {}
 
-  /** A question to a node and its answer, null while there is none. */
+  /** A status query; {@code answer} is null until the node replies. */
   private record Asked(long atNanos, @Nullable NodeStatus answer) {}
 
   StatusWatch(RunnerTasks turns, Cluster cluster, Journal journal) {
@@ -68,11 +67,9 @@ final class StatusWatch {
   }
 
   /**
-   * Asks more often until all nodes serve, exactly one leads (or none says who does) and all follow
-   * the same epoch, by answers to questions asked from now on. What the nodes of a cluster that is
-   * not ours say of themselves proves nothing: there it is for clients to find out.
-   *
-   * @param healthy is run once, then
+   * Polls faster until new queries show that all nodes serve in the same epoch and exactly one
+   * leads (or none reports a role), then runs {@code healthy} once. For an external cluster it runs
+   * at once: the nodes' own status proves nothing there, so clients must find out.
    */
   void awaitHealth(Runnable healthy) {
     if (!cluster.ours()) {
@@ -100,7 +97,7 @@ final class StatusWatch {
     return text + (someServe ? FOLLOW : "");
   }
 
-  /** The nodes that keep the cluster from serving, each with its last error and its log's end. */
+  /** The nodes that keep the cluster from serving, each with its last error and log tail. */
   Map<String, String> troubles(@Nullable ClientStage clients) {
     Map<String, String> errors = unhealthy();
     Map<String, String> troubles = new TreeMap<>();
@@ -158,7 +155,7 @@ final class StatusWatch {
     if (status.leads()) {
       noteLeader(new Leader(node, status.epoch()));
     } else {
-      // Without epochs, only this tells a node's second term from its first.
+      // Without epochs, only this distinguishes a node's second term from its first.
       leaders.remove(new Leader(node, -1));
     }
     @Nullable Watching watching = keen;
@@ -181,14 +178,14 @@ final class StatusWatch {
     journal.event(new Actor.Node(leader.node()), "leader", value);
   }
 
-  /** Whether the newest answers show health and are of questions asked since then. */
+  /** Whether the newest answers show health and were all requested since {@code sinceNanos}. */
   boolean lastSeenHealthy(long sinceNanos) {
     return !cluster.ours() || healthy(answers, sinceNanos);
   }
 
   /**
-   * What the nodes that do not serve have last answered; that of all nodes if they serve and do not
-   * agree on a leader. Empty unless health is awaited.
+   * The last status of each node that does not serve, or of all nodes if they serve but disagree on
+   * the leader. Empty unless health is awaited.
    */
   private Map<String, String> unhealthy() {
     Map<String, String> all = new TreeMap<>();

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Why a main phase goes on after its time limit: some kind of operation has not succeeded yet, the
- * workload has not seen what its checkers need, or a planned kind of fault has not been in effect.
- * The runner bounds how long it waits for this.
+ * Tracks the reasons to extend the main phase past its time limit: a kind of operation has not
+ * succeeded, the workload lacks the coverage that its checkers need, or a planned kind of fault has
+ * not taken effect. The runner bounds the extension.
  */
 final class TimeLimitExtension {
   private final Set<String> kinds;
   private final RequiredCoverage showing;
 
-  /** How many faults of each kind have not begun; kinds that were in effect are left out. */
+  /** The number of faults yet to begin, for each kind that has not taken effect. */
   private final Map<String, Integer> faults = new TreeMap<>();
 
   TimeLimitExtension(List<String> kinds, RequiredCoverage showing, List<PlannedFault> plan) {
@@ -37,7 +37,7 @@ final class TimeLimitExtension {
     }
   }
 
-  /** A fault has begun. If it is not proven, the next of its kind is awaited, unless in vain. */
+  /** Notes a fault's start. If it is unproven, awaits the next of its kind, unless futile. */
   void begun(String kind, Map<String, Object> answer) {
     if (answer.containsKey(Events.BYPASS)) {
       faults.keySet().removeIf(FaultKind::hitsPeerLinks);

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Time as a number: it stands still while a task runs, and jumps to the time of the next one. Used
- * by one thread; tasks of the same time run in the order in which they were given.
+ * A virtual-time driver: the clock stands still while a task runs, then jumps to the next task.
+ * Single-threaded; tasks with equal times run in submission order.
  */
 public class VirtualTimeDriver implements Driver {
   private final TaskQueue tasks = new TaskQueue();
@@ -29,11 +29,7 @@ public class VirtualTimeDriver implements Driver {
     tasks.add(Math.max(nanos, now), task);
   }
 
-  /**
-   * Runs tasks until it is done, or none is left whose time is before the limit.
-   *
-   * @return whether it is done
-   */
+  /** Runs the tasks due up to the limit until {@code done} holds, and returns whether it does. */
   public final boolean runUntil(BooleanSupplier done, long limitNanos) {
     while (!done.getAsBoolean()) {
       if (tasks.isEmpty() || tasks.firstTime() > limitNanos) {
@@ -46,7 +42,7 @@ public class VirtualTimeDriver implements Driver {
     return true;
   }
 
-  /** Lets time pass in which nothing is to be done. */
+  /** Advances the clock over an idle period. */
   protected final void advanceTo(long nanos) {
     now = Math.max(now, nanos);
   }
@@ -56,15 +52,14 @@ public class VirtualTimeDriver implements Driver {
     return executed;
   }
 
-  /** How many tasks were ever given. */
+  /** How many tasks have been submitted. */
   protected final long given() {
     return tasks.inserted;
   }
 
   /**
-   * The tasks by their times: a binary heap, ordered by time and, at the same time, by insertion.
-   * It holds its keys in arrays of numbers, since a simulation spends much of its time comparing
-   * them.
+   * A binary heap of tasks, ordered by time and then by insertion. The keys are in primitive
+   * arrays, since a simulation spends much of its time comparing them.
    */
   static final class TaskQueue {
     private long[] times = new long[64];
@@ -90,7 +85,7 @@ public class VirtualTimeDriver implements Driver {
       }
       int hole = size++;
       long sequence = inserted++;
-      // What was inserted before goes first at the same time: only an earlier time moves it up.
+      // Equal times keep insertion order, so only a strictly earlier task moves up.
       while (hole > 0 && nanos < times[(hole - 1) / 2]) {
         move((hole - 1) / 2, hole);
         hole = (hole - 1) / 2;
@@ -98,7 +93,7 @@ public class VirtualTimeDriver implements Driver {
       put(hole, nanos, sequence, task);
     }
 
-    /** Takes the first task out; there must be one. */
+    /** Removes the first task; there must be one. */
     Runnable remove() {
       Runnable first = tasks[0];
       if (first == null) {
@@ -113,7 +108,7 @@ public class VirtualTimeDriver implements Driver {
       return first;
     }
 
-    /** Puts a task where it belongs, beginning at the top. */
+    /** Sifts a task down from the root. */
     private void sink(long nanos, long sequence, Runnable task) {
       int hole = 0;
       while (2 * hole + 1 < size) {

@@ -1,16 +1,14 @@
 /**
- * The runner: it lets clients work, breaks the cluster by plan, heals it, and writes down what it
- * sees.
+ * The runner: drives the clients, injects and heals the planned faults, and records the history.
  *
- * <p>The {@code Scheduler} holds the generator, the table of processes and the open operations; it
- * has neither thread nor clock: completions and time go in, operations come out. The {@link
- * dev.assay.core.runner.Runner} puts it together with clients, nemesis and cluster, and moves every
- * callback onto the driver, so that one thread gives the indexes of the history and writes each
- * entry at once: an invocation before it is sent, a completion when it is seen. Intervals can only
- * be wider than the truth, never narrower.
+ * <p>The {@code Scheduler} holds the generator, the process table and the open operations, and has
+ * no thread or clock. The {@link dev.assay.core.runner.Runner} connects it to clients, nemesis and
+ * cluster, and moves every callback onto the driver. One thread therefore assigns the history's
+ * indexes and writes each entry at once: an invocation before it is sent, a completion when it is
+ * seen. Recorded intervals can be wider than the real ones, never narrower.
  *
- * <p>Glossary: a <em>stage</em> is a part of a run (set-up, main, final); a <em>deadline</em> is
- * set for every answer that is waited for, so that no silent component hangs a run.
+ * <p>A <em>stage</em> is a part of a run (set-up, main, final). Every wait has a <em>deadline</em>,
+ * so that no unresponsive component hangs a run.
  */
 @NullMarked
 package dev.assay.core.runner;

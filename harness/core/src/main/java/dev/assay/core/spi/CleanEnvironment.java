@@ -4,35 +4,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The environment of a node that shall depend on nothing but its own configuration. Servers take
- * settings from theirs ({@code ETCD_CONFIG_FILE}, {@code JDK_JAVA_OPTIONS}, proxies, {@code
- * LD_PRELOAD}), and would find the user's own there, and the user's data. It is impossible to list
- * all that they look at; so what may pass is listed, and why.
+ * Restricts a node's environment, so that it depends only on its own configuration. Servers read
+ * variables ({@code ETCD_CONFIG_FILE}, {@code JDK_JAVA_OPTIONS}, proxies, {@code LD_PRELOAD}) that
+ * could lead them to the user's settings and data. These cannot all be listed, so this is an
+ * allowlist.
  */
 public final class CleanEnvironment {
   private static final Set<String> PASSED =
       Set.of(
-          // What starts a server, and a server that is a script, find their programs by these.
+          // Launchers and servers that are scripts need these to find their programs.
           "PATH",
           "HOME",
-          // A program that was not installed in the usual place finds its libraries by it.
+          // A program in a non-standard location needs this to find its libraries.
           "LD_LIBRARY_PATH",
-          // Java cannot open a folder whose name the character set of the locale does not have.
+          // Java cannot open a folder whose name is outside the locale's character set.
           "LANG",
           "LC_ALL",
           "LC_CTYPE",
-          // The times in a server's log are those of the user's clock.
+          // Server logs use the user's time zone.
           "TZ",
-          // There may be no room, or no permission, in the usual one.
+          // The default temporary folder may be full or not writable.
           "TMPDIR");
 
   private CleanEnvironment() {}
 
-  /**
-   * Takes everything else away.
-   *
-   * @param environment a copy of the user's, as {@link ProcessBuilder#environment} has it
-   */
+  /** Removes all other variables from a {@link ProcessBuilder#environment}. */
   public static void clean(Map<String, String> environment) {
     environment.keySet().retainAll(PASSED);
   }

@@ -4,34 +4,32 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of one process. It has at most one operation open. After an {@link Outcome.Info} or a
- * missed deadline the runner closes it and opens another one for the renamed process.
+ * The client of one process, with at most one open operation. After an {@link Outcome.Info} or a
+ * timeout, the runner closes it and opens another for the renumbered process.
  */
 public interface Client extends AutoCloseable {
-  /** Starts an operation. Whatever goes wrong comes back as an outcome. */
+  /** Starts an operation. Every error is reported as an outcome. */
   void invoke(Operation operation, Consumer<Outcome> completion);
 
   /** Registers the listener for notices. Called once, before the first operation. */
   default void listen(Consumer<Notice> listener) {}
 
   /**
-   * Something that becomes an event of the client's process in the history.
-   *
-   * @param f what: {@code watch}, {@code session}
-   * @param key the object that it is about
+   * A notification that is recorded as an event of the client's process. {@code f} is its kind
+   * ({@code watch}, {@code session}), and {@code key} is the object concerned.
    */
   record Notice(String f, @Nullable String key, @Nullable Object value) {}
 
-  /** The session's id in text, or empty when there is none (yet). */
+  /** The session id, or empty if there is none (yet). */
   String session();
 
-  /** Ends it; does not block, does not throw. */
+  /** Closes the client; must not block or throw. */
   @Override
   void close();
 
-  /** Opens clients. Opening does not change the state that the test is about. */
+  /** Opens clients. Opening must not change the state under test. */
   interface Factory {
-    /** Does not block: a client may connect in the background, or at its first operation. */
+    /** Opens a client without blocking: it may connect in the background or on first use. */
     Client open(int process, String node);
   }
 }

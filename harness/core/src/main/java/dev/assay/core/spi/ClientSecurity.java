@@ -38,9 +38,8 @@ public final class ClientSecurity {
   private final @Nullable Tls tls;
 
   /**
-   * The same TLS material in the forms that client libraries take.
-   *
-   * @param keys has no key if there is no client certificate
+   * TLS material in the forms that client libraries take. Without a client certificate, {@code
+   * keys} has no key.
    */
   public record Tls(TrustManagerFactory trust, KeyManagerFactory keys, SSLContext context) {
     /** Performs the handshake on a connected socket, and verifies the certificate for the host. */
@@ -86,11 +85,7 @@ public final class ClientSecurity {
     return checked;
   }
 
-  /**
-   * Reads the files.
-   *
-   * @throws IllegalArgumentException if one is missing or malformed
-   */
+  /** Reads the files; throws {@code IllegalArgumentException} if one is missing or malformed. */
   public static ClientSecurity read(Map<String, String> given) {
     Map<String, String> options = checked(given);
     String password = "";
@@ -127,7 +122,7 @@ public final class ClientSecurity {
     return tls == null && password.isEmpty();
   }
 
-  /** Empty if there is none. */
+  /** The user name; empty if there is none. */
   public String user() {
     return user;
   }
@@ -137,7 +132,7 @@ public final class ClientSecurity {
     return password;
   }
 
-  /** Empty for plain connections. */
+  /** The TLS material; empty for plain connections. */
   public Optional<Tls> tls() {
     return Optional.ofNullable(tls);
   }

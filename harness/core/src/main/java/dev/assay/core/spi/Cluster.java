@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The nodes of a run, and the means to break them. A cluster has no schedule: it carries out single
- * actions, and reports what a probe saw of each.
+ * The nodes of a run and the means to break them. A cluster has no schedule: it applies single
+ * actions, and reports the result of probing each.
  */
 public interface Cluster extends AutoCloseable {
   /** The nodes' names, in order. */
   List<String> nodes();
 
-  /** Those of the nodes whose majority decides: all but observers. */
+  /** The nodes that count toward a majority: all but observers. */
   default List<String> voters() {
     return nodes();
   }
 
-  /** Starts all nodes. The answer is empty when they run, or says what is wrong. */
+  /** Starts all nodes. Passes an empty string to {@code done} once they run, or else the error. */
   void start(Consumer<String> done);
 
-  /** Asks a node, past every link fault. Answers within a deadline of its own. */
+  /** Queries a node's status, bypassing all link faults. Answers within its own deadline. */
   void status(String node, Consumer<NodeStatus> done);
 
   /** False if a node is known to have no process. Does not block. */
@@ -34,15 +34,15 @@ public interface Cluster extends AutoCloseable {
     return "";
   }
 
-  /** Puts a fault into effect, and probes that it is. */
+  /** Injects a fault, and probes that it is in effect. */
   void inject(FaultAction action, Consumer<Evidence> done);
 
-  /** Takes a fault away again (restarts what was killed), and probes that it is gone. */
+  /** Heals a fault (restarting killed nodes), and probes that it is gone. */
   void heal(FaultAction action, Consumer<Evidence> done);
 
   /**
-   * Waits until some node passes a moment of the protocol. Answers once: with the node's name right
-   * when that happens, or with the empty text when it has not happened within so long.
+   * Waits until some node passes a named point of the protocol. Calls {@code done} once: with the
+   * node's name as soon as that happens, or with an empty string after {@code nanos}.
    */
   default void awaitMoment(String moment, long nanos, Consumer<String> done) {
     done.accept("");
@@ -52,14 +52,14 @@ public interface Cluster extends AutoCloseable {
   void listen(Consumer<NodeEvent> listener);
 
   /**
-   * Whether the nodes are the harness's own. Those of a cluster that runs already are not: the
-   * harness does not see their processes, and only what their clients see tells whether they serve.
+   * Whether the harness started the nodes. It cannot see the processes of an external cluster, so
+   * there only client results show whether the nodes serve.
    */
   default boolean ours() {
     return true;
   }
 
-  /** Whether faults reach the links between nodes; else those of clients alone. */
+  /** Whether faults can affect the links between nodes, and not only client links. */
   default boolean reachesPeers() {
     return true;
   }
@@ -74,21 +74,21 @@ public interface Cluster extends AutoCloseable {
   void close();
 
   /**
-   * What a node says of itself.
+   * A node's self-reported status.
    *
-   * @param reachable whether it answered at all
+   * @param reachable whether the node answered at all
    * @param mode {@code leader}, {@code follower}, {@code observer}, {@code standalone}, {@code
-   *     looking}, {@code serving} of a node that says no more than that, or empty
-   * @param epoch the epoch that it follows, -1 when unknown
-   * @param detail what it said, or why it could not be asked
+   *     looking}, {@code serving} (for a node that reports no role), or empty
+   * @param epoch the node's current epoch, or -1 if unknown
+   * @param detail the node's response, or why the query failed
    */
   record NodeStatus(boolean reachable, String mode, long epoch, String detail) {
-    /** Whether it serves clients. */
+    /** Whether the node serves clients. */
     public boolean serves() {
       return leads() || mode.equals("follower") || mode.equals("observer") || servesUnled();
     }
 
-    /** Whether it serves clients, and does not say who leads. */
+    /** Whether the node serves clients without reporting a role. */
     public boolean servesUnled() {
       return mode.equals("serving");
     }
@@ -99,11 +99,11 @@ public interface Cluster extends AutoCloseable {
   }
 
   /**
-   * Something that happened to a node.
+   * An event in a node's life cycle.
    *
    * @param kind {@code started}, {@code died}, ...
-   * @param provoked whether the cluster was asked to make it happen
-   * @param detail the exit code, ...
+   * @param provoked whether the cluster was asked to cause it
+   * @param detail for example, the exit code
    */
   record NodeEvent(String node, String kind, boolean provoked, String detail) {}
 }

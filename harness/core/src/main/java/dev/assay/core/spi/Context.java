@@ -3,12 +3,12 @@ package dev.assay.core.spi;
 import java.util.List;
 
 /**
- * What a generator may know.
+ * The state of the run that is visible to a generator.
  *
- * @param nowNanos since the run began
- * @param free the processes that have no operation open, in ascending order of their slots
- * @param slots how many clients there are; a process's slot is its number modulo this
- * @param nodes the nodes; slot s is pinned to the node of index s modulo their number
+ * @param nowNanos the time since the run began
+ * @param free the processes without an open operation, in ascending slot order
+ * @param slots the number of clients; a process's slot is its number modulo this
+ * @param nodes slot s is pinned to the node at index s modulo the number of nodes
  */
 public record Context(long nowNanos, List<Integer> free, int slots, List<String> nodes) {
   public Context {

@@ -4,12 +4,12 @@ import dev.assay.checker.history.Entry;
 import java.util.List;
 
 /**
- * The final phase of a workload that allows the system to lag. It tracks what was acknowledged, so
- * that the final reads can go on until all of it is visible. Each run has its own, and calls it on
- * the driver's thread; no method may block.
+ * The final phase of a workload that allows the system to lag. It tracks acknowledged operations,
+ * so that the final reads can continue until all are visible. Each run has its own instance, and
+ * calls it on the driver's thread; no method may block.
  */
 public interface Convergence {
-  /** Takes the completion of a client's operation, in the main phase and in the final one. */
+  /** Receives each client completion of the main and final phases. */
   void completed(Entry entry);
 
   /**

@@ -5,35 +5,31 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session with one node of a coordination service: the operations that workloads are written
- * against. Nothing is retried behind the caller's back.
+ * One session with one node of a coordination service: the API that workloads are written against.
+ * Requests are never retried implicitly.
  */
 public interface Coordination extends AutoCloseable {
-  /**
-   * Asks for something. Requests of one session may be open at the same time; the service carries
-   * them out in the order in which they were submitted, and answers in that order.
-   */
+  /** Submits a request. Several may be open; they are executed and answered in order. */
   void submit(Request request, Consumer<Reply> completion);
 
   /**
-   * Registers the listener for watches that fire and for changes of the session's state. In one
-   * order with the completions of requests, as the client saw them. Set once, before the first
-   * request.
+   * Registers the listener for watch events and session state changes. Notices and completions
+   * arrive in the single order in which the client saw them. Call once, before the first request.
    */
   default void listen(Consumer<Notice> listener) {}
 
   /**
-   * Whether the system promises that a watch fires before any answer of the session that shows the
-   * change, or a later one. Else it may fire at any time after the change; but events come in the
-   * order of the changes, and none is left out.
+   * Whether a watch is guaranteed to fire before any reply in the session that shows that change or
+   * a later one. If not, it may fire at any time after the change, but events still arrive in
+   * change order and none is skipped.
    */
   default boolean tellsBeforeAnswers() {
     return true;
   }
 
   /**
-   * The session's id in text, or empty when there is none yet. A session that is over keeps its
-   * name here until another one is served.
+   * The session id, or empty if there is none yet. An ended session's id stays until another
+   * session is established.
    */
   String session();
 
@@ -42,7 +38,7 @@ public interface Coordination extends AutoCloseable {
 
   /** Opens sessions. */
   interface Factory {
-    /** A session pinned to a node. Does not block: it connects in the background. */
+    /** Opens a session pinned to a node. Does not block: it connects in the background. */
     Coordination open(String node);
   }
 
@@ -52,27 +48,25 @@ public interface Coordination extends AutoCloseable {
     EPHEMERAL,
     PERSISTENT_SEQUENTIAL,
     EPHEMERAL_SEQUENTIAL,
-    /** Goes some time after its last child has gone. */
+    /** Deleted some time after its last child is deleted. */
     CONTAINER,
-    /** Goes when it had no children and was not changed for {@link #TTL_MILLIS}. */
+    /** Deleted after {@link #TTL_MILLIS} without children or changes. */
     TTL
   }
 
-  /** How long a node of {@link Mode#TTL} is left alone before it goes. */
+  /** How long a {@link Mode#TTL} node must be idle before it is deleted. */
   long TTL_MILLIS = 1_000;
 
-  /** What can be asked. A version of -1 means any. */
+  /** A request to the service. Version -1 matches any version. */
   sealed interface Request {
-    /** What a multi may hold. */
+    /** A request that a multi may contain. */
     sealed interface Single extends Request {}
 
     /**
-     * Creates a node.
-     *
-     * @param own nobody may do anything with it but those who have proven to be the same users
+     * Creates a node. With {@code own}, only clients authenticated as the same users have access.
      */
     record Create(String path, byte[] data, Mode mode, boolean own) implements Single {
-      /** A node of everybody. */
+      /** Creates a node that is open to all clients. */
       public Create(String path, byte[] data, Mode mode) {
         this(path, data, mode, false);
       }
@@ -90,61 +84,54 @@ public interface Coordination extends AutoCloseable {
       }
     }
 
-    /**
-     * A plain read, as weak as the system's reads are by default. {@code watch}: tell of the next
-     * change of the data, once.
-     */
+    /** A read with the system's default consistency; {@code watch} fires once on a data change. */
     record GetData(String path, boolean watch) implements Request {
       public GetData(String path) {
         this(path, false);
       }
     }
 
-    /** {@code watch}: tell when the node comes to be, goes, or changes its data, once. */
+    /** Tests for a node; {@code watch} fires once on its creation, deletion or data change. */
     record Exists(String path, boolean watch) implements Request {
       public Exists(String path) {
         this(path, false);
       }
     }
 
-    /** {@code watch}: tell when a child comes or goes, once. */
+    /** Lists children; {@code watch} fires once when a child is created or deleted. */
     record GetChildren(String path, boolean watch) implements Request {
       public GetChildren(String path) {
         this(path, false);
       }
     }
 
-    /** After it, a plain read of this session sees all that was done before. */
+    /** Makes later plain reads of this session see all earlier changes. */
     record Sync(String path) implements Request {}
 
-    /**
-     * Tells of every change of a node and of all below it that the client may read, from now on.
-     */
+    /** Sets a persistent watch on a node and all its descendants that the client may read. */
     record Listen(String path) implements Request {}
 
-    /** Proves that the client is a user too, which holds until the session ends. */
+    /** Authenticates as an additional user until the session ends. */
     record Prove(String user, String password) implements Request {}
 
-    /** Gives the connection up, and takes the same session up again at another node. */
+    /** Drops the connection and resumes the session on another node. */
     record Move(String node) implements Request {}
 
     /**
-     * Ends the session; what is submitted later is part of a new one.
-     *
-     * @param clean whether the server is asked to end it; else it is left to expire, as a crash of
-     *     the client would
+     * Ends the session; later requests belong to a new one. If {@code clean}, the server is asked
+     * to close it; otherwise it is left to expire, as after a client crash.
      */
     record End(boolean clean) implements Request {}
   }
 
-  /** What came of it. */
+  /** The result of a request. */
   sealed interface Reply {
     /**
-     * Done.
+     * The request succeeded.
      *
-     * @param path the node's path, where the server chose or repeated it
-     * @param stat the node's, where the request is about one node that is there now
-     * @param zxid the order that the server reported for it, in decimal
+     * @param path the node's path, if the server chose or echoed it
+     * @param stat the node's stat, if the request concerns one node that now exists
+     * @param zxid the position that the server reported for the request, in decimal
      */
     record Done(@Nullable String path, @Nullable Stat stat, @Nullable String zxid)
         implements Reply {
@@ -159,23 +146,23 @@ public interface Coordination extends AutoCloseable {
         return stat.version();
       }
 
-      /** The order that the server reported for the data's last change, in decimal. */
+      /** The position that the server reported for the last data change, in decimal. */
       public String zxid() {
         return Long.toString(stat.mzxid());
       }
     }
 
-    /** {@code stat}: the parent's. */
+    /** The children's names, and the parent's stat. */
     record Names(List<String> names, Stat stat) implements Reply {
       public Names {
         names = List.copyOf(names);
       }
     }
 
-    /** The server answered no: a definite answer about the state, nothing was changed. */
+    /** The server rejected the request: a definite answer about the state, which is unchanged. */
     record Refused(Refusal refusal) implements Reply {}
 
-    /** It was never sent, or the server says that it will not be done. */
+    /** The request was never sent, or the server reports that it will not be executed. */
     record NotDone(String reason) implements Reply {}
 
     /** Connection lost, timed out or session gone: the outcome is unknown. */
@@ -183,18 +170,17 @@ public interface Coordination extends AutoCloseable {
   }
 
   /**
-   * What a server says of a node, as in ZooKeeper: the same on every server that has applied the
-   * same changes.
+   * A node's metadata, as in ZooKeeper; equal on all servers that have applied the same changes.
    *
    * @param czxid the position of its creation
-   * @param mzxid the position of the last change of its data
-   * @param pzxid the position of the last coming or going of a child
-   * @param ctimeMillis wall clock of its creation
-   * @param mtimeMillis wall clock of the last change of its data
-   * @param version how often its data were changed
-   * @param childVersion how often a child came or went
-   * @param owner the session that it ends with, as {@link #session} says it; empty for none
-   * @param children how many it has
+   * @param mzxid the position of the last data change
+   * @param pzxid the position of the last creation or deletion of a child
+   * @param ctimeMillis the wall-clock time of its creation
+   * @param mtimeMillis the wall-clock time of the last data change
+   * @param version the number of data changes
+   * @param childVersion the number of creations and deletions of children
+   * @param owner the ephemeral owner, in the format of {@link #session}; empty for none
+   * @param children the number of children
    */
   record Stat(
       long czxid,
@@ -207,28 +193,28 @@ public interface Coordination extends AutoCloseable {
       String owner,
       int children) {}
 
-  /** Something that the server tells without a request. */
+  /** A notification that is not a reply to a request. */
   sealed interface Notice {
-    /** A watch fired, which is used up with that. */
+    /** A watch fired, which consumes a one-shot watch. */
     record Fired(Change change, String path) implements Notice {}
 
-    /** The session is served, for the first time or again. */
+    /** The session is connected, for the first time or again. */
     record Connected(String session, long timeoutMillis, String node) implements Notice {}
 
-    /** Not served at the moment; the session may live on. */
+    /** The connection is lost; the session may still be alive. */
     record Disconnected(String session) implements Notice {}
 
-    /** The server says that the session has ended, and not by {@link Request.End}. */
+    /** The server reports that the session has ended, other than by {@link Request.End}. */
     record Expired(String session) implements Notice {}
 
     /**
-     * The client has given the session up, since it heard nothing for too long, and the next
-     * request opens another one. No server has said that it ended: it may live on.
+     * The client abandoned the session after a long silence; the next request opens a new one. No
+     * server has reported its end, so it may still be alive.
      */
     record GivenUp(String session) implements Notice {}
   }
 
-  /** What a watch tells. */
+  /** The kind of change that a watch reports. */
   enum Change {
     CREATED,
     DELETED,
@@ -236,13 +222,13 @@ public interface Coordination extends AutoCloseable {
     CHILDREN_CHANGED
   }
 
-  /** Why a server says no. */
+  /** Why a server rejected a request. */
   enum Refusal {
     NO_NODE,
     NODE_EXISTS,
     BAD_VERSION,
     NOT_EMPTY,
-    /** The client may not do that. */
+    /** The client lacks permission. */
     NO_AUTH,
     OTHER
   }

@@ -1,9 +1,6 @@
 package dev.assay.core.spi;
 
-/**
- * Runs tasks one after the other. There are two drivers: real time (one thread) and virtual time
- * (the simulator's event queue).
- */
+/** Runs tasks one at a time, in real time (one thread) or virtual time (the simulator's queue). */
 public interface Driver {
   /** Nanoseconds since the run began; monotonic. */
   long now();
@@ -11,6 +8,6 @@ public interface Driver {
   /** Runs a task on the driver, soon. Callable from any thread. */
   void post(Runnable task);
 
-  /** Runs a task on the driver at a time of {@link #now}, or soon when that has passed. */
+  /** Runs a task on the driver when {@link #now} reaches {@code nanos}, or soon if it has. */
   void at(long nanos, Runnable task);
 }

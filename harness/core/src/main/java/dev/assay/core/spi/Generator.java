@@ -3,21 +3,21 @@ package dev.assay.core.spi;
 import dev.assay.checker.history.Entry;
 
 /**
- * A pure generator of operations, after Jepsen's: it is asked what comes next, and told what
- * happened; both return the generator to use from then on. It has no side effects, and randomness
- * only from the state that it carries, so that it may be asked and its answer thrown away.
+ * A pure generator of operations, as in Jepsen. {@code next} and {@code update} both return the
+ * generator to use afterwards. A generator has no side effects and draws randomness only from its
+ * own state, so the caller may discard a result.
  */
 public interface Generator {
   Next next(Context context);
 
-  /** Tells it of an invocation, a completion, or an event of a client. */
+  /** Returns the generator after an invocation, a completion or a client event. */
   default Generator update(Context context, Entry entry) {
     return this;
   }
 
-  /** What a generator answers. */
+  /** The result of {@code next}. */
   sealed interface Next {
-    /** This operation, not before {@code atNanos}, for this free process. */
+    /** An operation for a free process, to be invoked no earlier than {@code atNanos}. */
     record Emit(Operation operation, int process, long atNanos, Generator after) implements Next {
       /** The same operation, followed by another generator. */
       public Emit then(Generator other) {
@@ -25,10 +25,10 @@ public interface Generator {
       }
     }
 
-    /** Nothing now; ask again when something has happened, or at {@code retryAtNanos}. */
+    /** No operation yet; ask again after the next event, or at {@code retryAtNanos}. */
     record Pending(long retryAtNanos, Generator after) implements Next {}
 
-    /** Nothing ever again. */
+    /** No more operations, ever. */
     record Exhausted() implements Next {}
   }
 }

@@ -17,11 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The program of a server that is installed on this machine, or that the settings {@value #PROGRAM}
- * and {@value #IMAGE} name.
- *
- * @param name of its file
- * @param from the package that has it
+ * A server executable that is installed on this machine, or named by the settings {@value #PROGRAM}
+ * and {@value #IMAGE}. {@code name} is its file name, and {@code from} is its package.
  */
 public record InstalledServer(String name, String from) {
   public static final String PROGRAM = "program";
@@ -29,11 +26,11 @@ public record InstalledServer(String name, String from) {
   private static final Duration VERSION_LIMIT = Duration.ofSeconds(10);
   private static final int VERSION_BYTES = 4096;
 
-  /** Throws {@link IllegalArgumentException} when what is set is no program. */
+  /** Finds the executable; throws {@link IllegalArgumentException} if the setting names none. */
   public Optional<Path> find(Map<String, String> settings) {
     String named = settings.get(PROGRAM);
     if (named == null) {
-      // Debian puts some servers where only root's PATH leads.
+      // Debian installs some servers in a folder that is only on root's PATH.
       return Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(":", -1))
           .map(folder -> Path.of(folder, name).toAbsolutePath())
           .filter(InstalledServer::runs)
@@ -50,7 +47,7 @@ public record InstalledServer(String name, String from) {
     return Files.isRegularFile(file) && Files.isExecutable(file);
   }
 
-  /** The first word of a command; an image that is named has the program on its path. */
+  /** The first word of the server's command; a named image has the program on its PATH. */
   public String word(Map<String, String> settings) {
     return settings.containsKey(IMAGE) ? name : find(settings).map(Path::toString).orElse(name);
   }
@@ -66,7 +63,7 @@ public record InstalledServer(String name, String from) {
             + ", or name one by --set program=PATH)";
   }
 
-  /** The image that is named, or one of the program and those that it needs beside it. */
+  /** The named image, or else one built from the program and the helpers in {@code beside}. */
   public Optional<Image> image(Map<String, String> settings, Path... beside) {
     String named = settings.get(IMAGE);
     if (named != null) {
@@ -83,7 +80,7 @@ public record InstalledServer(String name, String from) {
                 List.of()));
   }
 
-  /** What it prints for {@code --version}; empty if there is none, or it does not end. */
+  /** The output of {@code --version}; empty if the program is missing or times out. */
   public String versionText(Map<String, String> settings, Map<String, String> environment) {
     ProcessBuilder ask = new ProcessBuilder(word(settings), "--version");
     CleanEnvironment.clean(ask.environment());
@@ -107,8 +104,8 @@ public record InstalledServer(String name, String from) {
   }
 
   /**
-   * The first three numbers with dots between them in {@link #versionText}. A compatible product
-   * that prints another name, such as {@code Valkey server v=8.0.1}, has that name before them.
+   * The first x.y.z version in {@link #versionText}, preceded by the product's name if a compatible
+   * product prints another one, such as {@code Valkey server v=8.0.1}.
    */
   public String version(Map<String, String> settings) {
     String text = versionText(settings, Map.of());
@@ -120,9 +117,8 @@ public record InstalledServer(String name, String from) {
   }
 
   /**
-   * The settings that are the server's own, each fit for one line of a file.
-   *
-   * @param reserved those that the cluster's layout decides
+   * The settings to pass to the server. Each must fit on one line of a file, and must not be {@code
+   * reserved} for the cluster's layout.
    */
   public Map<String, String> own(Map<String, String> settings, Set<String> reserved) {
     Map<String, String> own = new TreeMap<>(settings);

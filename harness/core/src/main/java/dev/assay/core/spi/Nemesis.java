@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 
 /** Carries out planned faults: finds the targets, asks the cluster, and reports what was proven. */
 public interface Nemesis {
-  /** Puts it into effect. The answer is the value of the completion in the history. */
+  /** Injects the fault. {@code done} receives the value of the completion in the history. */
   void begin(PlannedFault fault, Consumer<Map<String, Object>> done);
 
-  /** Takes it away. Nothing is to be done when it never came into effect. */
+  /** Heals the fault. Has nothing to do if the fault never took effect. */
   void end(PlannedFault fault, Consumer<Map<String, Object>> done);
 }

@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of an operation. When in doubt, use {@link Info}: the outcome is unknown. */
 public sealed interface Outcome {
-  /** It happened. {@code value}: as in a history's entry; null repeats the invocation's. */
+  /** The operation took effect. {@code value} is recorded; null repeats the invocation's. */
   record Ok(@Nullable Object value, @Nullable Hint hint) implements Outcome {}
 
-  /** It surely did not happen. */
+  /** The operation definitely did not take effect. */
   record Fail(String error) implements Outcome {}
 
   /**
-   * Unknown: it may still happen, at any time. {@code value}: what it may have done, where the
-   * client knows that and the invocation does not say it; null repeats the invocation's.
+   * The operation may take effect at any time, or never. {@code value} is its possible effect, if
+   * the client knows more than the invocation shows; null repeats the invocation's value.
    */
   record Info(String error, @Nullable Object value) implements Outcome {
     public Info(String error) {

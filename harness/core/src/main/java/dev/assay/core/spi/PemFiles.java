@@ -77,7 +77,7 @@ final class PemFiles {
     return keys;
   }
 
-  /** A server would only hang up on a key that is not the certificate's. */
+  /** Given a key that does not match the certificate, a server would just disconnect. */
   private static void requirePair(PrivateKey key, PublicKey certified)
       throws GeneralSecurityException {
     Signature signature =

@@ -3,9 +3,9 @@ package dev.assay.core.spi;
 import dev.assay.checker.history.Entry;
 
 /**
- * What the checkers of a workload need to see, besides one success of each kind of operation,
- * before they can decide anything. The main phase goes on past its time limit for this, within the
- * runner's bound. Each run has one of its own, used by one thread at a time.
+ * The coverage that a workload's checkers need for a verdict, beyond one success of each kind of
+ * operation. The runner extends the main phase for it, up to a bound. Each run has its own
+ * instance, used by one thread at a time.
  */
 public interface RequiredCoverage {
   /** Requires nothing. */
@@ -20,9 +20,9 @@ public interface RequiredCoverage {
         }
       };
 
-  /** Takes the completion of a client's operation. */
+  /** Receives each client completion. */
   void completed(Entry entry);
 
-  /** Whether enough was seen. */
+  /** Whether the coverage has been reached. */
   boolean enough();
 }

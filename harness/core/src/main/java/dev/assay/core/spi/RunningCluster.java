@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A cluster that the harness has not started.
+ * An external cluster, which the harness did not start.
  *
- * @param nodes the unresolved endpoint of each node, by its name
+ * @param nodes the unresolved endpoint of each node, by node name
  * @param security TLS and credentials for its clients
  * @param nodeFaults whether the run kills, stops or pauses nodes
  */

@@ -2,17 +2,15 @@ package dev.assay.core.spi;
 
 import java.util.Map;
 
-/** Numbers among the settings of a cluster's nodes. */
+/** Reads numeric settings of a cluster's nodes. */
 public final class SettingNumber {
   private static final int MOST_DIGITS = 9;
 
   private SettingNumber() {}
 
   /**
-   * The highest that some node has: an older version may have one of its own, as {@code
-   * older.NAME}.
-   *
-   * @param usual what nodes have that are told none, and where it is no number
+   * The highest value of a setting on any node; an older version may have its own, as {@code
+   * older.NAME}. Returns {@code usual} if no numeric value is set.
    */
   public static long highest(Map<String, String> settings, String name, long usual) {
     return settings.entrySet().stream()

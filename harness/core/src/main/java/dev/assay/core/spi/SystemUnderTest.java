@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A system that can be tested: how to start a node (as a local process or in a container), how to
- * ask for its status, and how to open client sessions. Found by {@link java.util.ServiceLoader} on
- * a class path of its own.
+ * A testable system: how to start a node (as a local process or in a container), query its status
+ * and open client sessions. Loaded by {@link java.util.ServiceLoader} from a separate class path.
  */
 public interface SystemUnderTest {
   /** The name on the command line. */
@@ -23,29 +22,25 @@ public interface SystemUnderTest {
 
   /**
    * The version of the server that these settings select, as the server prints it; empty if
-   * unknown. With a name before it, as in {@code Valkey 8.0.1}, reports show that name. May block
-   * for some seconds.
-   *
-   * @throws IllegalArgumentException if the settings select no server
+   * unknown. If it starts with a name, as in {@code Valkey 8.0.1}, reports show that name. May
+   * block for a few seconds. Throws {@code IllegalArgumentException} if the settings select no
+   * server.
    */
   default String version(Map<String, String> settings) {
     return "";
   }
 
   /**
-   * The system as a run with these settings has it, for settings that change more than how a node
-   * is started, such as its ports.
-   *
-   * @throws IllegalArgumentException for a setting that makes no sense; the user is told its
-   *     message
+   * Adapts the system to settings that change more than how a node starts, such as its ports. An
+   * invalid setting throws {@code IllegalArgumentException}, whose message is shown to the user.
    */
   default SystemUnderTest configured(Map<String, String> settings) {
     return this;
   }
 
   /**
-   * The system as a client of a cluster that is already running. Called once, after {@link
-   * #configured} and before the first operation. May contact the nodes for some seconds.
+   * Adapts the system to an already running cluster. Called once, after {@link #configured} and
+   * before the first operation. May spend a few seconds contacting the nodes.
    *
    * @throws IllegalArgumentException if the options do not fit this system or this cluster; by
    *     default, for any TLS setting or credential
@@ -59,10 +54,10 @@ public interface SystemUnderTest {
     return this;
   }
 
-  /** The names of the ports that nodes reach each other by ({@code quorum}, {@code election}). */
+  /** The names of the ports used between nodes ({@code quorum}, {@code election}). */
   List<String> peerPorts();
 
-  /** The port for clients where each node has its own address; empty if any port will do. */
+  /** The client port when each node has its own address; empty if any port will do. */
   default OptionalInt clientPort() {
     return OptionalInt.empty();
   }
@@ -71,39 +66,34 @@ public interface SystemUnderTest {
   long recoveryMillis();
 
   /**
-   * How many milliseconds a majority of nodes may take to serve again after it has lost the others,
-   * including the leader; 0 if the system promises no failover, for example because one fixed node
-   * decides everything.
-   *
-   * @param settings the nodes' settings, which may change how soon they notice a failure
+   * How many milliseconds a majority may take to serve again after losing the other nodes,
+   * including the leader; 0 if the system guarantees no failover, for example because one fixed
+   * node decides everything. The nodes' {@code settings} may change how soon they detect a failure.
    */
   default long failoverMillis(Map<String, String> settings) {
     return 5_000;
   }
 
   /**
-   * Whether a node still has its data after a restart. If not, faults restart a minority at most,
-   * each waits until the nodes have caught up, and disks are left alone.
+   * Whether a node keeps its data across a restart. If not, faults restart at most a minority, each
+   * waits until the nodes have caught up, and there are no disk faults.
    */
   default boolean keepsData() {
     return true;
   }
 
-  /** Writes a node's configuration and says how to start it. Called again before each restart. */
+  /** Writes a node's configuration and returns its start command. Called before each (re)start. */
   Command command(NodePlan plan);
 
   /**
-   * The image for {@code --cluster docker}; empty if nodes only run as local processes.
-   *
-   * @param settings the node's settings: an {@link #olderVersion} may use another image
+   * The image for {@code --cluster docker}; empty if nodes only run as local processes. The
+   * settings are the node's own, since an {@link #olderVersion} may use another image.
    */
   default Optional<Image> image(Map<String, String> settings) {
     return Optional.empty();
   }
 
-  /**
-   * Like {@link #command}, in a container of {@link #image}. The node's folder is mounted there.
-   */
+  /** Like {@link #command}, in an {@link #image} container that mounts the node's folder. */
   default Command commandInImage(NodePlan plan) {
     throw new UnsupportedOperationException(name() + " has no image");
   }
@@ -131,25 +121,27 @@ public interface SystemUnderTest {
   }
 
   /**
-   * Whether its clients choose among the nodes' own addresses. Faults of client links then do not
-   * reach them, and an operation's node is only the client's first contact.
+   * Whether clients choose among the nodes' own addresses. Client link faults then do not affect
+   * them, and an operation's node is only the client's first contact.
    */
   default boolean followsLeader() {
     return false;
   }
 
-  /** Asks a node for its status on its own client port, past all faults. May block for 1 s. */
+  /** Queries a node's status on its own client port, bypassing all faults. May block for 1 s. */
   Cluster.NodeStatus status(NodePlan plan);
 
   /**
-   * Like {@link #status}, for a node that the harness has not started. The answer is shown but
-   * decides no verdict. Returns "not reachable" if the node does not answer.
+   * Like {@link #status}, for a node that the harness did not start. The result is shown but
+   * affects no verdict. Returns "not reachable" if the node does not answer.
    */
   default Cluster.NodeStatus statusOf(String host, int port) {
     return new Cluster.NodeStatus(false, "", -1, name() + " is not asked for its state");
   }
 
-  /** Whether {@link #status} tells the leader; if not, nodes that serve report {@code serving}. */
+  /**
+   * Whether {@link #status} identifies the leader; if not, serving nodes report {@code serving}.
+   */
   default boolean saysWhoLeads() {
     return true;
   }
@@ -165,20 +157,18 @@ public interface SystemUnderTest {
   }
 
   /**
-   * The files of a stopped node that hold durable data. The node must notice damage to them when it
-   * starts.
-   *
-   * @param names all files below {@code data} in the node's folder, with slashes
+   * Selects the files of a stopped node that hold durable data, and in which it must detect damage
+   * at startup. {@code names} are all files under its {@code data} folder, with slash separators.
    */
   default DurableFiles durableFiles(List<String> names) {
     return new DurableFiles(List.of(), List.of());
   }
 
   /**
-   * Files that a node reads when it starts.
+   * The files that a node reads at startup.
    *
-   * @param log the files of its log, oldest first; the newest may have a torn end
-   * @param snapshot the files of the snapshot that it starts from
+   * @param log the log files, oldest first; the newest may have a torn tail
+   * @param snapshot the files of the snapshot that the node starts from
    */
   record DurableFiles(List<String> log, List<String> snapshot) {
     public DurableFiles {
@@ -187,7 +177,7 @@ public interface SystemUnderTest {
     }
   }
 
-  /** The kinds of fault action that this system does not support anywhere, with the reason. */
+  /** The fault actions that this system supports on no cluster, each with the reason. */
   default Map<String, String> unsupportedActions() {
     String files = "it is not known in which of its files " + name() + " must notice a damage";
     return Map.of(
@@ -212,8 +202,8 @@ public interface SystemUnderTest {
   }
 
   /**
-   * The beginning of the line in {@link Cluster.NodeStatus#detail} that tells a node's version;
-   * empty if there is none, and the running program is compared instead.
+   * The prefix of the line in {@link Cluster.NodeStatus#detail} that has a node's version; empty if
+   * there is none, in which case the running program is compared instead.
    */
   default String versionLine() {
     return "";
@@ -224,9 +214,9 @@ public interface SystemUnderTest {
     return Optional.empty();
   }
 
-  /** Changes the cluster's members. Each call asks one node and may block for some seconds. */
+  /** Changes the membership. Each call contacts one node and may block for a few seconds. */
   interface Membership {
-    /** The names of the current members; includes every change that was agreed on before. */
+    /** The names of the current members, reflecting every change committed so far. */
     List<String> members(NodePlan asked) throws IOException, InterruptedException;
 
     /** Removes a member, if it is one. Its data are deleted before it joins again. */
@@ -239,19 +229,14 @@ public interface SystemUnderTest {
     void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException;
   }
 
-  /**
-   * Known violations, by the name of the guarantee. The text is shown beside an invalid verdict and
-   * does not change it.
-   */
+  /** Known violations by guarantee name; shown beside an invalid verdict without changing it. */
   default Map<String, String> knownHoles() {
     return Map.of();
   }
 
   /**
-   * The known violations of one version.
-   *
-   * @param version as recorded by the run: {@link #version}, the name of an image, or both versions
-   *     of an upgrade; empty if unknown
+   * The known violations of one version, as recorded by the run: {@link #version}, an image name,
+   * both versions of an upgrade, or empty if unknown.
    */
   default Map<String, String> knownHoles(String version) {
     return knownHoles();
@@ -273,10 +258,7 @@ public interface SystemUnderTest {
     return true;
   }
 
-  /**
-   * What this machine needs to start a node with these settings and does not have, and how to get
-   * it; empty if nothing is missing.
-   */
+  /** What this machine lacks to start such a node, and how to get it; empty if nothing. */
   default String missing(Map<String, String> settings) {
     return "";
   }
@@ -284,28 +266,28 @@ public interface SystemUnderTest {
   /**
    * Whether each node announces a single address to all others and connects through a SOCKS5 proxy.
    * With local processes, {@link NodePlan#gateway} is then the proxy, and {@link NodePlan#hosts}
-   * are made-up addresses that can be reached only through it.
+   * are virtual addresses reachable only through it.
    */
   default boolean announcesAddresses() {
     return false;
   }
 
   /**
-   * Whether each node announces a single address to all others, and opens its own connections from
-   * it. With local processes, {@link NodePlan#hosts} are then addresses of the loopback network at
-   * which the harness listens, and nodes listen on 127.0.0.1. They reach each other's {@link
-   * NodePlan#clientPort} too, which {@link NodePlan#peers} calls {@code client}.
+   * Whether each node announces a single address to all others, and connects from that address.
+   * With local processes, {@link NodePlan#hosts} are then loopback addresses on which the harness
+   * listens, while nodes listen on 127.0.0.1. They can also reach each other's {@link
+   * NodePlan#clientPort}, named {@code client} in {@link NodePlan#peers}.
    */
   default boolean connectsFromOwnAddress() {
     return false;
   }
 
   /**
-   * Clients that carry out a workload's operations themselves, for a system without sessions; empty
-   * if workloads use {@link #sessions}.
+   * Clients that execute a workload's operations directly, for a system without sessions; empty if
+   * workloads use {@link #sessions}.
    *
    * @param address as for {@link #sessions}
-   * @param scope a name that no other run on the same cluster uses; letters, digits, dashes
+   * @param scope a name of letters, digits and dashes that no other run on the cluster uses
    * @param timeoutMillis how long a client waits for an operation
    */
   default Optional<Client.Factory> clients(
@@ -319,34 +301,29 @@ public interface SystemUnderTest {
     return clients(address, scope, timeoutMillis);
   }
 
-  /** The consistency model that it claims for transactions; empty if its clients know none. */
+  /** The consistency model claimed for transactions; empty if the clients have no transactions. */
   default String consistency() {
     return "";
   }
 
-  /**
-   * Opens sessions through the given addresses.
-   *
-   * @param address where clients reach a node, {@code host:port}, through the fault proxy
-   */
+  /** Opens sessions; {@code address} maps a node to its {@code host:port} on the fault proxy. */
   Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
 
   /**
-   * One node, as the cluster has laid it out.
+   * The layout of one node, as assigned by the cluster.
    *
-   * @param name the node's name, {@code n1}, ...
-   * @param number from 1
-   * @param folder the node's own folder, which exists; its data go to {@code data} below it
-   * @param clientPort where it shall listen for clients
-   * @param listen where it shall listen for peers: port by the names of {@link #peerPorts}
-   * @param peers how it reaches the others: for each node name, port by port name, at the host of
-   *     that node
+   * @param name {@code n1}, {@code n2}, ...
+   * @param number counts from 1
+   * @param folder the node's folder, which exists; its data belong in the subfolder {@code data}
+   * @param clientPort the port to listen on for clients
+   * @param listen the ports to listen on for peers, keyed by the names in {@link #peerPorts}
+   * @param peers the ports at which it reaches the others on their hosts, by node and port name
    * @param numbers the number of each node
-   * @param hosts the address of each node, its own too: where it listens, and is reached; with a
-   *     gateway, where it says that it is reached
-   * @param gateway the port of the SOCKS5 proxy on 127.0.0.1 through which the node reaches the
-   *     others at these {@code hosts} and {@code peers}; 0 when it needs none
-   * @param settings settings of the server given by the user, and {@code bug}
+   * @param hosts the address at which each node, including this one, listens and is reached; with a
+   *     gateway, the address that it announces
+   * @param gateway the port of the SOCKS5 proxy on 127.0.0.1 through which the node reaches {@code
+   *     hosts} and {@code peers}; 0 if it needs none
+   * @param settings the user's server settings, and {@code bug}
    */
   record NodePlan(
       String name,
@@ -359,19 +336,17 @@ public interface SystemUnderTest {
       Map<String, String> hosts,
       int gateway,
       Map<String, String> settings) {
-    /** Where it listens: at its own address if it has one, else on the loopback interface. */
+    /** The address to listen on: the node's own if it has one, or else the loopback address. */
     public String listenHost() {
       String own = hosts.getOrDefault(name, "127.0.0.1");
       return gateway != 0 || own.startsWith("127.") ? "127.0.0.1" : own;
     }
 
-    /** The same node with other settings. */
     public NodePlan withSettings(Map<String, String> changed) {
       return new NodePlan(
           name, number, folder, clientPort, listen, peers, numbers, hosts, gateway, changed);
     }
 
-    /** The same node, reached by clients at another port. */
     public NodePlan withClientPort(int port) {
       return new NodePlan(
           name, number, folder, port, listen, peers, numbers, hosts, gateway, settings);
@@ -379,16 +354,16 @@ public interface SystemUnderTest {
   }
 
   /**
-   * An image: one that the engine has already, or what one that is made holds beside the C library,
-   * a Java runtime at {@link #JAVA}, and the server's jars in {@link #LIBRARY}; or programs of this
-   * machine, where they are here.
+   * A container image, either existing or to be built. A built image contains the C library, and
+   * either a Java runtime at {@link #JAVA} with the server's jars in {@link #LIBRARY}, or programs
+   * of this machine at their local paths.
    *
-   * @param name the image's name; of one that is there already, with its tag
-   * @param there whether the engine has it already; nothing else is said of it then
-   * @param modules the modules of Java that the server needs; without any there is no Java
-   * @param jars jar files, or folders of classes
-   * @param rehearsal a command that is run in the image once, when it is made, and leaves something
-   *     there that makes the server start faster; empty for none
+   * @param name the image's name, including the tag for an existing image
+   * @param there whether the container engine already has it; the lists are then empty
+   * @param modules the Java modules that the server needs; if empty, the image has no Java
+   * @param jars jar files or class folders
+   * @param rehearsal a warm-up command, run once when the image is built, whose output speeds up
+   *     server startup; empty for none
    */
   record Image(
       String name,
@@ -407,43 +382,43 @@ public interface SystemUnderTest {
       rehearsal = List.copyOf(rehearsal);
     }
 
-    /** An image that the engine has: it was built there, loaded or pulled. */
+    /** An image that the container engine has already built, loaded or pulled. */
     public static Image existing(String name) {
       return new Image(name, true, List.of(), List.of(), List.of(), List.of());
     }
 
-    /** An image of a server in Java. */
+    /** An image of a Java server. */
     public static Image ofJava(String name, List<String> modules, List<Path> jars) {
       return new Image(name, false, modules, jars, List.of(), List.of());
     }
 
-    /** An image of a server that is a program of this machine. */
+    /** An image of a server program that is installed on this machine. */
     public static Image ofProgram(String name, Path program) {
       return new Image(name, false, List.of(), List.of(), List.of(program), List.of());
     }
 
-    /** The same with a rehearsal. */
+    /** The same image with a warm-up command. */
     public Image rehearsed(List<String> command) {
       return new Image(name, there, modules, jars, programs, command);
     }
 
-    /** The class path inside; its order is that of the jars, and always the same. */
+    /** The class path inside the image, always in the order of the jars. */
     public String classPath() {
       return IntStream.range(0, jars.size()).mapToObj(this::place).collect(Collectors.joining(":"));
     }
 
-    /** Where a jar or a folder of classes is inside, by its place among {@link #jars}. */
+    /** The path inside the image of the element of {@link #jars} at this index. */
     public String place(int index) {
       String name = String.valueOf(jars.get(index).getFileName());
       return LIBRARY + "/" + (name.endsWith(".jar") ? name : index);
     }
 
-    /** Without anything to run there is nothing to build. */
+    /** Whether there is nothing to run, and so nothing to build. */
     public boolean empty() {
       return jars.isEmpty() && programs.isEmpty();
     }
   }
 
-  /** A program and its arguments; its working folder is the node's. */
+  /** A program and its arguments, run in the node's folder. */
   record Command(List<String> words, Map<String, String> environment) {}
 }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An invalid guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
+ * A violated guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
  *
  * @param version as for {@link SystemUnderTest#knownHoles(String)}
  * @param settings the nodes' settings
- * @param nodes how many nodes the cluster has
+ * @param nodes the size of the cluster
  * @param faults the kinds of fault that began before the end of the guarantee's evidence
  * @param leaderChanged whether the run saw more than one leader or epoch
  */
@@ -21,7 +21,7 @@ public record Violation(
     int nodes,
     Set<String> faults,
     boolean leaderChanged) {
-  /** The kinds of fault that only end a process and start it again. */
+  /** The kinds of fault that only stop a process and restart it. */
   private static final Set<String> RESTARTS =
       Set.of(
           "kill",
@@ -46,12 +46,12 @@ public record Violation(
     return Arrays.asList(names).contains(guarantee.name());
   }
 
-  /** Whether a fault of one of these kinds came before it. */
+  /** Whether a fault of one of these kinds preceded the violation. */
   public boolean after(String... kinds) {
     return Arrays.stream(kinds).anyMatch(faults::contains);
   }
 
-  /** Whether a fault restarted a node before it. */
+  /** Whether a fault restarted a node before the violation. */
   public boolean afterRestart() {
     return faults.stream().anyMatch(RESTARTS::contains);
   }

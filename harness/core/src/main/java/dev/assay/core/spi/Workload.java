@@ -5,48 +5,43 @@ import dev.assay.core.run.Seed;
 import java.util.List;
 import java.util.Optional;
 
-/** What clients do. What must hold is declared by name, for the checkers to find. */
+/** The operations that clients perform. The checkers are selected by the workload's name. */
 public interface Workload {
   /** The name on the command line. */
   String name();
 
-  /**
-   * The kinds of operation ({@code f}) that must each succeed at least once in a run that is to say
-   * anything.
-   */
+  /** The kinds of operation ({@code f}) that must each succeed once for a conclusive run. */
   default List<String> kinds() {
     return WorkloadKind.named(name()).operations();
   }
 
-  /** What the checkers need to see besides; new for each run. */
+  /** Any further coverage that the checkers need; a new instance for each run. */
   default RequiredCoverage showing() {
     return RequiredCoverage.NOTHING;
   }
 
   /**
-   * An operation that prepares the system and can be done again at any time. The runner does it
-   * before the main phase, first by one process and then on every node, until it succeeds; and
-   * again after healing, as a probe of whether a node serves. It is no part of the history, and
-   * must not touch what the workload is about.
+   * An idempotent operation that prepares the system. Before the main phase, the runner retries it
+   * until it succeeds, first on one process and then on every node; after healing, it probes
+   * whether each node serves. It is not part of the history, and must not touch the state under
+   * test.
    */
   Generator setUp();
 
-  /** The main phase, without end: the runner limits it in time. */
+  /** The generator of the main phase. It never ends: the runner applies the time limit. */
   Generator main(Seed seed, int concurrency);
 
   /**
-   * The final phase, after healing: every node is read once more, by a process of its own, until it
-   * answers.
-   *
-   * @param keys the keys of the main phase's operations, or as many of them as shall be read
+   * The generator of the final phase, after healing: one process per node reads until the node
+   * answers. {@code keys} are the keys of the main phase, or a sample of them.
    */
   Generator finalReads(List<String> keys);
 
-  /** Present if the system may lag behind in the final phase; new for each run. */
+  /** Present if the system may lag in the final phase; a new instance for each run. */
   default Optional<Convergence> convergence() {
     return Optional.empty();
   }
 
-  /** A client that carries the operations out on a session. */
+  /** A client that executes the operations on a session. */
   Client client(Coordination session);
 }

@@ -43,11 +43,8 @@ public interface Backend {
       throws IOException, InterruptedException;
 
   /**
-   * A run that can start.
-   *
-   * @param spec with all settings that the backend draws
-   * @param system null in the simulator
-   * @param version of the system; empty if unknown
+   * A run that is ready to start. {@code spec} includes the settings that the backend draws, {@code
+   * system} is null in the simulator, and the system's {@code version} is empty if unknown.
    */
   record Prepared(RunSpec spec, @Nullable SystemUnderTest system, String version, Opener opener) {}
 
@@ -62,14 +59,14 @@ public interface Backend {
     return false;
   }
 
-  /** Why {@code --cluster} cannot name it; empty if it can. */
+  /** Why {@code --cluster} cannot select it; empty if it can. */
   default String notSelectable() {
     return "";
   }
 
   /**
-   * Records a run's history. Returns what adds files that explain a counterexample. By default the
-   * stage is opened in this process.
+   * Records a run's history, by default in this process. Returns a callback that adds files to
+   * explain a counterexample.
    */
   default Consumer<List<Entry>> record(Run.Recording recording)
       throws IOException, InterruptedException {
@@ -86,7 +83,7 @@ public interface Backend {
     return tested == null || !tested.peerPorts().isEmpty();
   }
 
-  /** Whether it can run a system that the user brings. */
+  /** Whether it can run a user-supplied system. */
   default boolean runs(SystemUnderTest brought, Map<String, String> settings) {
     return true;
   }
@@ -96,7 +93,7 @@ public interface Backend {
     return "";
   }
 
-  /** The plan of faults that a run's seed gives. */
+  /** The fault plan drawn from a run's seed. */
   default List<PlannedFault> plan(RunSpec spec) {
     return Schedule.draw(
         spec.faults(),
@@ -108,11 +105,7 @@ public interface Backend {
         spec.faultPolicy());
   }
 
-  /**
-   * What can be done to a system here.
-   *
-   * @param tested null for the reference server with its usual abilities
-   */
+  /** The faults available for a system here; null stands for the default reference server. */
   default FaultKinds.Means means(
       @Nullable SystemUnderTest tested, Map<String, String> settings, RunSpec.Own own) {
     Capabilities can =
@@ -121,8 +114,7 @@ public interface Backend {
     if (tested != null) {
       SystemUnderTest configured = UsageException.unlessGiven(() -> tested.configured(settings));
       can = can.without(NodeVersions.unsupportedActions(settings, configured));
-      // Plans of the built-in systems do not depend on their settings, so that seeds keep their
-      // meaning.
+      // Built-in systems' plans ignore their settings, so that seeds keep their meaning.
       long failover = Systems.isBuiltIn(configured) ? 0 : configured.failoverMillis(settings);
       usual = FaultFit.usual(failover, configured.keepsData());
     }

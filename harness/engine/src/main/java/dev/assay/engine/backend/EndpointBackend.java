@@ -110,14 +110,14 @@ final class EndpointBackend extends RealBackend {
     return commands(own).limit(own.faultTimeoutMillis());
   }
 
-  /** The kinds of action that commands carry out in this run. */
+  /** The kinds of action that the user's commands perform in this run. */
   private static Set<ActionKind> commanded(RunSpec spec) {
     Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(spec.faults()));
     planned.retainAll(commands(spec.own()).capabilities().actions());
     return planned;
   }
 
-  /** After Ctrl-C or a crash there is no verdict, and these are the last lines. */
+  /** After Ctrl-C or a crash there is no verdict, so these are the last lines printed. */
   private static void report(List<StillBroken> broken, RunFiles files, RunListener listener) {
     try {
       StillBroken.write(files.stillBroken(), broken);

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Prints the progress of a run at intervals, from the history as it is written. */
 final class ProgressLines implements HistorySink {
-  /** A shorter silence shows in the rate. */
+  /** Shorter outages show only in the rate. */
   private static final double SILENCE_SECONDS = 1;
 
   private final Stopwatch watch = new Stopwatch();
@@ -47,7 +47,7 @@ final class ProgressLines implements HistorySink {
         + (nodes.isEmpty() ? "" : " on " + String.join(", ", nodes));
   }
 
-  /** Time, outcomes, rate, leader and faults on one line, and that nothing is served. */
+  /** Formats the time, outcomes, rate, any outage, leader and faults as one line. */
   static String line(long seconds, RunProgress.Now now) {
     String silence =
         now.silent() < SILENCE_SECONDS ? "" : "; nothing served for %.0f s".formatted(now.silent());
@@ -81,7 +81,6 @@ final class ProgressLines implements HistorySink {
     };
   }
 
-  /** Stops the reports. */
   interface Ticker extends AutoCloseable {
     @Override
     void close();

@@ -40,13 +40,13 @@ import java.util.concurrent.TimeoutException;
 final class RealStage implements Stage {
   private static final long SESSION_MILLIS = 4_000;
 
-  /** The recovery time that the runner's usual limits have room for. */
+  /** The recovery time that the runner's default limits allow for. */
   private static final long USUAL_RECOVERY_MILLIS = 20_000;
 
-  /** On a slow machine the main phase is extended by up to this, and up to 3 times its length. */
+  /** The maximum extension of the main phase, which is also capped at 3 times its length. */
   private static final long MOST_GRACE_MILLIS = 30_000;
 
-  /** More than all phases of a run but the main one can take. */
+  /** An upper bound on all phases of a run except the main one. */
   private static final Duration ALLOWANCE = Duration.ofMinutes(6);
 
   private final RealBackend backend;

@@ -31,7 +31,7 @@ public final class RecorderMain {
 
   private RecorderMain() {}
 
-  /** The argument is the order, as JSON. */
+  /** The only argument is an {@code Order}, as JSON. */
   public static void main(String[] arguments) {
     System.setOut(System.err);
     Thread.ofPlatform().daemon().start(RecorderMain::exitAtEndOfInput);

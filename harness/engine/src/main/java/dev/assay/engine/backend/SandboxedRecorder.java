@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records a run's history in a second JVM, which runs in a {@link Sandbox} with the nodes. It reads
- * {@code run.json}, and reports to the harness in lines of a keyword and a text. When its input
- * ends, because the harness was interrupted or killed, it heals all faults, stops the nodes and
+ * Records a run's history in a second JVM, which runs in a {@link Sandbox} with the nodes. That JVM
+ * reads {@code run.json} and reports to the harness in lines of a keyword and a text. When its
+ * input ends (the harness was interrupted or killed), it heals all faults, stops the nodes and
  * exits.
  */
 final class SandboxedRecorder {
-  /** More than a run takes besides its main phase; the recorder has shorter limits of its own. */
+  /** An upper bound on a run apart from its main phase; the recorder's own limits are shorter. */
   private static final Duration ALLOWANCE = Duration.ofHours(1);
 
   private static final Duration CLEANUP = Duration.ofSeconds(25);

@@ -14,11 +14,7 @@ import java.util.List;
 
 /** The cluster and the driver of one run. Used by the thread that opened it. */
 public interface Stage extends AutoCloseable {
-  /**
-   * What the runner needs.
-   *
-   * @param steers whether faults may be held and added until failover has been tested
-   */
+  /** The runner's components; {@code steers} allows holding and adding faults to test failover. */
   record Parts(
       Driver driver,
       Cluster cluster,
@@ -29,7 +25,7 @@ public interface Stage extends AutoCloseable {
 
   Parts parts();
 
-  /** Lets the stage see each line of the history as it is recorded. */
+  /** Wraps the sink so that the stage sees each history entry as it is recorded. */
   default HistorySink observing(HistorySink sink) {
     return sink;
   }

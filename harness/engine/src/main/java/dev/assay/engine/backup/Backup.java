@@ -13,21 +13,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and restores backups: all files or none, and never over other data. */
+/** Creates and restores backups atomically, and never overwrites existing data. */
 public final class Backup {
   private static final String MANIFEST = "manifest";
 
   private Backup() {}
 
-  /** Examines a copy before it gets its name. */
+  /** Validates a copy before it is renamed into place. */
   private interface Check {
     void of(Path copy) throws IOException;
   }
 
   /**
-   * Copies a server's files as they are at one instant, and checks that a server accepts them.
-   *
-   * @param log the {@code dataLogDir}; null for the one that the data directory names
+   * Copies a server's files as of one instant, and checks that a server accepts them. {@code log}
+   * is the {@code dataLogDir}, or null for the one that the data directory names.
    */
   public static void create(Path data, @Nullable Path log, Path backup) {
     NodeFiles source =
@@ -71,7 +70,7 @@ public final class Backup {
     OutputException.unlessWritten(state, () -> copy(NodeFiles.in(backup), state, complete));
   }
 
-  /** Only its owner can read the new folder. It gets its name when it is checked and durable. */
+  /** Copies to an owner-only folder, which is renamed into place once checked and durable. */
   private static void copy(NodeFiles source, Path target, Check check) throws IOException {
     try (HeldFiles files = HeldFiles.of(source)) {
       Path parent = Files.createDirectories(target.toAbsolutePath().resolveSibling(""));

@@ -65,7 +65,7 @@ public final class HeldFiles implements AutoCloseable {
       try (FileChannel to = FileChannel.open(copy, StandardOpenOption.WRITE)) {
         while (to.position() < each.size()) {
           if (each.channel().transferTo(to.position(), each.size() - to.position(), to) == 0) {
-            // A server that starts cuts a torn tail off.
+            // A starting server truncates a torn tail.
             throw new EnvironmentException(each.file() + " has become shorter: try again");
           }
         }

@@ -16,7 +16,7 @@ import java.util.zip.CheckedInputStream;
 public record NodeFiles(Path snapshots, Path log) {
   static final String STATE = "state";
 
-  /** In a data directory, the server names its {@code dataLogDir} in this file. */
+  /** The file in a data directory in which the server records its {@code dataLogDir}. */
   private static final String LOG_ELSEWHERE = "log-elsewhere";
 
   /** The files that a server with this data directory uses. */
@@ -46,7 +46,7 @@ public record NodeFiles(Path snapshots, Path log) {
     return all;
   }
 
-  /** Each file's name, size and CRC-32C. A server cannot notice that the log's end is missing. */
+  /** Each file's name, size and CRC-32C. A server cannot detect that the log's end is missing. */
   String manifest() throws IOException {
     StringBuilder lines = new StringBuilder();
     for (Path file : all()) {

@@ -14,15 +14,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * How a seeded bug is hunted.
+ * How to search for a seeded bug.
  *
- * @param scene the kind of run that must show it
- * @param declared the classes of anomaly that count, each as {@code guarantee: anomaly}
- * @param seeds the budget from one base seed; for an equivalent bug, the seeds that must stay clean
- * @param realFaults the kinds of fault that show it on nodes that really run; empty when only the
- *     simulator can
- * @param realSettings settings of the server there
- * @param equivalent why no client can see it, or empty
+ * @param scene the kind of run that must expose it
+ * @param declared the anomaly classes that count, each as {@code guarantee: anomaly}
+ * @param seeds the budget per base seed; for an equivalent bug, the seeds that must stay clean
+ * @param realFaults the fault kinds that expose it on real nodes; empty if only the simulator can
+ * @param realSettings the server settings on real nodes
+ * @param equivalent why no client can observe it, or empty
  */
 public record Hunt(
     SeededBug bug,
@@ -33,14 +32,14 @@ public record Hunt(
     Map<String, String> realSettings,
     String equivalent)
     implements HuntTarget {
-  /** A budget that is small, since most seeds show the bug. */
+  /** The largest budget that counts as quick: most seeds expose such a bug. */
   private static final int FEW_SEEDS = 40;
 
   public Hunt {
     declared = new TreeSet<>(declared);
   }
 
-  /** A bug that nothing shows, since other parts of the server make up for it. */
+  /** A bug that cannot be observed, because other parts of the server mask it. */
   public static Hunt equivalent(SeededBug bug, int seeds, HuntScenario scene, String reason) {
     return new Hunt(bug, scene, Set.of(), seeds, List.of(), Map.of(), reason);
   }
@@ -64,7 +63,7 @@ public record Hunt(
     return !equivalent.isEmpty();
   }
 
-  /** Where it shows: {@code sim}, {@code process}, {@code docker}. */
+  /** The names of the backends on which the bug can be exposed. */
   public List<String> where() {
     if (isEquivalent()) {
       return List.of();
@@ -75,7 +74,7 @@ public record Hunt(
         .toList();
   }
 
-  /** These settings, and the broadcast or the ring without which the bug's code would never run. */
+  /** These settings, plus the broadcast or ring settings needed to reach the bug's code. */
   public Map<String, String> enabling(Map<String, String> settings) {
     Map<String, String> all = new TreeMap<>(scene.settings());
     all.keySet().retainAll(Set.of(BroadcastKind.KEY, RingRuns.ENSEMBLES));

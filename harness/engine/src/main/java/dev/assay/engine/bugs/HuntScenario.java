@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A kind of simulated run; with a seed it is one run. Whatever it leaves open is drawn.
+ * A template for simulated runs; a seed determines everything that it leaves open.
  *
- * @param faults kinds and groups of faults; empty for none
- * @param nodes the sizes of the ensemble that a seed may draw
- * @param rate operations a second over all clients
- * @param faultMillis how long faults go on
- * @param calmMillis how long clients go on after the last fault
+ * @param faults fault kinds and groups; empty for none
+ * @param nodes the ensemble sizes that a seed may draw
+ * @param rate operations per second across all clients
+ * @param faultMillis how long faults are injected
+ * @param calmMillis how long clients continue after the last fault
  * @param settings the fixed settings of the world and the server
  */
 public record HuntScenario(
@@ -34,7 +34,6 @@ public record HuntScenario(
     long faultMillis,
     long calmMillis,
     Map<String, String> settings) {
-  /** The same with one more setting. */
   public HuntScenario with(String setting, String value) {
     Map<String, String> more = new TreeMap<>(settings);
     more.put(setting, value);
@@ -77,14 +76,14 @@ public record HuntScenario(
         .toList();
   }
 
-  /** The same with a written plan in place of drawn faults. */
+  /** A copy with a scripted fault schedule instead of random faults. */
   HuntScenario drill(String text) {
     List<String> kinds = WrittenPlan.parse(text).kinds();
     Map<String, String> more = with(RandomSimulation.DRILL, text).settings();
     return new HuntScenario(workload, kinds, nodes, clients, rate, faultMillis, calmMillis, more);
   }
 
-  /** The run that a seed gives, with all that there was to draw. */
+  /** The run for a seed, with all open choices drawn. */
   public RunSpec spec(long seed, String bug) {
     int size = nodes.get(new Seed(seed).fork("nodes").random().nextInt(nodes.size()));
     RunSpec spec = RunRequest.DEFAULTS.withCluster(Backends.SIMULATOR.name()).withNodes(size);

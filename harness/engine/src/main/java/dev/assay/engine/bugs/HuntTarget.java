@@ -2,20 +2,20 @@ package dev.assay.engine.bugs;
 
 import dev.assay.core.run.RunSpec;
 
-/** What a hunt looks for: a seeded bug, or a benign twin that must not be flagged. */
+/** The target of a search: a seeded bug, or a negative control that must not be flagged. */
 public sealed interface HuntTarget permits Hunt, Twin {
-  /** Its name on the command line; no two have the same. */
+  /** The unique name on the command line. */
   String name();
 
-  /** The kind of run that is tried. */
+  /** The kind of run to try. */
   HuntScenario scene();
 
-  /** How many seeds are tried from one base seed, at most. */
+  /** The maximum number of seeds tried per base seed. */
   int seeds();
 
-  /** Whether it is among the few that are tried when time is short. */
+  /** Whether it belongs to the small set that is tried when time is short. */
   boolean quick();
 
-  /** The run that a seed gives. */
+  /** The run for a seed. */
   RunSpec spec(long seed);
 }

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The catalogue of seeded bugs and their negative controls (twins), from {@code hunts.txt}. */
+/** The catalogue of seeded bugs and negative controls, from {@code hunts.txt}. */
 public final class Hunts {
   private static final HuntParser TABLE = HuntParser.bundled();
 
   private Hunts() {}
 
-  /** Every hunt, in the order of the bugs. */
+  /** The searches for all seeded bugs, in declaration order of the bugs. */
   public static List<Hunt> all() {
     return List.copyOf(TABLE.hunts.values());
   }
 
-  /** Throws {@link IllegalArgumentException} if no hunt is declared for the bug. */
+  /** Throws {@link IllegalArgumentException} if no search is declared for the bug. */
   public static Hunt of(SeededBug bug) {
     Hunt hunt = TABLE.hunts.get(bug);
     if (hunt == null) {
@@ -30,7 +30,7 @@ public final class Hunts {
     return hunt;
   }
 
-  /** Those of these targets that do not depend on ZAB, on servers with Multi-Paxos. */
+  /** The targets that do not depend on ZAB, adapted to servers with Multi-Paxos. */
   public static List<HuntTarget> onPaxos(List<HuntTarget> targets) {
     return targets.stream()
         .filter(target -> !TABLE.zabOnly.contains(target.name()))
@@ -54,14 +54,17 @@ public final class Hunts {
     };
   }
 
-  /** All that can be hunted: the bugs, then the twins. */
+  /** All targets: the seeded bugs, then the negative controls. */
   public static List<HuntTarget> targets() {
     List<HuntTarget> all = new ArrayList<>(all());
     all.addAll(TABLE.twins.values());
     return all;
   }
 
-  /** All if no name is given. An unknown one is an {@link IllegalArgumentException} with a list. */
+  /**
+   * The named targets, or all if none is named. An unknown name throws {@link
+   * IllegalArgumentException}, which lists the known ones.
+   */
   public static List<HuntTarget> named(List<String> names) {
     List<HuntTarget> all = targets();
     if (names.isEmpty()) {

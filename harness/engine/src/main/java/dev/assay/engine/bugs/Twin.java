@@ -3,10 +3,8 @@ package dev.assay.engine.bugs;
 import dev.assay.core.run.RunSpec;
 
 /**
- * A negative control: a run that looks faulty but is not. Flagging it is a false alarm.
- *
- * @param origin why a checker might flag it
- * @param promise the guarantee that still holds
+ * A negative control: a run that looks faulty but is not, so flagging it is a false alarm. {@code
+ * origin} is why a checker might flag it; {@code promise} is the guarantee that still holds.
  */
 public record Twin(
     String name,

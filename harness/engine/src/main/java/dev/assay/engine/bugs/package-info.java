@@ -1,4 +1,4 @@
-/** For each seeded bug the run that shows it, and the negative controls. */
+/** The run that exposes each seeded bug, and the negative controls. */
 @NullMarked
 package dev.assay.engine.bugs;
 

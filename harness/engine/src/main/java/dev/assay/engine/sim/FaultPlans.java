@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The plan of faults that follows from the seed of a simulated run. */
+/** Derives the fault plan of a simulated run from its seed. */
 public final class FaultPlans {
   private static final String CORE = FaultKind.CORE.word();
 
-  /** A quorum that is left alone must make progress within so many milliseconds. */
+  /** An undisturbed quorum must make progress within this many milliseconds. */
   private static final long CORE_DEADLINE = 10_000;
 
   private static final long CORE_SPAN = CORE_DEADLINE + 2_000;
@@ -23,9 +23,8 @@ public final class FaultPlans {
   private FaultPlans() {}
 
   /**
-   * The plan of a simulated run: faults for as long as the settings say, then none while clients go
-   * on. In that calm only a quorum lives for a while, if the core is asked for, and must make
-   * progress.
+   * Plans faults for the configured time, followed by a calm period in which clients continue. With
+   * the fault {@code core}, only a quorum stays up for part of that period, and must make progress.
    */
   public static List<PlannedFault> of(RunSpec spec) {
     long limit = spec.timeLimitMillis();

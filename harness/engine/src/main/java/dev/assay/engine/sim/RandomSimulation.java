@@ -18,18 +18,18 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * What a seed stands for when nothing else is said: size, workload, faults and the world's settings
- * differ from seed to seed, and so do the mixes of faults (swarm testing: Groce et al., ISSTA
- * 2012). All of it stands in the run's description afterwards.
+ * Draws a simulated run from a seed: cluster size, workload, mix of faults and world settings all
+ * vary unless given (swarm testing: Groce et al., ISSTA 2012). The run's description records every
+ * choice.
  */
 public final class RandomSimulation {
-  /** For how long faults go on, in milliseconds. */
+  /** The setting for how long faults are injected, in milliseconds. */
   public static final String FAULT_MILLIS = "faultMillis";
 
-  /** A plan that is written down instead of drawn: the text of a {@link WrittenPlan}. */
+  /** The setting for a scripted fault schedule: the text of a {@link WrittenPlan}. */
   public static final String DRILL = "drill";
 
-  /** The moments that faults may wait for, with plus signs between them; without it, all. */
+  /** The setting for the protocol moments that faults may await, joined by "+"; default: all. */
   public static final String MOMENTS = "moments";
 
   public static final String SALT = "salt";
@@ -39,16 +39,14 @@ public final class RandomSimulation {
   private RandomSimulation() {}
 
   /**
-   * A run of 30 s of faults and 15 s without, while clients go on.
-   *
-   * @param workload the workload, or empty for one that the seed draws
-   * @param bug a seeded bug, or empty
+   * A run with 30 s of faults, then 15 s without. An empty {@code workload} is drawn from the seed;
+   * {@code bug} is a seeded bug, or empty.
    */
   public static RunSpec draw(long seed, String workload, String bug) {
     return draw(seed, workload, bug, Map.of());
   }
 
-  /** With some settings fixed. Throws {@link IllegalArgumentException} for a wrong one. */
+  /** The same with fixed settings; throws {@link IllegalArgumentException} for an invalid one. */
   public static RunSpec draw(long seed, String workload, String bug, Map<String, String> fixed) {
     RandomGenerator dice = new Seed(seed).fork("swarm").random();
     int voters = List.of(1, 3, 3, 3, 5).get(dice.nextInt(5));
@@ -91,11 +89,11 @@ public final class RandomSimulation {
     return kinds;
   }
 
-  /** Draws the missing settings. Throws {@link IllegalArgumentException} for a wrong one. */
+  /** Draws the missing settings; throws {@link IllegalArgumentException} for an invalid one. */
   public static RunSpec completed(RunSpec spec) {
     RandomGenerator dice = new Seed(spec.seed()).fork("settings").random();
     Map<String, String> drawn = new TreeMap<>();
-    // Of a file that is cut off only an older segment or a snapshot can be told from a torn tail.
+    // Truncation can be distinguished from a torn tail only in an older segment or a snapshot.
     int sizes = spec.faults().contains(FaultKind.TRUNCATE.word()) ? 1 : 3;
     drawn.put(
         WorldSettings.SNAPSHOT_EVERY, List.of("20", "200", "100000").get(dice.nextInt(sizes)));
@@ -134,7 +132,7 @@ public final class RandomSimulation {
     return number(spec, SALT, 0);
   }
 
-  /** A whole number among the settings; throws {@link IllegalArgumentException} when it is none. */
+  /** An integer setting; throws {@link IllegalArgumentException} if it is malformed. */
   static long number(RunSpec spec, String name, long otherwise) {
     String text = spec.settings().get(name);
     try {

@@ -42,9 +42,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One run of the reference server on virtual time: all of it follows from its {@link RunSpec}. */
+/** One run of the reference server on virtual time, fully determined by its {@link RunSpec}. */
 public final class Simulation implements Stage {
-  /** What the reference server declares, for disks that sync within a few milliseconds. */
+  /** The reference server's declared recovery time, for disks that sync in a few milliseconds. */
   private static final long RECOVERY_MILLIS = 20_000;
 
   /** On a slow disk, recovery may take this many syncs longer. */
@@ -59,10 +59,10 @@ public final class Simulation implements Stage {
   private final Map<Ensemble, Invariants> ensembles = new LinkedHashMap<>();
 
   /**
-   * The outcome of a run in memory.
+   * The outcome of an in-memory run.
    *
-   * @param invariants the internal invariants that were violated, one sentence each
-   * @param traceHash equal for two runs that did the same in the same order
+   * @param invariants the violated internal invariants, one sentence each
+   * @param traceHash equal for two runs with the same events in the same order
    * @param moments how often each protocol moment was seen
    */
   public record Result(
@@ -105,12 +105,12 @@ public final class Simulation implements Stage {
     first.listen(traffic);
   }
 
-  /** The stage of a run that has files. */
+  /** The stage of a run that writes files. */
   public static Stage stage(RunSpec spec, List<PlannedFault> plan) {
     return new Simulation(spec, plan, Inside.WATCHED, Traffic.unheard(), _ -> {});
   }
 
-  /** Runs in memory, with the plan that the seed gives. */
+  /** Runs in memory, with the plan drawn from the seed. */
   public static Result run(RunSpec spec) {
     return run(spec, FaultPlans.of(spec), Inside.WATCHED);
   }
@@ -136,11 +136,9 @@ public final class Simulation implements Stage {
   }
 
   /**
-   * Repeats a run and records the messages between its nodes, without heartbeats.
-   *
-   * @param moments the times of the history around which messages are recorded, in nanoseconds
-   * @param reachNanos how far before and after
-   * @throws IllegalStateException if the repetition differs from the run
+   * Repeats a run and records the messages between its nodes, except heartbeats, within {@code
+   * reachNanos} of the history times in {@code moments}. Throws {@code IllegalStateException} if
+   * the repetition diverges.
    */
   public static List<Traffic.Transfer> traffic(
       RunSpec spec, List<PlannedFault> plan, long traceHash, List<Long> moments, long reachNanos) {

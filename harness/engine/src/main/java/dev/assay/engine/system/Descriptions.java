@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class Descriptions {
   private Descriptions() {}
 
-  /** Empty without a file. Throws {@link UsageException} for a mistake in it. */
+  /** Reads the description file, if there is one; throws {@link UsageException} if malformed. */
   public static Optional<Description> of(RunSpec.Own own) {
     return own.file().isEmpty() ? Optional.empty() : Optional.of(read(own.file()));
   }
@@ -39,7 +39,7 @@ public final class Descriptions {
         description, protocol.isPresent() ? Systems.client(protocol.get()) : null);
   }
 
-  /** The usual run, with what the description says in its place. */
+  /** The usual run, overridden by the description's defaults. */
   public static RunSpec defaults(Description description, RunSpec usual) {
     Description.Defaults own = description.defaults();
     return usual

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class KnownHoles {
   private KnownHoles() {}
 
-  /** For a recorded run. Nothing is added if its system is not one of Assay's. */
+  /** Explains a recorded run. Adds nothing unless its system is built in. */
   public static Judgement explained(Judgement judgement, RunDescription run, List<Entry> history)
       throws IOException {
     RunSpec spec = run.spec();

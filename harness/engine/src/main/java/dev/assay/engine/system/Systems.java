@@ -32,7 +32,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds systems under test, each on a class path of its own below the distribution. */
+/** Finds systems under test, each on its own class path within the distribution. */
 public final class Systems {
   private static final String SERVER_CLASS_PATH = "assay.server.classpath";
 
@@ -58,10 +58,8 @@ public final class Systems {
   }
 
   /**
-   * That a run's system can carry out its workload, and can be started here.
-   *
-   * @throws UsageException when it does not serve the workload; says why
-   * @throws EnvironmentException when this machine lacks what it needs; says what
+   * Throws {@code UsageException} if the run's system does not support its workload, and {@code
+   * EnvironmentException} if this machine lacks something needed to start it.
    */
   public static void requireReady(ChosenRun chosen) throws IOException {
     RunSpec spec = chosen.spec();
@@ -76,7 +74,7 @@ public final class Systems {
     }
   }
 
-  /** A system of which no node is started: the class path will do, without a distribution. */
+  /** Loads a system for client use only; the class path suffices, without a distribution. */
   public static SystemUnderTest client(String name) throws IOException {
     Optional<SystemUnderTest> found = find(name, Thread.currentThread().getContextClassLoader());
     return found.isPresent() ? found.get() : named(name);
@@ -87,7 +85,6 @@ public final class Systems {
     return system.getClass().getName().startsWith("dev.assay.systems.");
   }
 
-  /** The system of a run. */
   public static SystemUnderTest of(ChosenRun chosen) throws IOException {
     SystemUnderTest system =
         chosen.brought() != null
@@ -102,7 +99,7 @@ public final class Systems {
     return brought == null ? named(name) : brought;
   }
 
-  /** The user's system, picked by {@code name} if there are several; null for one of Assay's. */
+  /** The user's system, picked by {@code name} if there are several; null for a built-in one. */
   public static @Nullable SystemUnderTest brought(RunSpec.Own own, @Nullable String name)
       throws IOException {
     if (!own.file().isEmpty()) {
@@ -114,7 +111,7 @@ public final class Systems {
     return own.plugin().isEmpty() ? null : plugin(Path.of(own.plugin()), name);
   }
 
-  /** Throws {@link UsageException}, with the reason and alternatives, for an unserved workload. */
+  /** Throws {@link UsageException}, with reason and alternatives, for an unsupported workload. */
   public static void requireServed(SystemUnderTest system, String workload) {
     Map<String, String> unsupported = unserved(system);
     String why = unsupported.get(workload);
@@ -132,7 +129,7 @@ public final class Systems {
     try {
       unserved.putAll(system == null ? Map.of() : system.unsupportedWorkloads());
     } catch (UncheckedIOException e) {
-      // A client program that cannot start is no fault of Assay.
+      // A client program that cannot start is not a bug in Assay.
       IOException cause = Objects.requireNonNull(e.getCause());
       throw new UncheckedIOException(
           new EnvironmentException(String.valueOf(cause.getMessage()), cause));
@@ -144,7 +141,7 @@ public final class Systems {
     return unserved;
   }
 
-  /** What a system's nodes run: in a folder of its name, or else the reference server. */
+  /** The folder of a system's server: the one with its name, or else the reference server's. */
   private static Path server(String name) {
     Path own = distribution().resolve("servers").resolve(name);
     return Files.isDirectory(own) ? own : distribution().resolve("server");
@@ -160,7 +157,7 @@ public final class Systems {
     return distribution(System.getProperties(), System.getenv());
   }
 
-  /** It stays open: classes are loaded as long as the process lives. */
+  /** The loader is never closed: classes are loaded throughout the life of the process. */
   private static ClassLoader loader(List<Path> jars, ClassLoader parent) throws IOException {
     List<URL> urls = new ArrayList<>();
     for (Path jar : jars) {
@@ -176,9 +173,9 @@ public final class Systems {
   }
 
   /**
-   * What a system's module shares with the harness: the seams, and what their signatures and the
-   * log need. Everything else, above all client libraries, is the module's own, in a version of its
-   * own.
+   * The classes that a system's module shares with the harness: the SPI, the types in its
+   * signatures, and logging. The module has its own versions of everything else, notably client
+   * libraries.
    */
   static final class SharedClasses extends ClassLoader {
     private static final List<String> PACKAGES =
@@ -205,11 +202,9 @@ public final class Systems {
   }
 
   /**
-   * The folder of Assay's own systems and servers: the property {@code assay.dist}, or what is
-   * built in the checkout that the property {@code assay.home} or the variable {@code ASSAY_HOME}
-   * names.
-   *
-   * @throws UsageException when there is none; says how to get it
+   * The folder of the built-in systems and servers: the property {@code assay.dist}, or else the
+   * build in the checkout named by the property {@code assay.home} or the variable {@code
+   * ASSAY_HOME}. Throws {@code UsageException}, with instructions, if there is none.
    */
   static Path distribution(Properties properties, Map<String, String> environment) {
     String dist = properties.getProperty("assay.dist");

@@ -21,7 +21,7 @@ public final class Versions {
     return versions;
   }
 
-  /** Of the harness and what it runs on. */
+  /** The versions of Assay, Java and the operating system. */
   public static Map<String, String> all() {
     Map<String, String> versions = new TreeMap<>();
     versions.put("assay", assay());

@@ -1,7 +1,4 @@
-/**
- * Finds and loads systems under test: the distribution's own, each on a class path of its own, and
- * those of a user's jar file.
- */
+/** Loads systems under test from the distribution (on separate class paths) or a user's jar. */
 @NullMarked
 package dev.assay.engine.system;
 
