@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
-/** Draws a dot for each set of names: how far from even it is, and what moved. */
+/** Plots a dot for each set of ensemble names: its imbalance, and the paths that moved. */
 public final class BalancePlot {
   private static final int WIDTH = 380;
   private static final int HEIGHT = 300;

@@ -45,12 +45,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times the checkers' inner functions on histories that are already in memory, after warm-up, on
- * one thread. Starting Java and reading a file, which dominate {@code assay check}, are not
- * included. An unexpected verdict ends the benchmark.
- *
- * @param scale the divisor of the large histories' sizes
- * @param recorded a folder with {@code etcd-logs} and {@code kv}; null for none
+ * Times the checkers on in-memory histories, after warm-up, on one thread. JVM startup and file
+ * reading, which dominate {@code assay check}, are excluded. An unexpected verdict aborts. The
+ * large histories' sizes are divided by {@code scale}; {@code recorded} is a folder with {@code
+ * etcd-logs} and {@code kv}, or null for none.
  */
 public record CheckerBench(
     long seed, int scale, int rounds, @Nullable Path recorded, Figure.Listener listener) {

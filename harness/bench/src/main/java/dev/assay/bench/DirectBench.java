@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A server as operators run it: without the proxy, and with the settings that it ships with. */
+/** Benchmarks a server as operators run it: without the proxy, with its default settings. */
 final class DirectBench implements AutoCloseable {
   private static final Map<String, String> SHIPPED =
       Map.of("heap", "1g", "tickTime", "2000", "initLimit", "10", "snapCount", "100000");
@@ -128,7 +128,7 @@ final class DirectBench implements AutoCloseable {
     }
   }
 
-  /** Waits until all nodes serve. */
+  /** Waits until all nodes serve, and returns the leader. */
   private String leader() throws IOException, InterruptedException {
     Load.until(
         () -> cluster.nodes().stream().allMatch(node -> cluster.status(node).serves()),
@@ -140,8 +140,8 @@ final class DirectBench implements AutoCloseable {
   }
 
   /**
-   * The milliseconds until a write is acknowledged, to a session that is open or to a new one. A
-   * client pauses for a second when it loses its connection; new sessions keep that out of it.
+   * Milliseconds until a write is acknowledged on an open or a new session. A client pauses for a
+   * second when it loses its connection; new sessions keep that pause out of the measurement.
    */
   private double firstWrite(Stopwatch watch, List<Coordination> open, List<String> nodes)
       throws IOException, InterruptedException {

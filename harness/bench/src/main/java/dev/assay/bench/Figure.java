@@ -8,11 +8,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One result of a benchmark: the median of its rounds and their spread. It is printed as JSON, so
- * components may be added but never renamed.
- *
- * @param peer what it is compared with; null for nothing
- * @param leastRatio of a round to the peer's adjacent round, if the two were measured in turn
+ * One benchmark result: the median of its rounds and their range. It is printed as JSON, so
+ * components may be added but never renamed. {@code peer} is null without a comparison. The least
+ * and most ratios compare adjacent rounds, if the two were measured in turn.
  */
 public record Figure(
     String name,

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Sessions that are spread over a cluster's nodes, and each keep some requests open. */
+/** Sessions spread over a cluster's nodes, each with a fixed number of requests in flight. */
 final class Load implements AutoCloseable {
   static final long SESSION_MILLIS = 30_000;
   static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -32,7 +32,6 @@ final class Load implements AutoCloseable {
 
   private final List<Lane> lanes = new ArrayList<>();
 
-  /** What sessions ask for. */
   enum Work {
     WRITES,
 
@@ -46,13 +45,7 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /**
-   * The result of one measurement.
-   *
-   * @param lost requests that ended with their connection, or found none
-   * @param p50 the median of the latencies, in milliseconds
-   * @param p99 in milliseconds
-   */
+  /** Latencies are in milliseconds; {@code lost} requests lost their connection or had none. */
   record Measured(long done, long lost, double perSecond, double p50, double p99) {
     List<Reading> readings(String name) {
       return List.of(
@@ -126,7 +119,6 @@ final class Load implements AutoCloseable {
 
   private record Round(Work work, Stopwatch watch, long endNanos, CountDownLatch open) {}
 
-  /** One session, and what it measures. */
   private static final class Lane {
     private final Coordination session;
     private final String path;

@@ -21,9 +21,8 @@ public final class RingBench {
   private RingBench() {}
 
   /**
-   * The balance with one number of virtual nodes. Printed as JSON, except for the trials.
-   *
-   * @param setsWithinTenth the sets of names in which every share is within 10 % of even
+   * The balance with one number of virtual nodes. Printed as JSON, except for the trials. {@code
+   * setsWithinTenth} counts the sets of names in which every share is within 10 % of even.
    */
   public record Balance(
       long seed,

@@ -28,11 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures the reference server and a peer in turn, each round on new local processes.
  *
- * @param sessions through the proxy
- * @param inFlight open requests of each such session
- * @param millis for each kind of work, after as long again for warm-up
- * @param znodes of the large tree
- * @param out the folder of the runs; nothing stays there
+ * @param sessions the number of sessions through the proxy, each with {@code inFlight} requests
+ * @param millis the time for each kind of work, after an equally long warm-up
+ * @param znodes the size of the large tree
+ * @param out the folder for the runs; nothing is left there
  */
 public record ServerBench(
     int nodes, int sessions, int inFlight, long millis, int znodes, String peer, Path out) {
@@ -50,9 +49,8 @@ public record ServerBench(
   }
 
   /**
-   * Measures the parts, or all that suit the peer if none is named.
-   *
-   * @param ensembles the size of a ring to measure through the proxy; null for none
+   * Measures the given parts, or all that suit the peer if none is given. {@code ensembles} is the
+   * size of a ring to measure through the proxy, or null for none.
    */
   public void run(
       List<String> parts, int rounds, @Nullable Integer ensembles, Figure.Listener listener)
@@ -81,14 +79,14 @@ public record ServerBench(
     return all.getOrDefault(one, none).beside(to, all.getOrDefault(to, none), as);
   }
 
-  /** What is measured, with the settings of its nodes. */
+  /** The contenders by name, with the settings of their nodes. */
   private SequencedMap<String, Map<String, String>> contenders(
       String part, @Nullable Integer ensembles) {
     SequencedMap<String, Map<String, String>> all = new LinkedHashMap<>();
     if (part.equals(PROXY)) {
       all.put(PAXOS, Map.of(BroadcastKind.KEY, PAXOS));
     }
-    // Runs have tiny log files; this is the size that the server ships with.
+    // Test runs use tiny log files; this is the server's default size.
     all.put(OWN, part.equals(PROXY) ? Map.of() : Map.of("txnLogSizeLimitInKb", "65536"));
     all.put(peer, Map.of());
     if (part.equals(PROXY) && ensembles != null) {

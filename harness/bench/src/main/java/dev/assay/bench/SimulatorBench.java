@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How fast simulated runs of one shape are: 30 s of faults and 15 s of healing, 3 or 5 nodes, the
- * inner invariants watched, judged like any run. A run that acknowledged fewer than 3,000
- * operations costs its time and does not count.
+ * Measures the speed of standard simulated runs: 30 s of faults and 15 s of healing on 3 or 5
+ * nodes, with invariants and history checked. A run with fewer than 3,000 acknowledged operations
+ * adds to the time but not to the count.
  */
 public record SimulatorBench(String workload, int runs, int rounds, int warmUp) {
   private static final long LEAST_ACKNOWLEDGED = 3_000;
@@ -32,7 +32,7 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
     }
   }
 
-  /** The run of the shape that a seed stands for; without observers. */
+  /** The standard run for a seed, without observers. */
   static RunSpec draw(long seed, String workload) {
     RunSpec drawn = RandomSimulation.draw(seed, workload, "");
     int voters =

@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The share of a command's work that this process does, and its {@code part.json}. Without {@code
- * --shard} the share is everything and no file is written.
+ * This process's share of a command's work, and its {@code part.json}. Without {@code --shard} the
+ * share is everything and no file is written.
  */
 public final class PartFile {
   private static final long MOST_BYTES = 64 << 20;
@@ -50,10 +50,8 @@ public final class PartFile {
   private final Path folder;
 
   /**
-   * Marks the part as unfinished, so that the result of an earlier attempt no longer counts.
-   *
-   * @param command repeats the whole work
-   * @param plan the work that the command stands for on this machine
+   * Marks the part as unfinished, which discards the result of a previous attempt. {@code command}
+   * repeats the whole work; {@code plan} describes the work that it yields on this machine.
    */
   public PartFile(
       Path results, @Nullable Shard shard, String command, String plan, long size, String unit) {
@@ -85,7 +83,7 @@ public final class PartFile {
     return folder;
   }
 
-  /** The path of a page from the part's folder. */
+  /** The path of a page, relative to the part's folder. */
   public String link(Path page) {
     Path from = folder.toAbsolutePath().normalize();
     return from.relativize(page.toAbsolutePath().normalize()).toString();
@@ -110,7 +108,7 @@ public final class PartFile {
             cases));
   }
 
-  /** Reads the parts below some folders, by their folders. There is at least one. */
+  /** Reads all parts below the folders, keyed by their own folder. Throws if there is none. */
   public static Map<Path, Part> find(List<Path> folders) {
     Map<Path, Part> found = new TreeMap<>();
     for (Path folder : folders) {
@@ -129,7 +127,7 @@ public final class PartFile {
     return found;
   }
 
-  /** Joins parts for a page in the folder {@code from}; refuses those that make no whole. */
+  /** Merges parts for a page in the folder {@code from}; rejects duplicate or mismatched parts. */
   public static MergedParts merge(Map<Path, Part> found, Path from) {
     List<Map.Entry<Path, Part>> ordered = new ArrayList<>(found.entrySet());
     ordered.sort(Comparator.comparingInt(each -> each.getValue().index()));

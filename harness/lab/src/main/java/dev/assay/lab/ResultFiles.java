@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the files that sum up many runs. Failures are {@link OutputException}s. */
+/** Writes the files that summarize many runs. Failures are {@link OutputException}s. */
 public final class ResultFiles {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final DateTimeFormatter TIME =

@@ -7,23 +7,17 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.engine.bugs.Hunt;
 import java.util.List;
 
-/**
- * The result of one run, from its history alone.
- *
- * @param classes every class of anomaly that was seen, as {@code guarantee: anomaly}
- */
+/** A run's result from its history alone; each class is {@code guarantee: anomaly}. */
 public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, String reason) {
   public static RunFindings of(RunSpec spec, Judgement judgement) {
     var classes = violations(judgement).stream().map(RunFindings::classOf).sorted().distinct();
     return new RunFindings(spec, judgement.verdict(), classes.toList(), judgement.reason());
   }
 
-  /** The guarantees that a run broke. */
   public static List<Guarantee> violations(Judgement judgement) {
     return judgement.guarantees().stream().filter(it -> it.verdict() == Verdict.INVALID).toList();
   }
 
-  /** How a class of anomaly is written. */
   public static String classOf(Guarantee guarantee) {
     return guarantee.name() + ": " + guarantee.anomaly();
   }
@@ -32,7 +26,7 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
     return verdict == Verdict.INVALID;
   }
 
-  /** Whether it is invalid in a class that the bug declares. */
+  /** Whether the run is invalid with an anomaly class that is declared for the bug. */
   public boolean shows(Hunt hunt) {
     return invalid() && classes.stream().anyMatch(hunt.declared()::contains);
   }

@@ -21,11 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seeds of {@code assay simulate}: the run that each stands for, and the command that repeats
- * it.
- *
- * @param workload empty for one that the seed draws
- * @param bug empty for none
+ * Maps each seed of {@code assay simulate} to its run and its replay command. With an empty {@code
+ * workload} the seed picks one; an empty {@code bug} means none.
  */
 public record SeedSearch(String workload, String bug, Map<String, String> settings) {
   private static final long PROGRESS_NANOS = 5_000_000_000L;
@@ -44,7 +41,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
     return command.option("--bug", bug).settings(new TreeMap<>(settings)).toString();
   }
 
-  /** Repeats a simulated run, this time with all its files. */
+  /** Repeats a simulated run and writes all its files. */
   public static JudgedRun record(Simulation.Result result, Path out)
       throws IOException, InterruptedException {
     List<String> words =

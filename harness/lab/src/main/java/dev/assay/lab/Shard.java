@@ -75,7 +75,7 @@ public record Shard(int index, int parts) {
     return Integer.parseInt(text);
   }
 
-  /** Parts that drew their own seeds would not make a whole. */
+  /** Shards that drew their own seeds would not add up to the whole work. */
   public static void requireSeed(@Nullable Shard shard, @Nullable Long seed) {
     UsageException.refuse(
         shard != null && seed == null,

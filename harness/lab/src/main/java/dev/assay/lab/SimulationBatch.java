@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** Many simulated runs, seed after seed, on all cores. */
+/** Runs the simulator for a range of seeds, on all cores. */
 public final class SimulationBatch {
-  /** Moments of the protocol that a batch should have seen, or say that it has not. */
+  /** Protocol events that a batch should cover; missing ones are reported. */
   private static final List<String> WORTH_SEEING =
       List.of(
           "follower-active",
@@ -34,12 +34,7 @@ public final class SimulationBatch {
 
   private SimulationBatch() {}
 
-  /**
-   * One seed, in short.
-   *
-   * @param failed whether a promise or an inner invariant was broken
-   * @param anomaly what was broken, empty when nothing was
-   */
+  /** One seed's result. {@code anomaly} names the violated guarantee or invariant, or is empty. */
   public record Seeded(
       long seed,
       boolean failed,
@@ -51,13 +46,7 @@ public final class SimulationBatch {
       long acknowledged,
       SortedMap<String, Long> moments) {}
 
-  /**
-   * The totals of a batch.
-   *
-   * @param failures the seeds that failed, in order
-   * @param unknown how many had a verdict of unknown
-   * @param cpuNanos processor time of all threads
-   */
+  /** A batch's totals. Failures are in seed order; {@code cpuNanos} sums all threads. */
   public record Summary(
       long seeds,
       List<Seeded> failures,
@@ -70,7 +59,7 @@ public final class SimulationBatch {
       return WORTH_SEEING.stream().filter(moment -> !exercised.containsKey(moment)).toList();
     }
 
-    /** Adds to the collections of this one, which the result shares. */
+    /** Mutates this summary's collections, which the result shares. */
     private Summary plus(Seeded done) {
       if (done.failed()) {
         failures.add(done);
@@ -88,10 +77,8 @@ public final class SimulationBatch {
   }
 
   /**
-   * Runs {@code count} seeds on all cores, checking the server's invariants too.
-   *
-   * @param draw gives the run of a seed; called on many threads
-   * @param each receives every result, in the order of the seeds
+   * Runs {@code count} seeds and checks the server's invariants too. {@code draw} maps a seed to
+   * its run, on many threads; {@code each} receives every result, in seed order.
    */
   public static Summary run(
       long from, long count, LongFunction<RunSpec> draw, Consumer<Seeded> each)
@@ -112,12 +99,11 @@ public final class SimulationBatch {
     return seeded(Simulation.run(spec), Trials.cpuNanos() - before);
   }
 
-  /** A sentence about this run as one about any: without nodes and numbers. */
+  /** Removes node names and numbers, so that messages of different runs compare equal. */
   private static String inGeneral(String sentence) {
     return sentence.replaceAll("\\b(n|0x)?[0-9a-f]*[0-9][0-9a-f]*\\b", "…");
   }
 
-  /** What of a result is kept. */
   public static Seeded seeded(Simulation.Result result) {
     return seeded(result, 0);
   }

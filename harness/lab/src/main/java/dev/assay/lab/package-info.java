@@ -1,4 +1,4 @@
-/** Everything that does many runs, all on one loop: {@link dev.assay.lab.Trials}. */
+/** Commands that do many runs, all built on one loop: {@link dev.assay.lab.Trials}. */
 @NullMarked
 package dev.assay.lab;
 

@@ -21,8 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The client's side of ZooKeeper's protocol on one connection, as far as workloads use it:
- * simulated sessions speak in objects, and routers in frames.
+ * The client side of ZooKeeper's wire protocol on one connection, as far as workloads use it.
+ * Simulated sessions exchange objects, but routers need frames.
  */
 final class ClientFrames {
   private static final int NOTIFICATION_XID = -1;
@@ -127,7 +127,7 @@ final class ClientFrames {
     return out;
   }
 
-  /** Throws {@link IllegalStateException} for an answer out of turn. */
+  /** Throws {@link IllegalStateException} for an out-of-order reply. */
   ClientReply decode(byte[] frame) {
     ByteReader in = new ByteReader(frame);
     int xid = in.int32();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates the harness's requests to the server's, and the server's answers back. */
 final class ClientMessages {
-  /** Of those who have proven to be the user that creates the node. */
+  /** Grants all permissions to the authenticated creator. */
   private static final Acl CREATOR = new Acl(List.of(new Acl.Entry(31, "auth:")));
 
   private ClientMessages() {}

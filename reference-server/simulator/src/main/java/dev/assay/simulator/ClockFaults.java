@@ -9,9 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Faults of nodes' clocks: {@code clock-jump} and {@code clock-skew} set the wall clock forward or
- * back, and back again when they are healed; {@code clock-drift} has the monotonic clock run faster
- * or slower. Each is proven by reading the clocks twice.
+ * {@code clock-jump} and {@code clock-skew} shift the wall clock until healed; {@code clock-drift}
+ * changes the monotonic clock's rate. Each is proven by reading the clocks twice.
  */
 final class ClockFaults extends WorldFaults {
   static final List<ActionKind> KINDS =

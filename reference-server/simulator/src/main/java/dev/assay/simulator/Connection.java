@@ -9,11 +9,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between two hosts, FIFO in each direction. A cut holds what is sent on it; when the
- * cut is healed, a connection that held something delivers it all, or is lost as a whole. When one
- * end's process dies or closes, the other end hears of it behind what was sent; when one end's host
- * loses its power, the other end hears nothing, until the host is back and refuses what still comes
- * for it. What is in flight on a lost connection never arrives.
+ * A connection between two hosts, FIFO in each direction. A cut holds messages back; when it heals,
+ * a connection with held messages delivers them all or is lost, with everything in flight. A close
+ * or process death reaches the other end after the messages already sent. A power loss goes
+ * unnoticed until the host is back and rejects the next message.
  */
 final class Connection {
   private static final long CONNECT_TIMEOUT = 1_000_000_000L;
@@ -28,7 +27,7 @@ final class Connection {
 
   private record Reply(ClientReply reply, long bytes, Runnable read) {}
 
-  /** What the other end hears when one end closes. */
+  /** The message that signals a close. */
   private enum Close {
     CLOSE
   }
@@ -47,7 +46,7 @@ final class Connection {
     return open;
   }
 
-  /** Tries to reach the other end; then one of both is run. */
+  /** Tries to connect; runs {@code failed} on a timeout or unless {@code accepted}. */
   void establish(BooleanSupplier accepted, Runnable failed) {
     if (unreachable()) {
       timeOut(failed);
@@ -93,7 +92,7 @@ final class Connection {
     awayFrom(host).send(parcel);
   }
 
-  /** A host's program has read so many bytes. */
+  /** Records that a host's program has read N bytes. */
   void read(String host, int bytes) {
     towards(host).unread -= bytes;
   }
@@ -144,7 +143,7 @@ final class Connection {
     return host.equals(from) ? forth : back;
   }
 
-  /** One end closes, or its process dies: the other one hears of it behind what was sent. */
+  /** One end closes, or its process dies; the other is notified after the pending messages. */
   void closeBy(String host) {
     if (open) {
       towards(host).end();
@@ -160,7 +159,7 @@ final class Connection {
     }
   }
 
-  /** It is lost: both ends learn it; nothing in flight arrives. */
+  /** Loses the connection: both ends are notified, and nothing in flight arrives. */
   void fail() {
     if (open) {
       drop();
@@ -174,7 +173,7 @@ final class Connection {
     network.forget(this);
   }
 
-  /** A cut of one of its directions is over. */
+  /** Called when the cut of one direction has healed. */
   void healed(Pair pair) {
     Lane lane = forth.pair.equals(pair) ? forth : back.pair.equals(pair) ? back : null;
     if (lane == null || lane.held.isEmpty()) {
@@ -193,7 +192,7 @@ final class Connection {
     private final ArrayDeque<Object> held = new ArrayDeque<>();
     private @Nullable Receiver receiver;
 
-    /** Whether the host at its end knows nothing of it any more. */
+    /** Whether the receiving host has forgotten the connection in a power loss. */
     private boolean dead;
 
     private long lastArrival;
@@ -243,13 +242,13 @@ final class Connection {
       }
     }
 
-    /** Its end is closed. */
+    /** Closes the receiving end. */
     void end() {
       receiver = null;
       held.clear();
     }
 
-    /** Hands over what was held, at once: nothing that was sent later may overtake it. */
+    /** Delivers the held messages at once, so that no later message overtakes them. */
     void release() {
       while (open && !held.isEmpty()) {
         deliver(held.remove());

@@ -8,34 +8,26 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A damage to what was durable on a node's disk, at a place where the node must notice it when it
- * starts, and where the others have the same data.
+ * Corruption of durable data that the node must detect at startup and that other nodes also have.
  *
- * <p>Not every place is such. A crash may leave any part of the last batch that was written to the
- * newest segment of the log; so a flipped bit in there, or a cut anywhere in that segment, looks to
- * the node like a torn tail, which was never acknowledged to anybody and which it may cut off. No
- * server could tell the difference, and it would be wrong to blame one for it: if the batch had
- * been acknowledged, what was acknowledged is gone. (Protocol-aware recovery, FAST 2018, needs an
- * identifier that is written elsewhere for that.) A bit may be flipped where a later batch, durable
- * too, says that what is before it was durable: {@link SimFile#settled}. A file may be cut when it
- * is not the newest segment. Snapshots count only once they are whole, so the newest one may be
+ * <p>A crash may leave any part of the newest log segment's last batch. So a bit flip in that
+ * batch, or a truncation anywhere in that segment, looks like an unacknowledged torn tail that the
+ * node may discard. No server could tell the difference, even if the batch was acknowledged and is
+ * now lost. (Protocol-aware recovery, FAST 2018, needs a separately stored identifier for that.)
+ * Hence a bit is flipped only before a later durable batch ({@link SimFile#settled}), and the
+ * newest segment is never truncated. Snapshots count only once complete, so the newest may be
  * damaged anywhere; older ones are never read.
  */
 record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged, Runnable repair) {
 
-  /** A part of a file, from its beginning on, that may be damaged. */
+  /** The prefix of a file that may be damaged. */
   record Place(String name, SimFile file, int end) {}
 
   Damage {
     disk.aboutToDamage();
   }
 
-  /**
-   * Flips a bit, when there is a place for that.
-   *
-   * @param choice which file, modulo their number
-   * @param millionths where in the file
-   */
+  /** Flips a bit in file {@code choice} (modulo their number); null if none is eligible. */
   static @Nullable Damage flip(SimDisk disk, long choice, long millionths, int bit) {
     Place place = choose(places(disk, true), choice);
     if (place == null) {
@@ -51,7 +43,7 @@ record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged,
     return damage;
   }
 
-  /** Cuts a file off somewhere in its middle, when there is one where that would be noticed. */
+  /** Truncates a file in which that must be detected; null if there is none. */
   static @Nullable Damage cut(SimDisk disk, long choice, long millionths) {
     Place place = choose(places(disk, false), choice);
     if (place == null) {
@@ -71,7 +63,7 @@ record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged,
     return places.isEmpty() ? null : places.get((int) Math.floorMod(choice, (long) places.size()));
   }
 
-  /** The segments that recovery reads, from the oldest on, and the newest snapshot. */
+  /** The segments that recovery reads, oldest first, and the newest snapshot. */
   private static List<Place> places(SimDisk disk, boolean newestSegmentToo) {
     List<Place> segments = new ArrayList<>();
     Place snapshot = null;
@@ -106,12 +98,12 @@ record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged,
     return new Place(name, file, file.durable());
   }
 
-  /** Whether the file is as it was damaged. */
+  /** Whether the damage is still in the file. */
   boolean there() {
     return place.file().equals(disk.find(place.name())) && unchanged.getAsBoolean();
   }
 
-  /** Puts back what was there, as from a mirror; nothing when the node has replaced it. */
+  /** Restores the data, as from a mirror, unless the node has replaced it. */
   void undo() {
     disk.repaired();
     if (there()) {

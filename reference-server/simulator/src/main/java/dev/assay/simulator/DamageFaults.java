@@ -10,16 +10,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rot on disks: {@code bit-flip} and {@code truncate}. The node is stopped, what is durable on its
- * disk is {@linkplain Damage damaged}, and the node is started: it must refuse to serve. Healing
- * restores what was there, as from a mirror, and boots the node.
+ * {@code bit-flip} and {@code truncate}: stops the node, {@linkplain Damage damages} durable data
+ * and restarts it; it must refuse to serve. Healing restores the data and boots the node.
  */
 final class DamageFaults extends WorldFaults {
   static final List<ActionKind> KINDS = List.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
   private final DownNodes down;
   private final TreeMap<Integer, TreeMap<String, Done>> damages = new TreeMap<>();
 
-  /** A damage, and whether it was there when the node was started on it. */
+  /** A damage, and whether it was present when the node started. */
   private record Done(Damage damage, boolean there) {}
 
   DamageFaults(Ensemble ensemble, DownNodes down) {

@@ -1,6 +1,6 @@
 package dev.assay.simulator;
 
-/** Receives the entries that nodes apply, as it happens. Must change nothing. */
+/** Observes the entries that nodes apply. Must have no effect on the run. */
 public interface DeliveryListener {
   /** A new incarnation of a node begins, with nothing applied. */
   default void begun(int node, Program program) {}
@@ -11,11 +11,7 @@ public interface DeliveryListener {
   /** A node has applied the entry that was delivered to it. */
   default void applied(int node, long position) {}
 
-  /**
-   * A node has replaced its state by a snapshot.
-   *
-   * @param content a checksum of all that the snapshot says
-   */
+  /** A node has restored a snapshot whose checksum is {@code content}. */
   default void restored(int node, long position, int content) {}
 
   /** A snapshot of a node's state at a position was read to its end. */

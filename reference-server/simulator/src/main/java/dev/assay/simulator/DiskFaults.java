@@ -9,22 +9,21 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Disks that are slow or fail: {@code disk-slow} (every sync takes longer), {@code disk-full}
- * (writes fail as long as it lasts), {@code disk-error} (the next write or the next sync fails,
- * once). A node whose disk has failed ends itself, provoked, and is booted again by the healing,
- * not before.
+ * {@code disk-slow} delays every sync, {@code disk-full} fails writes until healed, and {@code
+ * disk-error} fails the next write or sync once. A node whose disk fails exits, which counts as
+ * provoked, and stays down until the fault is healed.
  */
 final class DiskFaults extends WorldFaults {
   static final List<ActionKind> KINDS =
       List.of(ActionKind.DISK_SLOW, ActionKind.DISK_FULL, ActionKind.DISK_ERROR);
 
-  /** How long a failure of the disk may wait for a write or a sync. */
+  /** How long an injected error waits for a write or a sync. */
   private static final long PATIENCE = 15_000_000_000L;
 
   private static final long POLL = 20_000_000;
   private final DownNodes down;
 
-  /** The errors that wait for a call to hit. */
+  /** The ids of injected errors that still wait for a call. */
   private final Set<Integer> waiting = new TreeSet<>();
 
   DiskFaults(Ensemble ensemble, DownNodes down) {
@@ -81,7 +80,7 @@ final class DiskFaults extends WorldFaults {
     return action.nodes().stream().mapToLong(node -> disk(node).refusals()).sum();
   }
 
-  /** Until a call has hit it and the node is gone, or the fault is over. */
+  /** Polls until a call has failed and the node is down, or the fault is over. */
   private void awaitFailure(FaultAction action, long before, long until, Consumer<Evidence> done) {
     long failures = refusals(action) - before;
     boolean gone = action.nodes().stream().allMatch(down::down);

@@ -6,10 +6,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * Keeps which nodes must stay down, and for which faults. A node is booted again when the last of
- * the faults that keep it down is healed.
- */
+/** Tracks which faults keep each node down, and boots it when the last of them is healed. */
 final class DownNodes {
   private final Ensemble ensemble;
   private final Consumer<NodeEvent> events;
@@ -20,12 +17,12 @@ final class DownNodes {
     this.events = events;
   }
 
-  /** A fault does not want the node to be booted: it is down, or will be soon. */
+  /** Keeps a node that is down, or soon will be, from booting until the fault releases it. */
   void keep(String node, int fault) {
     faults(node).add(fault);
   }
 
-  /** Whether no fault wants it down. */
+  /** Whether no fault keeps the node down. */
   boolean free(String node) {
     return faults(node).isEmpty();
   }
@@ -34,7 +31,7 @@ final class DownNodes {
     return !ensemble.node(node).up();
   }
 
-  /** Ends the node's process, if it runs; a loss of power loses un-synced bytes in any case. */
+  /** Kills the node's process, if it runs; a power loss drops unsynced bytes in any case. */
   void end(String node, int fault, boolean powerLoss) {
     keep(node, fault);
     boolean ran = !down(node);
@@ -44,14 +41,13 @@ final class DownNodes {
     }
   }
 
-  /** A fault lets the node go. */
   void release(String node, int fault) {
     if (faults(node).remove(fault) && faults(node).isEmpty()) {
       boot(node);
     }
   }
 
-  /** Boots it, whichever faults keep it down; does nothing when it runs. */
+  /** Boots the node even if faults keep it down; does nothing if it is running. */
   void boot(String node) {
     if (down(node)) {
       events.accept(new NodeEvent(node, "started", true, "restarted"));
@@ -59,7 +55,7 @@ final class DownNodes {
     }
   }
 
-  /** Whether a fault has let the node go: it runs, or others keep it down. */
+  /** Checks that the fault has released the node: it runs, or other faults keep it down. */
   void expectReleased(String node, int fault, Findings findings) {
     Set<Integer> others = faults(node);
     if (others.isEmpty()) {

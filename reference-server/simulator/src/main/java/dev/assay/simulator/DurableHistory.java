@@ -14,11 +14,9 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * What one node would still have after a power loss at this moment, whatever of its unsynced bytes
- * and names that took: read from the bytes of its disk, never from what the node says.
- *
- * <p>It follows the rules of the node's recovery: the newest whole snapshot, and the segments of
- * the log from the newest back to the first gap, which must reach back to the snapshot.
+ * The entries that would certainly survive a power loss of one node now, read from its disk and
+ * never from its own reports. Follows the recovery rules: the newest complete snapshot, and the log
+ * segments from the newest back to the first gap, which must reach the snapshot.
  */
 final class DurableHistory implements SimDisk.Watcher {
   private final SimDisk disk;
@@ -28,7 +26,7 @@ final class DurableHistory implements SimDisk.Watcher {
   private final TreeMap<String, List<DurableFile>> files = new TreeMap<>();
   private List<DurableFile> counted = new ArrayList<>();
 
-  /** Which of the counted files is taken up, and how many of its records. */
+  /** The replay cursor: a counted file, and the number of its records already replayed. */
   private int file;
 
   private int mark;
@@ -38,10 +36,10 @@ final class DurableHistory implements SimDisk.Watcher {
   private long floor;
   private long snapshot;
 
-  /** What Multi-Paxos has accepted last for each slot, by its checksum. */
+  /** The checksum of the last value that Multi-Paxos accepted for each slot. */
   private final TreeMap<Long, Integer> votes = new TreeMap<>();
 
-  /** The last position that the newest snapshot shows. */
+  /** The last position that the newest snapshot covers. */
   private long shown;
 
   private long excused = -1;
@@ -59,12 +57,7 @@ final class DurableHistory implements SimDisk.Watcher {
     record Base(long zxid) implements Mark {}
   }
 
-  /**
-   * Watches a disk.
-   *
-   * @param broken hears of what can never be right on a disk
-   * @param changed is run when something may have been lost
-   */
+  /** {@code broken} receives violated invariants; {@code changed} runs if data may be lost. */
   DurableHistory(SimDisk disk, String node, Consumer<String> broken, Runnable changed) {
     this.disk = disk;
     this.node = node;
@@ -74,7 +67,7 @@ final class DurableHistory implements SimDisk.Watcher {
     names();
   }
 
-  /** Whether the entry of a position, of that content, is there, or a snapshot that has it. */
+  /** Whether the log has this entry at the position, or a snapshot covers it. */
   boolean holds(long position, int content) {
     if (position <= excused) {
       return true;
@@ -105,7 +98,7 @@ final class DurableHistory implements SimDisk.Watcher {
     }
   }
 
-  /** What was there is excused from now on: the world has damaged it. */
+  /** Exempts all current entries from checks, since a fault has damaged the disk. */
   @Override
   public void damaged() {
     long newest = last() < Zxid.PAXOS ? last() : votes.isEmpty() ? 0 : votes.lastKey();
@@ -135,7 +128,7 @@ final class DurableHistory implements SimDisk.Watcher {
     recoverable();
   }
 
-  /** Reads all that may stand under a name; says whether nothing is gone that was read before. */
+  /** Reads every file that the name may refer to; returns false if data read before is gone. */
   private boolean readAll(String name, List<SimFile> versions) {
     List<DurableFile> before = files.getOrDefault(name, List.of());
     List<DurableFile> now = new ArrayList<>();
@@ -191,7 +184,7 @@ final class DurableHistory implements SimDisk.Watcher {
     mark = 0;
   }
 
-  /** Takes up what the counted files say beyond what was taken up before. */
+  /** Replays the new records of the counted files. */
   private void replay() {
     boolean less = false;
     while (file < counted.size()) {
@@ -210,7 +203,7 @@ final class DurableHistory implements SimDisk.Watcher {
     }
   }
 
-  /** Says whether something is gone. */
+  /** Returns whether the record may have removed entries. */
   private boolean apply(Mark next) {
     switch (next) {
       case Mark.Header(long lastZxid) -> {
@@ -230,7 +223,7 @@ final class DurableHistory implements SimDisk.Watcher {
       }
       case Mark.Truncate(long zxid) -> {
         cut(zxid);
-        // What stood before the oldest segment may be taken back too; the snapshot is newer then.
+        // A truncation may reach before the oldest segment; the snapshot is newer then.
         floor = Math.min(floor, zxid);
       }
       case Mark.Base(long zxid) -> {
@@ -268,7 +261,7 @@ final class DurableHistory implements SimDisk.Watcher {
     return (int) sum.getValue();
   }
 
-  /** Whether the node could start after a power loss now. */
+  /** Checks that the node could start after a power loss now. */
   private void recoverable() {
     if (excused >= 0) {
       return;
@@ -283,7 +276,7 @@ final class DurableHistory implements SimDisk.Watcher {
     }
   }
 
-  /** The sound records of one file, read from its bytes as these become durable. */
+  /** The valid records of one file, read from its bytes as they become durable. */
   private final class DurableFile {
     private final SimFile file;
     private final String name;
@@ -302,16 +295,12 @@ final class DurableHistory implements SimDisk.Watcher {
       this.name = name;
     }
 
-    /** Whether it is the snapshot of a position, and there to its end. */
+    /** Whether the file is the complete snapshot of a position. */
     boolean wholeSnapshot(long position) {
       return whole && snapshot == position;
     }
 
-    /**
-     * Reads what has become durable since the last time; all of it again when some of that is gone.
-     *
-     * @return whether nothing is gone
-     */
+    /** Reads newly durable records; if some are gone, rereads all and returns false. */
     boolean read() {
       boolean extended = file.durable() >= read;
       if (!extended) {

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** The nodes of one world, what is done to them, and who watches. */
+/** The nodes of one simulated ensemble, their network and their listeners. */
 public final class Ensemble {
   private final World world;
   private final Network network;
@@ -22,23 +22,19 @@ public final class Ensemble {
   private final Seed seed;
   private BiPredicate<Integer, Connection> door = (number, link) -> node(number).acceptClient(link);
 
-  /** Hears of everything that happens inside. */
+  /** Receives the ensemble's internal events. */
   public interface Observer {
-    /** A protocol moment at a node. */
+    /** A node has traced a protocol event. */
     default void traced(String node, String moment, long value) {}
 
-    /**
-     * A node has ended itself.
-     *
-     * @param provoked whether its disk had let it down
-     */
+    /** A node has halted; {@code provoked} if its disk had failed or was damaged. */
     default void halted(String node, String reason, boolean provoked) {}
 
-    /** A node sends to a client. */
+    /** A node sends a reply to a client. */
     default void replied(String node, ClientReply reply) {}
   }
 
-  /** Each ensemble of a world has a seed of its own. */
+  /** Each ensemble of a world has its own seed. */
   Ensemble(World world, Seed seed, int size, Program.Factory factory) {
     this.world = world;
     this.seed = seed;
@@ -61,7 +57,7 @@ public final class Ensemble {
     observers.add(someone);
   }
 
-  /** Has it keep messages between nodes. */
+  /** Records the messages between nodes. */
   public void listen(Traffic ear) {
     traffic = ear;
   }
@@ -82,7 +78,7 @@ public final class Ensemble {
     return nodes.stream().map(SimNode::name).toList();
   }
 
-  /** So many of the nodes, the last ones, have no vote. */
+  /** Makes the last N nodes non-voting observers. */
   void observers(int count) {
     observing = count;
   }
@@ -96,12 +92,12 @@ public final class Ensemble {
     return seed;
   }
 
-  /** Lets something else than the servers take the connections of the harness's clients. */
+  /** Replaces the servers as the acceptor of the harness's client connections. */
   void door(BiPredicate<Integer, Connection> other) {
     door = other;
   }
 
-  /** Whether a node takes the connection of one of the harness's clients. */
+  /** Offers a client connection to a node; returns whether it was accepted. */
   boolean accept(int number, Connection link) {
     return door.test(number, link);
   }
@@ -125,15 +121,12 @@ public final class Ensemble {
     }
   }
 
-  /**
-   * Makes all voters, from their next boot on, be of the oldest version of the server, which knows
-   * of no observers.
-   */
+  /** From their next boot, all voters run the oldest server version, which has no observers. */
   public void beOld() {
     voters().forEach(name -> node(name).level(1));
   }
 
-  /** How often each protocol moment was seen. */
+  /** How often each protocol event was seen. */
   public SortedMap<String, Long> moments() {
     return moments;
   }
@@ -148,7 +141,7 @@ public final class Ensemble {
     observers.forEach(observer -> observer.halted(node, reason, provoked));
   }
 
-  /** How many requests of clients its servers have answered. */
+  /** The number of client requests that its servers have answered. */
   public long answers() {
     return answers;
   }

@@ -5,23 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What was looked at in the world, and whether it is as it should be. */
+/** Collects checks of the simulated world as evidence for a fault. */
 final class Findings {
   private final List<String> seen = new ArrayList<>();
   private final List<String> wrong = new ArrayList<>();
   private final TreeMap<String, Object> figures = new TreeMap<>();
 
-  /**
-   * One look.
-   *
-   * @param holds whether it is as it should be
-   * @param what what should be
-   */
+  /** Records whether the expectation {@code what} holds. */
   void expect(boolean holds, String what) {
     (holds ? seen : wrong).add(what);
   }
 
-  /** Something worth telling that proves nothing. */
+  /** Records an observation that is not a check. */
   void mention(String what) {
     seen.add(what);
   }
@@ -30,7 +25,7 @@ final class Findings {
     figures.put(name, value);
   }
 
-  /** Proven when something was looked at, and all of it is as it should be. */
+  /** Proven if something was observed and every check holds. */
   Evidence evidence() {
     if (!wrong.isEmpty()) {
       return new Evidence(false, "not so: " + String.join(", ", wrong), figures);

@@ -12,22 +12,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must hold inside, whatever clients see; looked at after each event:
+ * Internal invariants, checked after each event regardless of what clients see:
  *
  * <ul>
- *   <li>an epoch has one leader;
- *   <li>all nodes, in all their incarnations, apply one sequence of entries, equal in content,
- *       without gap or repetition, and nothing that was applied is taken back;
- *   <li>what was applied anywhere is durable on a quorum, by what the bytes on their disks say, and
- *       no client is told of more than that;
- *   <li>in each node's log entries follow one another, the epochs grow, and the current epoch is
- *       not above the accepted one; after a power loss at any moment the node could start;
- *   <li>equal positions mean equal states: at every so many entries, fewer times while the state is
- *       large, after each restoration, at the end, and in all snapshots; and what a node keeps of
- *       sessions and watches fits its state;
- *   <li>the log waits for no snapshot on its way to the disk;
- *   <li>no node ends itself, unless its disk let it down; one that holds more than it has memory
- *       for does.
+ * <li>an epoch has one leader;
+ * <li>all nodes, across restarts, apply the same sequence of entries, without gap, repetition or
+ *       rollback;
+ * <li>an entry applied anywhere is durable on a quorum, according to the bytes on disk, and no
+ *       reply reveals a later one;
+ * <li>in each log, entries are consecutive, epochs grow, and the current epoch is at most the
+ *       accepted one; a node could start after a power loss at any moment;
+ * <li>equal positions mean equal states, and a node's sessions and watches match its state; checked
+ *       periodically (less often for a large state), after each restore, at the end, and in all
+ *       snapshots;
+ * <li>log writes never wait for a snapshot;
+ * <li>no node halts unless its disk failed; exceeding its memory limit halts a node.
  * </ul>
  */
 public final class Invariants implements DeliveryListener, Ensemble.Observer {
@@ -44,14 +43,12 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     this(true);
   }
 
-  /**
-   * @param on whether to look at anything
-   */
+  /** Checks nothing unless {@code on}. */
   public Invariants(boolean on) {
     this.on = on;
   }
 
-  /** Watches an ensemble whose nodes were not booted yet. */
+  /** Watches an ensemble whose nodes have not booted yet. */
   public void watch(Ensemble ensemble) {
     ensemble.observe(this);
     for (String node : on ? ensemble.names() : List.<String>of()) {
@@ -67,7 +64,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
 
   /**
    * An applied entry may have been acknowledged, so it must stay on the disks of a quorum of
-   * voters. The newest one stands for all before it.
+   * voters. The newest entry stands for all before it.
    */
   private void requireQuorum(String node, String event) {
     long newest = order.lastPosition();
@@ -79,7 +76,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     }
   }
 
-  /** The run is over: looks once more at the state of every node that is up. */
+  /** At the end of the run, checks the state of every running node once more. */
   public void end(Ensemble ensemble) {
     for (String name : ensemble.names()) {
       long bytes = ensemble.node(name).simDisk().log().delayOfLog();
@@ -94,7 +91,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     });
   }
 
-  /** What was found broken, one sentence each; the first ones. */
+  /** The first violations, one sentence each. */
   public List<String> broken() {
     return List.copyOf(broken);
   }
@@ -221,15 +218,12 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     return Math.max(Math.max(stat.czxid(), stat.mzxid()), stat.pzxid());
   }
 
-  /**
-   * What is known of the state at some positions: its digest, and the content of snapshots. Nodes
-   * that have applied the same have the same state.
-   */
+  /** State digests and snapshot checksums at some positions, which must match on all nodes. */
   final class StateSamples {
-    /** Entries between two positions at which every node's state is looked at, at least. */
+    /** The minimum number of entries between two samples. */
     static final int EVERY = 512;
 
-    /** As many items of a state are looked at for each entry, at most: or a long run never ends. */
+    /** Bounds the state items examined per entry, so that long runs stay fast. */
     private static final int ITEMS_PER_ENTRY = 2;
 
     private final TreeMap<Long, Known> digests = new TreeMap<>();
@@ -241,10 +235,8 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     private record Known(long sum, int node) {}
 
     /**
-     * Whether the state at a position is to be looked at. The first node that gets there decides
-     * for all of them.
-     *
-     * @param count how many entries lead to the position
+     * Whether to sample at a position, reached after {@code count} entries. The first node to get
+     * there decides for all.
      */
     boolean due(long position, long count, Program program) {
       if (count % EVERY != 0) {
@@ -259,7 +251,6 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       return digests.containsKey(position);
     }
 
-    /** A node's state at a position. */
     void sampled(int node, long position, Program program) {
       compare(digests, "state", node, position, program.digest());
       for (String wrong : program.inconsistencies()) {
@@ -267,7 +258,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       }
     }
 
-    /** A snapshot that a node has taken or taken up. */
+    /** Compares a snapshot that a node has taken or restored. */
     void snapshot(int node, long position, int content) {
       compare(snapshots, "snapshot", node, position, content);
     }
@@ -283,9 +274,8 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   }
 
   /**
-   * The one order in which entries are applied: whatever a node applies first makes it longer, and
-   * every other node, in each of its incarnations, must follow it without a gap, with the same
-   * content.
+   * The global order of applied entries. The first node to apply an entry extends it; all others,
+   * across restarts, must follow it without a gap and with the same content.
    */
   static final class DeliveryOrder {
     private final Consumer<String> broken;
@@ -294,7 +284,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     private int[] contents = new int[64];
     private int size;
 
-    /** How far one incarnation of a node has come. */
+    /** The progress of one incarnation of a node. */
     private static final class Cursor {
       private int next;
       private long applied;
@@ -309,12 +299,12 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       return size == 0 ? 0 : positions[size - 1];
     }
 
-    /** The checksum of what stands there. */
+    /** The checksum of that entry. */
     int lastContent() {
       return size == 0 ? 0 : contents[size - 1];
     }
 
-    /** How many positions there are up to one that was applied. */
+    /** The number of entries up to and including an applied position. */
     int countThrough(long position) {
       int index = Arrays.binarySearch(positions, 0, size, position);
       return index >= 0 ? index + 1 : -index - 1;
@@ -324,7 +314,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       cursors.put(node, new Cursor());
     }
 
-    /** A node applies an entry; says whether it is the first to do so. */
+    /** Records that a node applies an entry; returns whether it is the first to do so. */
     boolean delivered(int node, long position, int content) {
       Cursor cursor = cursors.computeIfAbsent(node, _ -> new Cursor());
       if (position <= cursor.applied) {
@@ -355,7 +345,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       }
     }
 
-    /** A node has taken up a snapshot of a position. */
+    /** Records that a node has restored a snapshot. */
     void restored(int node, long position) {
       Cursor cursor = cursors.computeIfAbsent(node, _ -> new Cursor());
       if (position < cursor.applied) {

@@ -15,7 +15,7 @@ final class LinkFaults extends WorldFaults {
       List.of(ActionKind.CUT, ActionKind.DELAY, ActionKind.LOSS, ActionKind.RESET);
   private final Network network;
 
-  /** What lossy links had cost before each fault. */
+  /** The loss counters at the start of each fault. */
   private final TreeMap<Integer, Lost> before = new TreeMap<>();
 
   private record Lost(long connections, long datagrams) {}

@@ -9,9 +9,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The network: directed pairs of hosts that may be cut, slow or lossy, and the connections between
- * them. Datagrams are lost, doubled and overtaken; on a connection nothing is, but any loss is its
- * end.
+ * The simulated network: directed host pairs that may be cut, slow or lossy. Datagrams may be lost,
+ * duplicated or reordered. A connection is reliable and ordered, and any loss ends it.
  */
 final class Network {
   private final World world;
@@ -20,7 +19,7 @@ final class Network {
   private final TreeMap<Pair, Long> delays = new TreeMap<>();
   private final TreeMap<Pair, Loss> losses = new TreeMap<>();
 
-  /** Hosts without power: they refuse nothing, and do not say that they are gone. */
+  /** Hosts without power: they neither refuse nor close connections. */
   private final Set<String> dark = new TreeSet<>();
 
   private final List<Connection> connections = new ArrayList<>();
@@ -37,24 +36,13 @@ final class Network {
     }
   }
 
-  /**
-   * How election messages fare.
-   *
-   * @param loss how many are lost, 0 to 1
-   * @param copies how many come twice, 0 to 1
-   * @param meanDelayNanos by how much each is late, for itself
-   */
+  /** Election messages: loss and duplication probabilities, and each one's mean extra delay. */
   record Datagrams(double loss, double copies, long meanDelayNanos) {}
 
-  /**
-   * What a lossy link does.
-   *
-   * @param datagrams how many datagrams it loses, 0 to 1
-   * @param meanLifeNanos how long a connection lives until it loses something, which is its end
-   */
+  /** A lossy link: the probability of datagram loss, and a connection's mean lifetime. */
   record Loss(double datagrams, long meanLifeNanos) {}
 
-  /** One end's view of what comes out of a connection. */
+  /** One end's receiver of a connection's messages. */
   interface Receiver {
     void received(Object message);
 
@@ -88,7 +76,7 @@ final class Network {
     return base + (extra == 0 ? 0 : extra / 2 + random.nextLong(extra));
   }
 
-  /** Random, 1 on average. */
+  /** An exponentially distributed number with mean 1. */
   private double exponential() {
     return -Math.log(1 - random.nextDouble());
   }
@@ -121,7 +109,7 @@ final class Network {
     }
   }
 
-  /** From now on this link loses now and then what is sent on it. */
+  /** Makes a link lossy. */
   void lose(Pair pair, Loss loss) {
     losses.put(pair, loss);
     for (Connection connection : connections) {
@@ -158,7 +146,7 @@ final class Network {
         });
   }
 
-  /** Sends a datagram: lost, doubled or overtaken as it happens. */
+  /** Sends a datagram, which may be lost, duplicated or reordered. */
   void datagram(Pair pair, Runnable delivery) {
     Loss loss = losses.get(pair);
     boolean lost = random.nextDouble() < datagrams.loss();
@@ -189,19 +177,19 @@ final class Network {
     connections.remove(connection);
   }
 
-  /** Resets the connections that cross a pair, in either direction; says how many. */
+  /** Resets the connections that cross a pair in either direction; returns their number. */
   int reset(Pair pair) {
     List<Connection> crossing = connections.stream().filter(each -> each.crosses(pair)).toList();
     crossing.forEach(Connection::fail);
     return crossing.size();
   }
 
-  /** A host's process is gone: the other ends of its connections notice. */
+  /** A host's process has died; the other ends of its connections are notified. */
   void hostDown(String host) {
     touching(host).forEach(connection -> connection.closeBy(host));
   }
 
-  /** Takes the power from a host: the other ends of its connections are not told. */
+  /** A host loses power; the other ends of its connections are not notified. */
   void powerOff(String host) {
     dark.add(host);
     touching(host).forEach(connection -> connection.powerLost(host));
@@ -211,7 +199,7 @@ final class Network {
     return connections.stream().filter(connection -> connection.touches(host)).toList();
   }
 
-  /** A host has power again, and resets what it knows nothing of. */
+  /** A host has power again, and resets old connections when messages arrive on them. */
   void powerOn(String host) {
     dark.remove(host);
   }

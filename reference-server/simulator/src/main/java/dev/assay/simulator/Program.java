@@ -13,7 +13,7 @@ public interface Program {
 
   AtomicBroadcast.Status status();
 
-  /** A hash of the whole state: equal on nodes that have applied the same. */
+  /** A hash of the whole state; equal on nodes that have applied the same entries. */
   default long digest() {
     return 0;
   }
@@ -23,12 +23,12 @@ public interface Program {
     return 0;
   }
 
-  /** How many items the state holds: what a look at all of it costs. */
+  /** The number of items in the state, as the cost of checking all of it. */
   default long stateSize() {
     return 0;
   }
 
-  /** What does not fit together in what the node keeps, one sentence each. */
+  /** Inconsistencies within the node's state, one sentence each. */
   default List<String> inconsistencies() {
     return List.of();
   }
@@ -38,13 +38,8 @@ public interface Program {
     return 0;
   }
 
-  /** Makes a new incarnation. */
   interface Factory {
-    /**
-     * One incarnation.
-     *
-     * @param level the newest feature level that it shall understand
-     */
+    /** Creates an incarnation that supports feature levels up to {@code level}. */
     Program create(int node, int level, Env env);
   }
 }

@@ -31,7 +31,7 @@ import java.util.zip.CRC32C;
 final class ServerProgram implements Program {
   private static final int TICK_MILLIS = 200;
 
-  /** There are TTL nodes, and what is over goes soon. */
+  /** Enables TTL nodes, and deletes expired nodes quickly. */
   private static final Flags FLAGS =
       Flags.of(name ->
           switch (name) {
@@ -81,7 +81,6 @@ final class ServerProgram implements Program {
             });
   }
 
-  /** Makes nodes of one world. */
   static Program.Factory factory(
       WorldSettings world, int size, Set<SeededBug> bugs, DeliveryListener deliveries) {
     List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
@@ -117,7 +116,7 @@ final class ServerProgram implements Program {
     orDie(() -> server.on(event));
   }
 
-  /** As in a process, an unexpected failure is the end of the node and of no other. */
+  /** As in a real process, an unexpected exception halts only this node. */
   private void orDie(Runnable step) {
     try {
       step.run();
@@ -157,7 +156,7 @@ final class ServerProgram implements Program {
     return held.getAsLong();
   }
 
-  /** Passes everything on to an application, and reports the changes of its state. */
+  /** Delegates to an application, and reports the changes of its state. */
   static final class ObservedApplication implements Application {
     private final int node;
     private final Application application;
@@ -233,7 +232,7 @@ final class ServerProgram implements Program {
       application.fromNode(from, message);
     }
 
-    /** Chunks, and the checksum of all of them once the last one was read. */
+    /** Iterates over chunks, and reports their checksum after the last one. */
     private record Summed(Iterator<byte[]> chunks, CRC32C sum, IntConsumer done)
         implements Iterator<byte[]> {
 

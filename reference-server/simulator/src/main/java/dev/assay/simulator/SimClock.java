@@ -1,9 +1,8 @@
 package dev.assay.simulator;
 
 /**
- * The clocks of one host. The monotonic one runs at a rate that may change at any time; it is
- * continuous all the same, and never runs back. The wall clock shows the monotonic one, from a
- * fixed date on, plus an offset: it may jump in either direction.
+ * A host's clocks. The monotonic clock may change its rate at any time but never jumps. The wall
+ * clock is the monotonic one plus a fixed date and an offset, which may jump either way.
  */
 final class SimClock {
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
@@ -13,7 +12,7 @@ final class SimClock {
   private double rate = 1;
   private double drift = 1;
 
-  /** What it showed when its rate was last changed, and the true time of that. */
+  /** The reading at the last rate change, and the true time of that change. */
   private long base;
 
   private long since;
@@ -31,12 +30,12 @@ final class SimClock {
     return EPOCH_MILLIS + nanos() / 1_000_000 + offsetMillis;
   }
 
-  /** How fast it runs by nature; 1 is true time. */
+  /** Sets the natural rate; 1 is true time. */
   void rate(double other) {
     change(other, drift);
   }
 
-  /** So many times as fast as by nature; 1 is no drift. */
+  /** Multiplies the natural rate by a factor; 1 is no drift. */
   void drift(double factor) {
     change(rate, factor);
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** An ensemble as a cluster that a runner can drive, on the world's virtual time. */
 public final class SimCluster implements Cluster, Coordination.Factory {
-  /** All that the simulated world can do to an ensemble. */
+  /** All fault actions that the simulator supports. */
   public static final Set<ActionKind> ACTIONS =
       Collections.unmodifiableSet(
           new TreeSet<>(
@@ -33,7 +33,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
                   .flatMap(List::stream)
                   .toList()));
 
-  /** The moments of the protocol that a fault may wait for. */
+  /** The protocol events that a fault may wait for. */
   public static final List<String> MOMENTS =
       List.of(
           "follower-active",
@@ -57,7 +57,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private final World world;
   private final TreeMap<ActionKind, WorldFaults> faults = new TreeMap<>();
 
-  /** The callers that wait for each moment of the protocol. */
+  /** The callers that wait for each protocol event. */
   private final TreeMap<String, List<Consumer<String>>> waiting = new TreeMap<>();
 
   private Consumer<NodeEvent> listener = event -> {};
@@ -179,9 +179,8 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   }
 
   /**
-   * Faults of nodes' processes: {@code kill} (what was written stays), {@code power-loss} (what was
-   * not synced may be gone, and the others are not told that the node is), {@code pause}, and
-   * {@code upgrade}: one of the newest version takes its place.
+   * Process faults: {@code kill} (written data stays), {@code power-loss} (unsynced data may be
+   * lost, and peers are not notified), {@code pause}, and {@code upgrade} to the newest version.
    */
   static final class ProcessFaults extends WorldFaults {
     static final List<ActionKind> KINDS =
@@ -193,7 +192,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
     private static final long POLL = 20_000_000;
     private final DownNodes down;
 
-    /** The pauses that are asked for and not healed. */
+    /** The ids of the pauses that are injected and not yet healed. */
     private final Set<Integer> pausing = new TreeSet<>();
 
     ProcessFaults(Ensemble ensemble, DownNodes down) {
@@ -218,7 +217,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
       lookAtEach(action, done, (node, seen) -> seen.expect(down.down(node), node + " is down"));
     }
 
-    /** Pauses what runs, again and again until all that was asked for is paused. */
+    /** Pauses the running nodes, and polls until all requested ones are paused. */
     private void pause(FaultAction action, long until, Consumer<Evidence> done) {
       boolean active = pausing.contains(action.id());
       boolean all = true;

@@ -13,17 +13,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's disk, byte by byte. Contents become durable by a sync of the file, names by a sync of
- * the directory; a power loss keeps any selection of what was not synced.
+ * A byte-level model of a node's disk. Contents become durable by a file sync, names by a directory
+ * sync; a power loss keeps an arbitrary subset of what was not synced.
  *
- * <p>A disk may fail a write or a sync. Then, as with Linux, what was not synced is in no known
- * state: some of its pages are dropped as if they had been written, and a later sync that succeeds
- * says nothing of them (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC
- * 2020). So the process is told once, and from then on its calls have no effect: all that it can do
- * is to end.
+ * <p>After a failed write or sync, unsynced data is undefined, as on Linux: some pages are dropped
+ * as if written, and a later successful sync does not cover them (Rebello et al., "Can Applications
+ * Recover from fsync Failures?", USENIX ATC 2020). So the process is notified once and its later
+ * calls have no effect: it can only exit.
  */
 final class SimDisk {
-  /** How long it takes until a process hears of a failure. */
+  /** The delay until a process is notified of a failure. */
   private static final long FAILURE_NANOS = 50_000;
 
   private final World world;
@@ -44,24 +43,23 @@ final class SimDisk {
   private final DiskLane log = new DiskLane();
   private final DiskLane snapshots = new DiskLane();
 
-  /** Whether a call of the present incarnation has failed. */
+  /** Whether a call of the current incarnation has failed. */
   private boolean failed;
 
   private Consumer<Event> listener = _ -> {};
   private Watcher watcher = new Watcher() {};
 
-  /** What of a disk fails next. */
   enum Failing {
     WRITE,
     SYNC
   }
 
-  /** Hears of what becomes durable and of what may be lost, right after it happened. */
+  /** Notified right after data becomes durable or may have been lost. */
   interface Watcher {
-    /** More of a file's bytes are durable, or fewer. */
+    /** A file's durable length has changed. */
     default void bytes(SimFile file) {}
 
-    /** What {@link SimDisk#certain} says may be another. */
+    /** The result of {@link SimDisk#certain} may have changed. */
     default void names() {}
 
     /** Bytes that were durable are about to be damaged. */
@@ -92,18 +90,18 @@ final class SimDisk {
     watcher = someone;
   }
 
-  /** Must be called before bytes are damaged that may be durable. */
+  /** Must be called before possibly durable bytes are damaged. */
   void aboutToDamage() {
     damaged = true;
     watcher.damaged();
   }
 
-  /** What was damaged is as it was before. */
+  /** The damage has been undone. */
   void repaired() {
     damaged = false;
   }
 
-  /** Every name that a power loss leaves in any case, with all that may then stand under it. */
+  /** The names that survive any power loss, each with all files that it may then refer to. */
   Map<String, List<SimFile>> certain() {
     TreeMap<String, List<SimFile>> certain = new TreeMap<>();
     durableNames.forEach((name, file) -> certain.put(name, new ArrayList<>(List.of(file))));
@@ -130,7 +128,7 @@ final class SimDisk {
     nanosPerByte = nanos;
   }
 
-  /** For the log, and what else is asked for in its order. */
+  /** The queue for the log, and for anything ordered with it. */
   DiskLane log() {
     return log;
   }
@@ -139,7 +137,7 @@ final class SimDisk {
     return snapshots;
   }
 
-  /** Every sync takes so much longer, on average; 0 for none. */
+  /** Adds this mean delay to every sync; 0 for none. */
   void slowDown(long nanos) {
     extraSyncNanos = nanos;
   }
@@ -148,7 +146,7 @@ final class SimDisk {
     return extraSyncNanos;
   }
 
-  /** Whether there is room for another byte. */
+  /** While the disk is full, writes fail. */
   void full(boolean isFull) {
     full = isFull;
   }
@@ -157,22 +155,22 @@ final class SimDisk {
     return full;
   }
 
-  /** The next call of a sort fails; null when none shall. */
+  /** Makes the next write or sync fail; null for neither. */
   void failNext(@Nullable Failing next) {
     failing = next;
   }
 
-  /** Is run when a call fails, before the process hears of it. */
+  /** Runs when a call fails, before the process is notified. */
   void whenFailing(Runnable action) {
     whenFailing = action;
   }
 
-  /** So many writes and syncs have failed so far. */
+  /** The number of failed writes and syncs. */
   long refusals() {
     return refusals;
   }
 
-  /** Whether the disk has let the node down: it may end itself then. */
+  /** Whether the disk has failed or is damaged, which allows the node to halt. */
   boolean faulty() {
     return failed || damaged;
   }
@@ -186,7 +184,7 @@ final class SimDisk {
     existing.append(bytes);
   }
 
-  /** The process hears of it a moment later. */
+  /** The process is notified a moment later. */
   private void fail(String reason) {
     long mine = incarnation;
     failing = null;
@@ -220,7 +218,7 @@ final class SimDisk {
     return names.get(name);
   }
 
-  /** The process dies: what it wrote stays, what it waited for is never heard of. */
+  /** The process dies: its writes stay, and its pending syncs never complete. */
   void loseProcess() {
     incarnation++;
     listener = _ -> {};
@@ -235,7 +233,7 @@ final class SimDisk {
     watcher.names();
   }
 
-  /** Any of the changes of names that were not synced are undone, and the rest is durable. */
+  /** Undoes a random subset of the unsynced name changes; the rest become durable. */
   private void loseNames() {
     TreeMap<String, SimFile> kept = new TreeMap<>(durableNames);
     for (NameChange change : unsynced) {
@@ -248,10 +246,7 @@ final class SimDisk {
     durableNames = new TreeMap<>(kept);
   }
 
-  /**
-   * One of the two queues in which a disk does what it is asked for; the other one goes on beside
-   * it. A sync takes longer the more bytes it has to write.
-   */
+  /** One of the disk's two independent queues. A sync's time grows with the bytes to write. */
   final class DiskLane implements Disk {
     private static final String LOG = "log.";
     private final TreeMap<String, Long> unwritten = new TreeMap<>();
@@ -259,17 +254,17 @@ final class SimDisk {
     private long lastCompletion;
     private long delayOfLog;
 
-    /** Bytes that were handed to the disk and are not written. */
+    /** Bytes that were appended but are not written yet. */
     long waiting() {
       return waiting;
     }
 
-    /** The most bytes of something else that the log has waited for. */
+    /** The most bytes of other files that a log sync has waited for. */
     long delayOfLog() {
       return delayOfLog;
     }
 
-    /** The process is gone, and nothing waits any more. */
+    /** Drops the queue when the process dies. */
     void clear() {
       unwritten.clear();
       waiting = 0;
@@ -279,19 +274,13 @@ final class SimDisk {
       waiting = Math.max(0, waiting - bytes);
     }
 
-    /**
-     * Syncs of a lane complete in the order in which they were asked for, each after a while.
-     *
-     * @param bytes how many it has to write
-     * @param effect what a sync does
-     * @param loss what a sync does that fails
-     */
+    /** Schedules a sync, in order; runs {@code effect} on success and {@code loss} on failure. */
     private long complete(long bytes, Runnable effect, Runnable loss) {
       long token = ++nextToken;
       long mine = incarnation;
       double share = -Math.log(1 - random.nextDouble());
       long latency = (long) (meanSyncNanos * (0.2 + share) + extraSyncNanos * (0.5 + share / 2));
-      // Its bytes are written after those of the sync before.
+      // Its bytes are written after those of the previous sync.
       long written = Math.max(world.now(), lastCompletion) + (long) (bytes * nanosPerByte);
       lastCompletion = Math.max(written, Math.max(lastCompletion + 1, world.now() + latency));
       world.at(

@@ -4,19 +4,17 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of one file: what a reader sees now, and what is on the platter. */
+/** One simulated file: its current bytes, and how many of them are durable. */
 final class SimFile {
   private static final int SECTOR = 512;
   private byte[] bytes = new byte[256];
   private int length;
 
-  /** So many of the present bytes are durable. */
   private int durable;
 
-  /** So many were durable before the last sync made it more. */
   private int settled;
 
-  /** What is durable instead, while a cut below the durable length is not synced. */
+  /** The durable content while a truncation below the durable length is not synced. */
   private byte @Nullable [] beforeCut;
 
   void append(byte[] more) {
@@ -43,25 +41,25 @@ final class SimFile {
     return length;
   }
 
-  /** So many bytes of {@link #content} are there after a power loss, whatever it takes. */
+  /** The number of bytes of {@link #content} that survive any power loss. */
   int durable() {
     return durable;
   }
 
-  /** The bytes themselves, and what stands behind their end; not to be changed. */
+  /** The backing array, which may extend beyond the length; must not be changed. */
   byte[] content() {
     return bytes;
   }
 
   /**
-   * So many bytes were durable already when the last bytes that were synced had not been written: a
-   * writer of one batch after the other may have noted so in the last one.
+   * The durable length before the last sync that increased it. A writer of consecutive batches may
+   * have recorded in the last one that these bytes are durable.
    */
   int settled() {
     return settled;
   }
 
-  /** What was there at the time of the call has reached the platter; later changes may have too. */
+  /** Completes a sync that was requested at length {@code upTo}. */
   void synced(int upTo) {
     int now = Math.min(upTo, length);
     if (now > durable) {
@@ -80,14 +78,13 @@ final class SimFile {
     bytes[offset] ^= (byte) (1 << bit);
   }
 
-  /** What is there, platter and all, for {@link #restore}. */
+  /** Copies the whole state, for {@link #restore}. */
   SimFile copy() {
     SimFile copy = new SimFile();
     copy.restore(this);
     return copy;
   }
 
-  /** Makes everything be as it was when a copy was made. */
   void restore(SimFile copy) {
     bytes = copy.bytes.clone();
     length = copy.length;
@@ -96,7 +93,7 @@ final class SimFile {
     beforeCut = copy.beforeCut;
   }
 
-  /** Loses what stands behind an offset, also on the platter. */
+  /** Loses everything from an offset on, including durable bytes. */
   void damageFrom(int offset) {
     length = Math.min(length, offset);
     durable = Math.min(durable, offset);
@@ -105,9 +102,8 @@ final class SimFile {
   }
 
   /**
-   * The power goes, or the pages that a failed sync should have written are dropped: of the bytes
-   * that were not synced a part is left. It may end anywhere; zeros may stand in place of sectors
-   * that were not written, and the last one may hold anything.
+   * Simulates a power loss or a failed sync: a random prefix of the unsynced bytes survives. Its
+   * sectors may be zeroed, or the last one may hold garbage.
    */
   void losePower(RandomGenerator random) {
     byte[] cut = beforeCut;

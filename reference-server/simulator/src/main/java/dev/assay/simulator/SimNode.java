@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One simulated node: a program, its disk, its clock, and what it is connected to. */
+/** One simulated node: a program, its disk, its clock and its connections. */
 final class SimNode implements Env {
   private final World world;
   private final Network network;
@@ -57,7 +57,7 @@ final class SimNode implements Env {
     return program != null;
   }
 
-  /** The newest feature level that its program understands, or will when it is booted again. */
+  /** The newest feature level that its program supports, or will after the next boot. */
   int level() {
     return level;
   }
@@ -66,7 +66,7 @@ final class SimNode implements Env {
     level = newest;
   }
 
-  /** Another number after each start and each end of its process. */
+  /** Changes whenever its process starts or stops. */
   long incarnation() {
     return incarnation;
   }
@@ -96,7 +96,7 @@ final class SimNode implements Env {
     timers.clockChanged();
   }
 
-  /** The clock runs so many times as fast as it does by nature. */
+  /** Multiplies the clock's natural rate by a factor. */
   void clockDrift(double factor) {
     clock.drift(factor);
     timers.clockChanged();
@@ -118,11 +118,8 @@ final class SimNode implements Env {
   }
 
   /**
-   * The process ends. What it had sent goes on its way.
-   *
-   * @param powerLoss whether the host loses its power: then the others are not told that the
-   *     process is gone, and what was not synced is lost in part, also what a process wrote that
-   *     ended before
+   * Kills the process; messages already sent stay in flight. With {@code powerLoss}, peers are not
+   * notified and some unsynced data is lost, even that of a process that died before.
    */
   void crash(boolean powerLoss) {
     if (program == null && !powerLoss) {
@@ -144,11 +141,7 @@ final class SimNode implements Env {
     }
   }
 
-  /**
-   * Holds the process until {@link #resume}.
-   *
-   * @param holder who pauses it; it stays paused as long as anybody does
-   */
+  /** Pauses the process until every holder has called {@link #resume}. */
   void pause(long holder) {
     if (up()) {
       held.pause(holder);
@@ -165,14 +158,14 @@ final class SimNode implements Env {
     held.resume(holder);
   }
 
-  /** Hands an event to the incarnation that it belongs to. */
+  /** Delivers an event if its incarnation is still running. */
   private void later(long mine, Event event) {
     if (mine == incarnation && program != null) {
       held.offer(event);
     }
   }
 
-  /** Turns a connection's messages and its end into events of the present incarnation. */
+  /** Turns a connection's messages and its close into events of the current incarnation. */
   private Network.Receiver receiver(Function<Object, Event> received, Event closed) {
     long mine = incarnation;
     return new Network.Receiver() {
@@ -204,7 +197,7 @@ final class SimNode implements Env {
     }
   }
 
-  /** A timer that was cancelled, or a link that was closed, while the event was held. */
+  /** False if the timer was cancelled, or the link closed, while the event was held. */
   private boolean valid(Event event) {
     return switch (event) {
       case Event.TimerFired fired -> timers.take(fired.token());
@@ -333,7 +326,7 @@ final class SimNode implements Env {
     }
   }
 
-  // Time, chance, the disk.
+  // Time, randomness and the disk.
 
   @Override
   public long nanos() {
@@ -384,30 +377,28 @@ final class SimNode implements Env {
   }
 
   /**
-   * The memory that a node uses besides its state: for its log, for bytes that its disk has not
-   * written, and for messages that other nodes and clients have not read. A process that holds more
-   * than it has memory for is ended.
+   * A node's memory besides its state: its log, unwritten disk bytes, and messages that peers and
+   * clients have not read. A process that exceeds the limit is halted.
    */
   final class Memory {
     private long most = Long.MAX_VALUE;
     private long replyBudget = ClientLimits.DEFAULT.replyBytes();
 
-    /** So many bytes it may hold. */
     void most(long bytes) {
       most = bytes;
     }
 
-    /** It has memory for twice so many bytes of unread responses. */
+    /** The limit for unread responses is twice this budget. */
     void replyBudget(long bytes) {
       replyBudget = bytes;
     }
 
-    /** What the socket of a client takes before the node has to keep its responses. */
+    /** A client socket's buffer size; the node must hold responses beyond it. */
     long socketBytes() {
       return replyBudget / 64;
     }
 
-    /** What it holds when that is more than it may; empty when all is well. */
+    /** Describes the excess if a limit is exceeded; otherwise empty. */
     String tooMuch(Program program) {
       long replies = 0;
       for (Connection client : clients.values()) {
@@ -434,10 +425,8 @@ final class SimNode implements Env {
   }
 
   /**
-   * Holds the messages to a node while it is paused. A node is paused as long as anybody pauses it:
-   * a pause that ends within another one does not shorten that. When it goes on it is handed all
-   * that was held, before anything else: first what came, in its order, and then the timers that
-   * ran out meanwhile, or the other way round.
+   * Holds a node's events until the last of its overlapping pauses ends. They are then delivered
+   * before anything else: messages in order and then expired timers, or the timers first.
    */
   static final class PausedDeliveries {
     private final Consumer<Event> handler;
@@ -467,7 +456,7 @@ final class SimNode implements Env {
       pausedBy.add(holder);
     }
 
-    /** Hands an event on, now or when the node goes on. */
+    /** Delivers an event now, or when the node resumes. */
     void offer(Event event) {
       if (!paused() && !releasing) {
         handler.accept(event);
@@ -478,7 +467,7 @@ final class SimNode implements Env {
       }
     }
 
-    /** One pause ends; when it was the last one, all that was held is handed on at once. */
+    /** Ends one pause; after the last, all held events are delivered at once. */
     void resume(long holder) {
       if (pausedBy.remove(holder) && !paused()) {
         releasing = true;
@@ -490,7 +479,7 @@ final class SimNode implements Env {
       }
     }
 
-    /** The process is gone, and with it all that waited for it. */
+    /** Drops all pauses and held events when the process dies. */
     void clear() {
       pausedBy.clear();
       inbox.clear();

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Several ensembles and their routers as one cluster, laid out as a {@link TestedRing}. A fault of
- * a node or a link hits all ensembles there; each server has a disk of its own, which fails alone.
+ * Several ensembles and their routers as one cluster, laid out as a {@link TestedRing}. Node and
+ * link faults hit all ensembles there; each server's disk fails independently.
  */
 public final class SimRing implements Cluster, Coordination.Factory {
   private static final long ROUTER_BYTES = 64 << 20;
@@ -33,7 +33,7 @@ public final class SimRing implements Cluster, Coordination.Factory {
 
   private record RouterProcess(SimTransport transport, Routing routing) {}
 
-  /** Of ensembles of the same size in one world; the first one keeps the view. */
+  /** The ensembles have the same size and world; the first one stores the view. */
   public SimRing(List<Ensemble> ensembles, Set<SeededBug> bugs) {
     this.ensembles = List.copyOf(ensembles);
     this.bugs = bugs;
@@ -64,8 +64,8 @@ public final class SimRing implements Cluster, Coordination.Factory {
   }
 
   /**
-   * Lets a node carry out {@link TestedRing#change}. Its steps are moments that faults may wait
-   * for, by their first words: {@code ring-leaving}, {@code ring-copy}, {@code ring-left}, ...
+   * Runs {@link TestedRing#change} on a node. Faults may wait for its steps, which are named by
+   * their first word: {@code ring-leaving}, {@code ring-copy}, {@code ring-left}, ...
    */
   public void move(String node, long version, Consumer<String> done) {
     Ensemble home = ensembles.getFirst();
@@ -84,7 +84,7 @@ public final class SimRing implements Cluster, Coordination.Factory {
     return first.voters();
   }
 
-  /** Of the other ensembles only what no fault explains: the rest would be said twice. */
+  /** Of the other ensembles only unprovoked events are reported, to avoid duplicates. */
   @Override
   public void listen(Consumer<Cluster.NodeEvent> listener) {
     for (SimCluster each : clusters) {
@@ -96,7 +96,7 @@ public final class SimRing implements Cluster, Coordination.Factory {
     }
   }
 
-  /** The answers in the order of the ensembles, when all are there. */
+  /** Collects the answers of all ensembles, in their order. */
   private <T> void askAll(BiConsumer<SimCluster, Consumer<T>> question, Consumer<List<T>> done) {
     Map<Integer, T> answers = new TreeMap<>();
     for (SimCluster each : clusters) {

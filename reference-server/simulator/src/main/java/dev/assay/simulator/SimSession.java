@@ -17,12 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's session in the world, as ZooKeeper's client library behaves: it reconnects to its node
- * and takes its session up again, with the watches that have not fired, sends nothing twice, and
- * does not know what became of requests that were open when the connection was lost.
- *
- * <p>One thing it does not do as the library does: the library hides an event that no watch asked
- * for. Here it is told, since a server that sends one breaks its promise.
+ * A simulated client session that behaves like ZooKeeper's library: it reconnects to its node,
+ * resumes the session and its unfired watches, never resends, and reports requests in flight on a
+ * lost connection as unknown. Unlike the library, it reports events that no watch requested, since
+ * a server that sends one violates a guarantee.
  */
 final class SimSession implements Coordination {
   private static final int TIMEOUT_MILLIS = 2_000;
@@ -38,7 +36,7 @@ final class SimSession implements Coordination {
   private final ArrayDeque<Open> sent = new ArrayDeque<>();
   private final SimWatches watches = new SimWatches();
 
-  /** Who the client has proven to be; sent again on each connection. */
+  /** The client's credentials, resent on each connection. */
   private final TreeSet<String> proofs = new TreeSet<>();
 
   private int node;
@@ -54,7 +52,6 @@ final class SimSession implements Coordination {
   private Consumer<Notice> listener = _ -> {};
 
   private enum State {
-    /** Not served, and trying. */
     CONNECTING,
     SERVED,
     /** The server was asked to end the session. */
@@ -91,7 +88,7 @@ final class SimSession implements Coordination {
     }
   }
 
-  /** Gives up the connection, if there is one, and what was sent on it. */
+  /** Drops the connection, if any; requests in flight become unknown. */
   private void disconnect(State next, String why) {
     boolean wasServed = state == State.SERVED || state == State.ENDING;
     state = next;
@@ -120,7 +117,7 @@ final class SimSession implements Coordination {
     }
   }
 
-  /** Takes them out first: who hears of a failure may ask for something else at once. */
+  /** Drains the queue first, since a callback may submit another request at once. */
   private static List<Open> take(ArrayDeque<Open> requests) {
     List<Open> taken = new ArrayList<>(requests);
     requests.clear();
@@ -154,8 +151,8 @@ final class SimSession implements Coordination {
   }
 
   /**
-   * Watches are set again from the last position that was answered: of two events of one position
-   * the first may come and the second get lost, but all events of a position come before an answer.
+   * Watches are restored from the last reply's position, not the last event's: the second of two
+   * events of a position may be lost, but all of them precede a reply.
    */
   private void answeredAt(long position) {
     lastAnswered = Math.max(lastAnswered, position);
@@ -296,7 +293,7 @@ final class SimSession implements Coordination {
     }
   }
 
-  /** Falls silent: the connection ends, and the session is left to expire. */
+  /** Closes the connection and leaves the session to expire. */
   private void leave(Open open) {
     if (session == 0) {
       open.completion().accept(new Reply.NotDone("there is no session"));
@@ -308,7 +305,7 @@ final class SimSession implements Coordination {
     open.completion().accept(new Reply.Done(null, null, null));
   }
 
-  /** The session is over for this client; what waits is part of the next one. */
+  /** Ends the session for this client; waiting requests go to the next one. */
   private void end(String why) {
     forget();
     disconnect(State.OVER, why);
@@ -333,7 +330,7 @@ final class SimSession implements Coordination {
     answer(unsent, new Reply.NotDone("closed"));
   }
 
-  /** The watches of a session that have not fired, as the client knows them. */
+  /** The client's record of the watches that have not fired. */
   static final class SimWatches {
     private final TreeSet<String> data = new TreeSet<>();
     private final TreeSet<String> exists = new TreeSet<>();
@@ -351,9 +348,7 @@ final class SimSession implements Coordination {
       recursive.clear();
     }
 
-    /**
-     * A read was answered: the watch that it asked for is set, if the answer is one that sets it.
-     */
+    /** Records the watch that a read requested, if its reply sets one. */
     void answered(Request request, Reply reply) {
       boolean done = reply instanceof Reply.Done;
       boolean absent = reply instanceof Reply.Refused(Refusal why) && why == Refusal.NO_NODE;
@@ -379,7 +374,7 @@ final class SimSession implements Coordination {
       }
     }
 
-    /** What sets them again on another connection. */
+    /** The request that restores the watches on another connection. */
     ClientRequest setAgain(int xid, long position) {
       return new ClientRequest.SetWatches(
           xid,
@@ -393,9 +388,8 @@ final class SimSession implements Coordination {
   }
 
   /**
-   * The connection of a session to one node, from the attempt to its end: it keeps the session
-   * alive while nothing else is sent, and gives up a server that says nothing for too long, as
-   * ZooKeeper's client does.
+   * A session's connection to one node. Like ZooKeeper's client, it pings while idle and gives up
+   * on a server that stays silent.
    */
   private final class SimConnection implements Network.Receiver {
     private static final long TIMEOUT_NANOS = TIMEOUT_MILLIS * 1_000_000L;
@@ -406,7 +400,7 @@ final class SimSession implements Coordination {
     private long lastHeard = world.now();
     private long lastSent;
 
-    /** Begins to connect to the session's present node, and sends this request first. */
+    /** Connects to the session's current node, and sends this request first. */
     SimConnection(ClientRequest.Connect hello) {
       int target = node;
       link = ensemble.network().connect(FaultAction.CLIENTS, Ensemble.name(target), this);
@@ -429,7 +423,7 @@ final class SimSession implements Coordination {
       }
     }
 
-    /** Ends it from this side, behind what was sent; nothing more is heard. */
+    /** Closes after the messages already sent; nothing more is received. */
     void close() {
       if (!over) {
         over = true;

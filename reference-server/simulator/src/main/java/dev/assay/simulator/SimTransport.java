@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The world of a router, and of the moves on its node, from one start of the node to its end. It is
- * paused and killed with the node's server of the first ensemble.
+ * The simulated transport of a node's router and moves, for one incarnation. It is paused and
+ * killed with the node's server of the first ensemble.
  */
 final class SimTransport implements Transport {
   private static final long MILLI = 1_000_000;
@@ -37,7 +37,7 @@ final class SimTransport implements Transport {
     return node.up() && node.incarnation() == incarnation;
   }
 
-  /** Now, or in its turn when the pause is over, or never. */
+  /** Runs a task now, or in order after a pause; drops it if the node has died. */
   void run(Runnable task) {
     held.add(task);
     if (held.size() == 1) {
@@ -63,8 +63,8 @@ final class SimTransport implements Transport {
   }
 
   /**
-   * The world goes on within this call, so that blocking code needs no thread. A caller that began
-   * later therefore ends first; to the earlier one that is a pause.
+   * Advances the world within this call, so that blocking code needs no thread. A nested caller
+   * therefore returns first, which the outer one sees as a pause.
    */
   @Override
   public boolean await(Consumer<Runnable> work, long millis) {

@@ -5,22 +5,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
-/**
- * The timers of one incarnation of a node. They run on the node's own clock, whatever its rate
- * does, and each fires once.
- */
+/** One incarnation's one-shot timers, which follow the node's clock through rate changes. */
 final class Timers {
   private final World world;
   private final SimClock clock;
   private final LongConsumer fired;
 
-  /** The timers that are set: when, by the node's clock. */
+  /** The deadline of each pending timer, by the node's clock. */
   private final TreeMap<Long, Long> deadlines = new TreeMap<>();
 
-  /** The timers that have run out, and whose events are not handed in yet. */
+  /** The expired timers whose events have not been delivered yet. */
   private final TreeSet<Long> out = new TreeSet<>();
 
-  /** Tasks in the world's queue that were made before the clock's last change are void. */
+  /** Invalidates the tasks that were scheduled before the last rate change. */
   private long generation;
 
   Timers(World world, SimClock clock, LongConsumer fired) {
@@ -44,12 +41,12 @@ final class Timers {
     out.clear();
   }
 
-  /** Whether the event of a timer may be handed in: it ran out, and was not cancelled since. */
+  /** Whether a timer's event may be delivered: it expired and was not cancelled since. */
   boolean take(long token) {
     return out.remove(token);
   }
 
-  /** The clock's rate is another: everything that is set comes at another true time. */
+  /** Reschedules all timers after a rate change. */
   void clockChanged() {
     generation++;
     List.copyOf(deadlines.keySet()).forEach(token -> arm(token, world.now()));
@@ -69,7 +66,7 @@ final class Timers {
       return;
     }
     if (clock.nanos() < deadline) {
-      // By the rounding of a rate.
+      // Early because of rounding.
       arm(token, world.now() + 1);
     } else {
       deadlines.remove(token);

@@ -12,27 +12,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Keeps the messages between nodes that were sent near some moments, without heartbeats, for a
- * picture of them. The world does the same with and without a listener.
+ * Records the messages between nodes near given times, except heartbeats, for a diagram. Recording
+ * does not affect the run.
  */
 public final class Traffic {
-  /** Of a message that did not arrive. */
+  /** The arrival time of a message that did not arrive. */
   public static final long NEVER = -1;
 
-  /** So many before each moment are kept, those next to it, and as many after it. */
+  /** The number of messages kept on each side of a moment; the nearest ones. */
   private static final int MOST = 500;
 
   private final long reach;
   private final List<Near> moments = new ArrayList<>();
   private long sent;
 
-  /**
-   * A message.
-   *
-   * @param sent when, in nanoseconds of the world
-   * @param arrived when the other node's host had it; {@link #NEVER} if it did not come
-   * @param text what it says
-   */
+  /** A message, with times in simulated nanoseconds; {@code arrived} may be {@link #NEVER}. */
   public record Transfer(String from, String to, long sent, long arrived, String text) {}
 
   /** A message in flight. */
@@ -57,7 +51,7 @@ public final class Traffic {
     }
   }
 
-  /** What is kept around one moment. */
+  /** The messages kept around one moment. */
   private record Near(long moment, Deque<Heard> before, List<Heard> after) {
     void offer(Heard heard) {
       if (heard.sent > moment) {
@@ -73,12 +67,7 @@ public final class Traffic {
     }
   }
 
-  /**
-   * One that listens.
-   *
-   * @param moments when, in nanoseconds of the world
-   * @param reach how long before and after
-   */
+  /** Records within {@code reach} before and after each moment, in simulated nanoseconds. */
   public Traffic(List<Long> moments, long reach) {
     this.reach = reach;
     for (long moment : moments) {
@@ -90,7 +79,7 @@ public final class Traffic {
     return new Traffic(List.of(), 0);
   }
 
-  /** What was heard, in the order in which it was sent. */
+  /** The recorded messages, in the order of sending. */
   public List<Transfer> transfers() {
     NavigableMap<Long, Transfer> inOrder = new TreeMap<>();
     for (Near near : moments) {

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Virtual time with a seed, and a hash of all that happened. */
+/** Virtual time with a seed, and a hash of all events. */
 public final class World extends VirtualTimeDriver {
   private final Seed seed;
   private @Nullable Consumer<String> trace;
@@ -25,7 +25,7 @@ public final class World extends VirtualTimeDriver {
     at(now() + nanos, task);
   }
 
-  /** Runs until a time, or until a condition holds; says whether it holds. */
+  /** Runs until a time, or until a condition holds; returns whether it holds. */
   public boolean runUntil(long nanos, BooleanSupplier condition) {
     if (runUntil(condition, nanos)) {
       return true;
@@ -34,23 +34,19 @@ public final class World extends VirtualTimeDriver {
     return condition.getAsBoolean();
   }
 
-  /** Has everything that the trace's hash is made of told as lines of text. */
+  /** Reports every event that enters the trace hash as a line of text. */
   public void traceTo(Consumer<String> lines) {
     trace = lines;
   }
 
-  /**
-   * Mixes something that happened into the trace's hash, with the time.
-   *
-   * @param detail equal in two runs in which it was the same
-   */
+  /** Mixes an event and the time into the trace hash; {@code detail} must be deterministic. */
   void witness(String who, String what, long detail) {
     hash = mix(hash ^ now());
     hash = mix(hash ^ who.hashCode());
     hash = mix(hash ^ what.hashCode());
     hash = mix(hash ^ detail);
     if (trace != null) {
-      // The number of tasks shows one that was set too much long before it runs.
+      // The task counts reveal an extra scheduled task long before it runs.
       trace.accept(
           String.format(
               Locale.ROOT,

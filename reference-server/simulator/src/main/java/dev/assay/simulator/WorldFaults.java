@@ -5,12 +5,9 @@ import dev.assay.core.fault.FaultAction;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * One family of faults in the world. Each looks at the world itself, a moment later, for the
- * evidence that a fault is in effect, or over.
- */
+/** One family of simulated faults. Evidence comes from inspecting the world a moment later. */
 abstract class WorldFaults {
-  /** How much later. */
+  /** The delay before that inspection, in nanoseconds. */
   static final long MOMENT = 1_000_000;
 
   final Ensemble ensemble;
@@ -21,17 +18,17 @@ abstract class WorldFaults {
     this.world = ensemble.world();
   }
 
-  /** Puts a fault into effect. Answers once, never before it returns. */
+  /** Injects a fault. Calls {@code done} once, never before it returns. */
   abstract void inject(FaultAction action, Consumer<Evidence> done);
 
-  /** Takes a fault away again. Answers once, never before it returns. */
+  /** Heals a fault. Calls {@code done} once, never before it returns. */
   abstract void heal(FaultAction action, Consumer<Evidence> done);
 
   final SimNode node(String name) {
     return ensemble.node(name);
   }
 
-  /** Answers what there is to see a moment later. */
+  /** Inspects the world a moment later, and reports the evidence. */
   final void look(Consumer<Evidence> done, Consumer<Findings> at) {
     look(MOMENT, done, at);
   }

@@ -13,34 +13,28 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What a simulated world is like, apart from its seed and its faults. A run's description holds it
- * as texts by name; those that are missing have the values of {@link #of} an empty map.
+ * The parameters of a simulated world, apart from its seed and faults. A run's description stores
+ * them as strings under these names; {@link #of} supplies the defaults. Times are means.
  *
- * @param broadcast {@code broadcast}: how the nodes agree on one order, {@code zab} or {@code
- *     paxos}
- * @param observers {@code observers}: how many of the nodes, the last ones, have no vote
- * @param readOnlyMode {@code readOnlyMode}: whether nodes without a quorum serve reads to clients
- *     that ask for that; the harness' own never do
- * @param snapshotEvery {@code snapshotEvery}: entries between two snapshots
- * @param segmentBytes {@code segmentBytes}: size of a segment of the log
- * @param memoryBytes {@code memoryBytes}: how much a node may hold besides its state
- * @param replyBytes {@code replyBytes}: a node's budget for responses that clients have not read;
- *     it has memory for twice as much
- * @param treeBytes {@code treeBytes}: the size of the tree beyond which growth is refused
- * @param snapshotAfterBytes {@code snapshotAfterBytes}: how much is applied between two snapshots
- *     at most
- * @param diskKilobytes {@code diskKilobytes}: how many KiB a disk writes in a second
- * @param syncMicros {@code syncMicros}: how long one sync takes on average, on every node
- * @param slowSyncNode {@code slowSyncNode}: a node whose disk is slower, or empty
- * @param slowSyncMicros {@code slowSyncMicros}: how long one sync takes there
- * @param clockRates {@code clockRate.n1}, ...: how fast nodes' clocks run; 1 is true time
- * @param datagramLoss {@code datagramLoss}: how many of the election messages are lost, 0 to 1
- * @param datagramCopies {@code datagramCopies}: how many of them come twice, 0 to 1
- * @param datagramDelayMicros {@code datagramDelayMicros}: by how much they are late, on average,
- *     each for itself, so that they overtake each other
- * @param latencyMicros {@code latencyMicros}: how long a message takes on average
- * @param timersFirst {@code timersFirst}: whether a node that goes on after a pause sees the timers
- *     that ran out before the messages that came
+ * @param broadcast {@code zab} or {@code paxos}
+ * @param observers the number of non-voting nodes, which are the last ones
+ * @param readOnlyMode whether nodes without a quorum serve reads to clients that ask for it; the
+ *     harness's clients never do
+ * @param snapshotEvery entries between two snapshots
+ * @param segmentBytes the size of a log segment
+ * @param memoryBytes a node's memory limit, excluding its state
+ * @param replyBytes a node's budget for unread responses; it has memory for twice as much
+ * @param treeBytes the tree size beyond which growth is refused
+ * @param snapshotAfterBytes the most bytes applied between two snapshots
+ * @param diskKilobytes a disk's write speed in KiB per second
+ * @param syncMicros the time of one sync
+ * @param slowSyncNode a node whose syncs take {@code slowSyncMicros} instead, or empty
+ * @param clockRates the settings {@code clockRate.n1}, ...; 1 is true time
+ * @param datagramLoss the fraction of election messages that are lost
+ * @param datagramCopies the fraction that are duplicated
+ * @param datagramDelayMicros the independent extra delay of each, which reorders them
+ * @param latencyMicros the latency of a message
+ * @param timersFirst whether a resumed node handles expired timers before held messages
  */
 public record WorldSettings(
     BroadcastKind broadcast,
@@ -106,7 +100,7 @@ public record WorldSettings(
           BroadcastKind.KEY);
   private static final long MOST_MICROS = 10_000_000;
 
-  /** With less there is no room for what is on its way to four followers. */
+  /** Less leaves no room for the messages in flight to four followers. */
   private static final long LEAST_MEMORY = 512 << 10;
 
   private static void require(boolean holds, String name, String range, Object value) {
@@ -120,11 +114,7 @@ public record WorldSettings(
     return NAMES.contains(name) || name.startsWith(CLOCK_RATE);
   }
 
-  /**
-   * The settings by their names.
-   *
-   * @throws IllegalArgumentException if a name is not known, or a value makes no sense
-   */
+  /** Parses settings; throws {@link IllegalArgumentException} for a bad name or value. */
   public static WorldSettings of(Map<String, String> texts) {
     SortedMap<String, Double> rates = new TreeMap<>();
     for (String name : texts.keySet()) {
@@ -195,10 +185,8 @@ public record WorldSettings(
   }
 
   /**
-   * An ensemble of the reference server in a world with these settings.
-   *
-   * @param seed differs between the ensembles of one world
-   * @throws IllegalArgumentException if a setting names an unknown node, or no node has a vote
+   * Creates an ensemble of reference servers; each ensemble of a world needs its own seed. Throws
+   * {@link IllegalArgumentException} if a setting names an unknown node or no node votes.
    */
   public Ensemble ensemble(
       World world, Seed seed, int nodes, Set<SeededBug> bugs, DeliveryListener deliveries) {
@@ -210,7 +198,7 @@ public record WorldSettings(
     return ensemble;
   }
 
-  /** Makes the world of an ensemble, whatever runs in it, be like this. */
+  /** Applies these settings to an ensemble, whatever program it runs. */
   public void shape(Ensemble ensemble) {
     List<String> about = new ArrayList<>(clockRates.keySet());
     if (!slowSyncNode.isEmpty()) {

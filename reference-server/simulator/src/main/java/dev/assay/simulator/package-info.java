@@ -1,10 +1,10 @@
 /**
- * The seeded world: network, disks, clocks and crashes of an ensemble on virtual time, from one
- * seed. The nodes in it run the server's own classes.
+ * A deterministic simulation of an ensemble's network, disks, clocks and crashes, on virtual time
+ * and from one seed. The nodes run the server's own classes.
  *
- * <p>Its rules: one queue ordered by time and then by insertion; randomness forked by purpose;
- * links are connections, on which any loss is the end; a paused node's inbox is held and handed
- * over in order; a disk keeps bytes and names only when they are synced.
+ * <p>One event queue is ordered by time, then by insertion. Randomness is forked by purpose. Links
+ * are connections, which any loss ends. A paused node's inbox is held and delivered in order. File
+ * contents and names are durable only once synced.
  */
 @NullMarked
 package dev.assay.simulator;

@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for one target from one base seed. Its seeds may run in parallel, but the lowest seed
- * whose run is invalid or broken decides, once all before it are done. Later seeds do not count.
- * Its results may be read once it is decided or none of its runs is under way.
+ * The search for one target from one base seed. Seeds may run in parallel; the lowest one whose run
+ * is invalid or broken decides, once all before it are done, and later ones are ignored. Results
+ * may be read once the search is decided or none of its runs is in progress.
  */
 public final class Chase {
-  /** If a larger share of a twin's runs is unknown, its scene exercises too little. */
+  /** If a larger share of a negative control's runs is unknown, it exercises too little. */
   private static final double MOST_UNKNOWN = 0.25;
 
   private static final Tried UNTRIED = new Tried(null, null, "", 0);
@@ -45,7 +45,7 @@ public final class Chase {
   record Tried(
       @Nullable RunFindings seen, @Nullable RunFindings withoutBug, String fault, long cpuNanos) {}
 
-  /** It has no seeds to run unless {@code lacking}, the reason why it cannot start, is empty. */
+  /** A non-empty {@code lacking} is the reason why the search cannot start; no seed runs then. */
   Chase(HuntTarget target, long base, int seeds, String lacking) {
     this.target = target;
     this.base = base;
@@ -83,7 +83,7 @@ public final class Chase {
     return new Attempt(this, started++);
   }
 
-  /** Returns whether this result decided the chase. */
+  /** Returns whether this result decided the search. */
   boolean finish(int index, Tried result, long nowNanos) {
     tried.put(index, result);
     if (index >= seeds) {
@@ -152,11 +152,11 @@ public final class Chase {
     return caught.shows(hunt) ? HuntResult.CAUGHT : HuntResult.OTHER_CLASS;
   }
 
-  /** How it ended, in a few words. */
+  /** The result in a few words. */
   public String text() {
     String counted = runs().size() == 1 ? "1 seed" : runs().size() + " seeds";
     int unknown = unknown().size();
-    // Processor time where it is known, since the clock says little on a shared machine.
+    // Prefer CPU time: wall-clock time means little on a shared machine.
     long millis = cpuMillis() == 0 ? millis() : cpuMillis();
     String took = millis < 1_000 ? millis + " ms" : "%.1f s".formatted(millis / 1e3);
     return switch (ending()) {
@@ -169,7 +169,7 @@ public final class Chase {
     };
   }
 
-  /** The run that decided in one sentence, or why there is none; else empty. */
+  /** The deciding run's reason in one sentence, or why no run was possible; else empty. */
   public String reason() {
     return switch (ending()) {
       case BROKEN -> last().fault();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A finished hunt, the command that repeats it, and {@code hunt.json} and {@code hunt.html}. */
+/** A finished search for seeded bugs; writes {@code hunt.json} and {@code hunt.html}. */
 public record HuntFiles(
     Path folder,
     Backend backend,
@@ -74,7 +74,7 @@ public record HuntFiles(
     OutputException.unlessWritten(folder, () -> HuntPage.write(table, page()));
   }
 
-  /** Writes one case for each target; {@code again} gives the command that hunts it alone. */
+  /** Writes one case per target; {@code again} gives the command for that target alone. */
   public void writePart(PartFile part, Function<String, String> again, int exitCode) {
     List<Part.Case> cases = new ArrayList<>();
     for (HuntScore score : scores) {

@@ -6,7 +6,7 @@ import static dev.assay.checker.verdict.Verdict.VALID;
 
 import dev.assay.checker.verdict.Verdict;
 
-/** What a chase, or all chases after a target, came to. */
+/** The result of the search for a target, from one base seed or from all. */
 public enum HuntResult {
   CAUGHT("caught", VALID), // a run was invalid, in a declared class; with the bug off it is not
   EQUIVALENT("not visible", VALID), // as declared, no run was invalid
@@ -33,7 +33,7 @@ public enum HuntResult {
     return word;
   }
 
-  /** Whether it is as it should be; unknown where that was not found out. */
+  /** Valid if the result is the expected one; unknown if the search was inconclusive. */
   public Verdict verdict() {
     return verdict;
   }

@@ -26,20 +26,17 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Hunts many targets from several base seeds, in the simulator or on real nodes. Each chase gets
- * one worker before any gets a second, the longest chases first.
- *
- * @param look executes one run; called on many threads
+ * Searches for many targets from several base seeds, in the simulator or on real nodes. Each search
+ * gets one worker before any gets a second, the longest first. {@code look} executes one run and is
+ * called on many threads.
  */
 public record HuntRunner(Backend backend, Trials.Trial<ChosenRun, RunFindings> look) {
-  /** Real runs are not deterministic, so a bug gets this many from each base seed. */
+  /** Real runs are not deterministic, so a bug gets this many runs per base seed. */
   static final int REAL_TRIES = 6;
 
   private static final Load REAL_LOAD = new Load(10, 0, 20_000);
 
-  /**
-   * Real runs leave their files in {@code out}. Simulated ones write none and ignore invariants.
-   */
+  /** Real runs write to {@code out}. Simulated ones write no files and ignore invariants. */
   public static HuntRunner on(Backend backend, Path out, RunListener listener) {
     Trials.Trial<ChosenRun, Judgement> judge =
         backend.simulated()
@@ -49,7 +46,7 @@ public record HuntRunner(Backend backend, Trials.Trial<ChosenRun, RunFindings> l
     return new HuntRunner(backend, run -> RunFindings.of(run.spec(), judge.run(run)));
   }
 
-  /** The base seeds that follow from one seed. */
+  /** Derives the base seeds from one seed. */
   public static List<Long> bases(long seed, int count) {
     return LongStream.range(0, count)
         .mapToObj(number -> draw(new Seed(seed).fork("bases"), number))
@@ -61,9 +58,8 @@ public record HuntRunner(Backend backend, Trials.Trial<ChosenRun, RunFindings> l
   }
 
   /**
-   * Returns the scores in the order of the targets. A broken run ends only its own chase.
-   *
-   * @param progress receives each chase that is decided
+   * Returns the scores in target order. A broken run ends only its own search. {@code progress}
+   * receives each search once it is decided.
    */
   public List<HuntScore> run(
       List<HuntTarget> targets, List<Long> bases, Trials trials, Consumer<Chase> progress)
@@ -107,9 +103,7 @@ public record HuntRunner(Backend backend, Trials.Trial<ChosenRun, RunFindings> l
     }
   }
 
-  /**
-   * An invalid run is repeated with the bug off: invalid again means a false alarm or another bug.
-   */
+  /** Repeats an invalid run without the bug; if still invalid, it is a false alarm or other bug. */
   private Chase.Tried attempt(Chase.Attempt attempt) throws IOException, InterruptedException {
     HuntTarget target = attempt.chase().target();
     long base = attempt.chase().base();
@@ -139,11 +133,7 @@ public record HuntRunner(Backend backend, Trials.Trial<ChosenRun, RunFindings> l
     }
   }
 
-  /**
-   * The clients' load in a run on real nodes.
-   *
-   * @param rate operations per second over all clients; 0 for no limit
-   */
+  /** The load on real nodes; {@code rate} is total operations per second, 0 for no limit. */
   record Load(int clients, double rate, long millis) {
     private static final int NODES = 3;
 

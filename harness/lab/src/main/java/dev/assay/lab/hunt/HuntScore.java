@@ -21,22 +21,18 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The result of all chases after a target. Its JSON fields may be added to, never renamed.
- *
- * @param chases one for each base seed, in their order
- */
+/** A target's searches, in base seed order. JSON fields may be added, never renamed. */
 public record HuntScore(HuntTarget target, List<Chase> chases) {
   /** The share of the base seeds from which a bug must be caught. */
   private static final double LEAST_RATE = 0.95;
 
-  /** The share of the base seeds from which it was caught; of a twin, flagged. */
+  /** The share of base seeds that caught the bug, or flagged the negative control. */
   double rate() {
     var hits = Set.of(HuntResult.CAUGHT, HuntResult.NOT_EQUIVALENT, HuntResult.FLAGGED);
     return chases.stream().collect(Collectors.averagingInt(c -> hits.contains(c.ending()) ? 1 : 0));
   }
 
-  /** The gravest ending, except that a bug need not be caught from every base seed. */
+  /** The worst result, except that a bug need not be caught from every base seed. */
   public HuntResult ending() {
     List<HuntResult> all = chases.stream().map(Chase::ending).sorted().toList();
     if (all.isEmpty()) {

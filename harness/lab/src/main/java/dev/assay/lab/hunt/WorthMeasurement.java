@@ -31,10 +31,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Measures which seeded bugs runs on processes find at each level of load.
- *
- * @param names the bugs; empty for all
- * @param file is rewritten after each round; its entries of other bugs are kept
+ * Measures which seeded bugs are found by runs on processes at each load level. Empty {@code names}
+ * means all bugs. {@code file} is rewritten after each round and keeps the entries of other bugs.
  */
 public record WorthMeasurement(List<String> names, int rounds, long seed, Path file) {
   /** From a light load to that of a default run. */

@@ -1,19 +1,14 @@
 /**
- * The catalogue of seeded bugs with what must catch each of them, its counterpart of unusual runs
- * in which nothing is wrong, and the hunt that tries both.
+ * Tests the harness by mutation testing (DeMillo, Lipton and Sayward, 1978): it must catch every
+ * seeded bug and flag no negative control. Either check alone would pass a harness that always
+ * returns the same verdict.
  *
- * <p>A <em>target</em> is what is hunted: a {@link dev.assay.engine.bugs.Hunt} is a seeded bug with
- * the scene that must show it, a {@link dev.assay.engine.bugs.Twin} is a scene that looks like
- * trouble and is none. A <em>scene</em> is a kind of run: workload, faults, size, length, settings;
- * with a seed it is a run. A <em>base seed</em> is where a <em>chase</em> after one target begins:
- * it tries one seed after the other, from there on, until a run is invalid or the budget is spent.
- * A <em>sighting</em> is what one run showed, judged from its history alone. A <em>score</em> is
- * what all chases after one target came to.
- *
- * <p>Why both: a harness that catches every bug because it calls everything invalid is worth
- * nothing, and one that flags nothing is worth as little. What a good harness looks for, and what
- * it must leave alone, is the same thing seen from two sides (mutation testing: DeMillo, Lipton and
- * Sayward, 1978).
+ * <p>A <em>target</em> is a {@link dev.assay.engine.bugs.Hunt} (a seeded bug and the scenario that
+ * must expose it) or a {@link dev.assay.engine.bugs.Twin} (a negative control: an unusual but
+ * correct scenario). A <em>scenario</em> fixes workload, faults, size, length and settings; a seed
+ * makes it a run, which is checked from its history alone. A {@code Chase} tries consecutive seeds
+ * from a <em>base seed</em> until a run is invalid or the budget is spent. A {@code HuntScore}
+ * combines the results of all base seeds.
  */
 @NullMarked
 package dev.assay.lab.hunt;

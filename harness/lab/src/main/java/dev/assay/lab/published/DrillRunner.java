@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the drills of published bugs on ZooKeeper's releases. */
+/** Runs the scripted fault schedules of published bugs on ZooKeeper releases. */
 public record DrillRunner(Releases releases, Path out, RunListener listener) {
   /** Checks that this machine supports the bugs' faults, and fetches their releases. */
   public void prepare(List<PublishedBug> bugs) throws IOException, InterruptedException {
@@ -65,9 +65,8 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
   }
 
   /**
-   * Lets the explorer search the release that has a bug. The bug's signature only ends the search.
-   *
-   * @return empty if no trial showed the bug; its time is that of the whole search
+   * Lets the explorer search the affected release; the bug's signature only ends the search.
+   * Returns empty if no trial showed the bug. The result's time is that of the whole search.
    */
   public Optional<Run> explore(
       PublishedBug bug, long seed, Trials trials, Explorer.Listener progress)
@@ -93,7 +92,7 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
     return Optional.ofNullable(shown.get());
   }
 
-  /** A valid run says something of a bug only if the drill did what it is written for. */
+  /** A valid run counts only if the fault schedule had its intended effect. */
   public static Outcome outcome(
       PublishedBug bug, String release, Judgement judgement, List<String> outputs) {
     if (judgement.verdict() == Verdict.INVALID) {

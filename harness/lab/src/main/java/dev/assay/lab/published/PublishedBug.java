@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A bug of ZooKeeper and how it is shown: an entry of {@code published.txt}, which explains it. */
+/** A ZooKeeper bug and its reproduction: an entry of {@code published.txt}, documented there. */
 public final class PublishedBug {
   public static final List<PublishedBug> ALL = bundled();
 
@@ -72,9 +72,7 @@ public final class PublishedBug {
     }
   }
 
-  /**
-   * The bugs of these keys or numbers, or all for none. Throws {@link UsageException} if unknown.
-   */
+  /** Looks bugs up by key or number; all if empty. An unknown one is a {@link UsageException}. */
   public static List<PublishedBug> named(List<String> names) {
     return names.isEmpty() ? ALL : names.stream().map(PublishedBug::named).distinct().toList();
   }
@@ -92,17 +90,17 @@ public final class PublishedBug {
     return head.get(0);
   }
 
-  /** The release on which it is shown. */
+  /** The affected release on which it is reproduced. */
   public String has() {
     return head.get(1);
   }
 
-  /** The first later release without it. */
+  /** The first later release with the fix. */
   public String mends() {
     return head.get(2);
   }
 
-  /** A field or option of its entry, or "plan" for the drill; empty if it has none. */
+  /** A field or option of its entry, or "plan" for the fault schedule; empty if absent. */
   public String field(String name) {
     return fields.getOrDefault(name, "");
   }
@@ -116,7 +114,7 @@ public final class PublishedBug {
     return Stream.of(has(), mends(), field("older")).filter(each -> !each.isEmpty()).toList();
   }
 
-  /** The drill on one release; {@code jars} gives the folder of a release's jars. */
+  /** The scripted run on one release; {@code jars} gives the folder of a release's jars. */
   public ChosenRun on(String release, long seed, Function<String, Path> jars) {
     Map<String, String> all = new TreeMap<>(settings);
     all.put("jars", jars.apply(release).toString());
@@ -135,8 +133,8 @@ public final class PublishedBug {
   }
 
   /**
-   * The release that has the bug, with the default settings and no drill. 3.5 runs in namespaces:
-   * behind the proxy it commits nothing after an election, for a reason that is not known.
+   * The affected release with default settings and no scripted faults. 3.5 runs in namespaces:
+   * behind the proxy it commits nothing after an election, for an unknown reason.
    */
   RunSpec unscripted(long seed, Function<String, Path> jars) {
     return RunRequest.DEFAULTS

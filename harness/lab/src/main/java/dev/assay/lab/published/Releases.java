@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Releases of ZooKeeper: the jars of each lie in a folder that has its version as its name. Those
- * that are missing are fetched by the user's Maven, with its settings and its repository.
- *
- * @param maven the program
+ * ZooKeeper releases, each a folder of jars named after its version. Missing ones are fetched by
+ * the user's Maven (the program {@code maven}), with its settings and repository.
  */
 public record Releases(Path folder, String maven) {
   private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -28,21 +26,15 @@ public record Releases(Path folder, String maven) {
     folder = folder.toAbsolutePath().normalize();
   }
 
-  /** Where the jars of a release are, or will be. */
   Path jars(String release) {
     return folder.resolve(release);
   }
 
-  /** Those of some releases that have no folder. */
   List<String> missing(Collection<String> releases) {
     return releases.stream().distinct().filter(each -> !Files.isDirectory(jars(each))).toList();
   }
 
-  /**
-   * Looks that the folders which are there hold what their names say.
-   *
-   * @throws NoInputException when one does not
-   */
+  /** Throws {@link NoInputException} if a release's folder exists but lacks its server jar. */
   void requireAsNamed(Collection<String> releases) {
     for (String release : releases) {
       Path server = jars(release).resolve("zookeeper-" + release + ".jar");
@@ -53,14 +45,14 @@ public record Releases(Path folder, String maven) {
     }
   }
 
-  /** What a server of a release needs, each as {@code group:artifact:version}. */
+  /** The jars that a release's server needs, each as {@code group:artifact:version}. */
   private static List<String> artifacts(String release) {
     List<String> all = new ArrayList<>();
     all.add("org.apache.zookeeper:zookeeper:" + release);
     all.add("org.slf4j:slf4j-api:2.0.17");
     all.add("org.slf4j:slf4j-simple:2.0.17");
     if (release.startsWith("3.4.")) {
-      // It registers log4j's own beans, whatever it logs with.
+      // 3.4 registers log4j's MBeans, whichever logger it uses.
       all.add("log4j:log4j:1.2.17");
     } else {
       all.add("org.apache.zookeeper:zookeeper-jute:" + release);
@@ -73,9 +65,8 @@ public record Releases(Path folder, String maven) {
   }
 
   /**
-   * Fetches releases. A release gets its folder when all its jars are there.
-   *
-   * @throws EnvironmentException when Maven is missing, or cannot get them
+   * Fetches releases; each gets its folder only once all its jars are there. Throws {@link
+   * EnvironmentException} if Maven is missing or fails.
    */
   void fetch(List<String> releases) throws IOException, InterruptedException {
     if (!maven.contains("/") && !Program.isThere(maven)) {

@@ -10,19 +10,18 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * What came of one bug: the runs on the release that has it, until one showed it, and then as many
- * valid ones on the release that fixes it. So a bug that is rare gets as many chances there.
+ * The result for one bug: runs on the affected release until one shows it, then equally many valid
+ * runs on the fixed release, so that a rare bug gets the same number of chances there.
  */
 public record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMending) {
-  /** What one run showed. */
   public enum Outcome {
-    /** A guarantee is broken, and the signature is there. */
+    /** A guarantee is violated, with the bug's signature. */
     SHOWN,
-    /** The drill was carried out, and every guarantee was kept. */
+    /** The fault schedule had its intended effect, and every guarantee held. */
     VALID,
-    /** A guarantee is broken, and not as this bug breaks it. */
+    /** A guarantee is violated, without the bug's signature. */
     OTHER,
-    /** The drill did not do what it is written for, or the verdict is unknown. */
+    /** The fault schedule missed its intended effect, or the verdict is unknown. */
     UNKNOWN;
 
     public String word() {
@@ -30,24 +29,15 @@ public record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMen
     }
   }
 
-  /**
-   * One run.
-   *
-   * @param reason its verdict's
-   * @param folder where its files are
-   */
+  /** One run, with the reason for its verdict and the folder of its files. */
   public record Run(Outcome outcome, String reason, String folder, long millis) {}
 
-  /** Runs the bug's drill once. */
+  /** Runs the bug's fault schedule once. */
   public interface Trial {
     Run run(String release, long seed) throws IOException, InterruptedException;
   }
 
-  /**
-   * Tries a bug.
-   *
-   * @param budget no further run begins on a release whose runs have taken so long
-   */
+  /** Tries a bug. No run starts on a release whose runs have used up {@code budget}. */
   public static Reproduction of(PublishedBug bug, Duration budget, Trial trial)
       throws IOException, InterruptedException {
     List<Run> having = until(runs -> count(runs, Outcome.SHOWN) > 0, bug.has(), budget, trial);

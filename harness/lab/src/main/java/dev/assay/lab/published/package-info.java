@@ -1,7 +1,7 @@
 /**
- * Reproduces published bugs of ZooKeeper. Each has a <em>drill</em> (a scripted fault schedule) and
- * a <em>signature</em> that distinguishes it from other failures. The affected release must show
- * the signature, and the fixed release must be valid under the same drill.
+ * Reproduces published ZooKeeper bugs. Each has a <em>drill</em> (a scripted fault schedule) and a
+ * <em>signature</em> that distinguishes it from other failures. The affected release must show the
+ * signature, and the fixed release must be valid under the same schedule.
  */
 @NullMarked
 package dev.assay.lab.published;

@@ -18,12 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A response. Only pages that Assay wrote are sent as HTML, so a file of a system under test never
- * runs as a page. A page may run only the script whose hash stands in its head, which precedes all
- * text from a system under test.
- *
- * @param connects whether the page may send requests to this server
- * @param location the target of a redirect, or empty
+ * An HTTP response. Only pages that Assay wrote are sent as HTML, so a file of a system under test
+ * never runs as a page. A page may run only the script whose hash is in its head, which precedes
+ * all text from a system under test. {@code connects} allows the page to send requests to this
+ * server; {@code location} is a redirect's target, or empty.
  */
 record Answer(int status, String type, boolean connects, String location, long length, Body body) {
   private static final String HTML = "text/html; charset=utf-8";
@@ -33,7 +31,7 @@ record Answer(int status, String type, boolean connects, String location, long l
       Set.of("report.html", "suite.html", "hunt.html", "index.html");
   private static final int MOST_LISTED = 2_000;
 
-  /** The policy of one of Assay's pages ends within this many bytes. */
+  /** The Content-Security-Policy of an Assay page ends within this many bytes. */
   private static final int HEAD_BYTES = 1_024;
 
   private static final Pattern POLICY =

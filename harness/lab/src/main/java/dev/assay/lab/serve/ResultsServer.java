@@ -75,7 +75,7 @@ public final class ResultsServer implements AutoCloseable {
     ResultsServer server = new ResultsServer(results.toRealPath(), port);
     server.http.setExecutor(server.threads);
     server.http.createContext("/", server::handle);
-    // Warms the scan and the page up, so that the first response is as quick as the others.
+    // Warm up the scan and the page, so that the first response is as fast as later ones.
     var _ = ResultsPage.served(server.look(), server.root);
     server.http.start();
     return server;

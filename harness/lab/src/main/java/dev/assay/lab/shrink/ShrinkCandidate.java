@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A run that may be tried. The kinds of fault that it asks for are those of its plan. */
+/** A run to try while shrinking. Its spec's fault kinds are derived from its plan. */
 public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   private static final long MILLI = 1_000_000;
 

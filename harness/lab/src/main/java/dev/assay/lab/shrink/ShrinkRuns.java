@@ -33,9 +33,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the candidates of the {@link Shrinker}. Simulated ones run in memory. Of real ones, the
- * smallest failure stays on disk, and one run for each other anomaly; all stay until the original
- * has failed again.
+ * Executes the {@link Shrinker}'s candidates, simulated ones in memory. Of real runs, all stay on
+ * disk until the original has failed again; then only the smallest failure and one per other
+ * anomaly.
  */
 public final class ShrinkRuns {
   private static final int SIMULATED_ATTEMPTS = 8;
@@ -50,10 +50,8 @@ public final class ShrinkRuns {
   private int started;
 
   /**
-   * The result of shrinking.
-   *
-   * @param run the smallest run that failed; null if the original did not fail again, or in memory
-   * @param others runs that showed other anomalies, one for each
+   * The result of shrinking. {@code run} is the smallest failing run, or null if it ran in memory
+   * or the original did not fail again. {@code others} has one run for each other anomaly.
    */
   public record Shrunk(
       String anomaly,
@@ -63,7 +61,7 @@ public final class ShrinkRuns {
       List<Path> others,
       int runs) {}
 
-  /** For one run to shrink. For a real one, {@code trials} must run one trial at a time. */
+  /** Shrinks one run. For a real run, {@code trials} must run one trial at a time. */
   public ShrinkRuns(
       Trials trials, Path out, Supplier<RunListener> listeners, Consumer<String> progress) {
     this.trials = trials;
@@ -164,7 +162,7 @@ public final class ShrinkRuns {
     return outcome(candidate, failed, run.judgement(), anomaly);
   }
 
-  /** A class such as {@code linearizable: non-linearizable} names no shape, so any will do. */
+  /** A generic class such as {@code linearizable: non-linearizable} matches any specific one. */
   static boolean isSame(String found, String wanted) {
     String guarantee = wanted.split(": ", 2)[0];
     return found.equals(wanted)

@@ -22,12 +22,12 @@ import java.util.function.Consumer;
  * salt}.
  */
 final class Shrinker {
-  /** How long clients go on after the last fault: at first, and at least. */
+  /** How long clients continue after the last fault: initially, and at minimum. */
   private static final long CALM_MILLIS = 5_000;
 
   private static final long LEAST_CALM_MILLIS = 1_000;
 
-  /** The first fault needs some work before it to break. */
+  /** The first fault needs some earlier operations to act on. */
   private static final long LEAD_MILLIS = 1_000;
 
   private static final int MOST_SIMULATED_RUNS = 800;
@@ -42,10 +42,8 @@ final class Shrinker {
   private int runs = 1;
 
   /**
-   * The outcome of one run.
-   *
-   * @param failed whether it failed as the original did
-   * @param shownMillis by when the counterexample was complete, or a little later; 0 if unknown
+   * One run's outcome. {@code failed} means that it failed as the original did; {@code shownMillis}
+   * is when the counterexample was complete, or slightly later, and 0 if unknown.
    */
   record Outcome(ShrinkCandidate candidate, boolean failed, long operations, long shownMillis) {}
 
@@ -93,7 +91,7 @@ final class Shrinker {
     return true;
   }
 
-  /** Virtual time is cheap, so nodes and clients go while the run is long enough to fail easily. */
+  /** Virtual time is cheap, so drop nodes and clients while the run is long and fails easily. */
   private void world() throws IOException, InterruptedException {
     for (int nodes = 1; nodes < best().spec().nodes(); nodes++) {
       adopt(best().onNodes(nodes));

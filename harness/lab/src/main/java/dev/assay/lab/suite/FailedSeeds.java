@@ -21,9 +21,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The runs that were invalid and have not been valid since: the next suite does them first. The
- * file {@code failed-seeds.json} in the folder of results keeps them; the newest come first, and
- * there are not more than {@value #MOST}.
+ * Runs that were invalid and have not been valid since; the next suite runs them first. Stored in
+ * {@code failed-seeds.json} in the results folder, newest first, at most {@value #MOST}.
  */
 public record FailedSeeds(List<ChosenRun> runs) {
   public static final String FILE = "failed-seeds.json";
@@ -67,7 +66,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
     ResultFiles.writeJson(file, json);
   }
 
-  /** Those that this suite can do come first, each once; then what it has planned. */
+  /** The failed runs that this suite can repeat, then the planned runs, without duplicates. */
   public List<ChosenRun> first(SuiteRequest request, List<ChosenRun> planned) {
     Set<RunSpec> seen = new HashSet<>();
     return Stream.concat(runs.stream().filter(run -> asked(request, run.spec())), planned.stream())
@@ -88,7 +87,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
         && request.systems().stream().anyMatch(tested -> possible(tested, spec));
   }
 
-  /** A kind may have gone since, or be of another machine. */
+  /** A fault kind may have been removed since, or be possible only on another machine. */
   private static boolean possible(SuiteRequest.Tested tested, RunSpec spec) {
     try {
       return tested.name().equals(spec.system())
@@ -99,7 +98,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
     }
   }
 
-  /** What is to be kept after these runs: invalid ones come in, valid and waived ones leave. */
+  /** The list after these runs: invalid ones are added, valid and waived ones removed. */
   public FailedSeeds after(List<SuiteRun> done) {
     Set<RunSpec> good = new HashSet<>();
     Map<RunSpec, ChosenRun> kept = new LinkedHashMap<>();

@@ -22,13 +22,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Deletes old runs, those that are worth least first: valid ones, then those that are not known,
- * invalid ones last; of each the oldest first. What is not surely a run that has ended stays: a
- * folder without a readable {@code run.json}, one with a {@code run.pid}, one that has no verdict
- * yet and is younger than a day. No symbolic link is followed.
+ * Deletes old runs: valid, then unknown, then invalid ones, each oldest first. Only finished runs
+ * are deleted: never a folder without a readable {@code run.json}, with a {@code run.pid}, or
+ * without a verdict and less than a day old. Symbolic links are not followed.
  */
 public final class OldRunPruning {
-  /** By age, invalid runs are kept so many times as long as others. */
+  /** Invalid runs are kept this many times as long as others. */
   private static final int INVALID_LIVES_LONGER = 4;
 
   private static final Duration MAY_BE_UNDER_WAY = Duration.ofDays(1);
@@ -36,13 +35,7 @@ public final class OldRunPruning {
 
   private OldRunPruning() {}
 
-  /**
-   * What is kept.
-   *
-   * @param runs how many at most; null for any number
-   * @param age how old at most, and {@value #INVALID_LIVES_LONGER} times as old for invalid runs;
-   *     null for any age
-   */
+  /** Limits on count and age (invalid runs: {@value #INVALID_LIVES_LONGER} × age), or null. */
   public record Keep(@Nullable Integer runs, @Nullable Duration age) {}
 
   /** The order of deletion. */
@@ -52,11 +45,8 @@ public final class OldRunPruning {
   private record Old(Path folder, Verdict verdict, Instant started) {}
 
   /**
-   * Deletes what is not to be kept.
-   *
-   * @param spared folders of runs that stay in any case; they count among the runs
-   * @param now by the wall clock
-   * @return the folders that are gone
+   * Deletes the runs beyond the limits and returns their folders. Runs in {@code spared} always
+   * stay but count toward the limit. {@code now} is wall-clock time.
    */
   public static List<Path> prune(Path results, Keep keep, Set<Path> spared, Instant now)
       throws IOException {
@@ -89,7 +79,7 @@ public final class OldRunPruning {
     return age != null && run.started().isBefore(now.minus(age.multipliedBy(times)));
   }
 
-  /** A run that has ended; empty for anything else. */
+  /** The finished run in the folder; empty for anything else. */
   private static Optional<Old> run(Path folder, Instant now) throws IOException {
     RunFiles files = new RunFiles(folder);
     if (!regular(files.run()) || Files.exists(folder.resolve("run.pid"))) {
@@ -109,7 +99,7 @@ public final class OldRunPruning {
     return Optional.of(new Old(folder, verdict, started));
   }
 
-  /** What cannot be read counts as what is kept longest. */
+  /** An unreadable verdict counts as invalid, which is kept longest. */
   private static Verdict verdict(Path file) throws IOException {
     try {
       String word = MAPPER.readTree(Files.readString(file)).path("verdict").asString("");
@@ -136,7 +126,7 @@ public final class OldRunPruning {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** Deletes a run, and the folder of its kind when no other is in it. */
+  /** Deletes a run, and its parent folder if that becomes empty. */
   public static void delete(Path folder) throws IOException {
     // run.json goes last, so that an interrupted deletion is still recognized as a run.
     for (Path each : entries(folder)) {

@@ -4,17 +4,13 @@ import dev.assay.engine.UsageException;
 import java.util.List;
 
 /**
- * How much a suite does.
- *
- * @param budgetMillis for how long runs are started
- * @param seeds how many seeds each cell gets in the simulator; on real nodes it gets one
- * @param realMillis the main phase of a run on real nodes
- * @param stormMillis the part with faults of a simulated main phase, which {@code calmMillis}
- *     follow
+ * The size of a suite. Runs start for {@code budgetMillis}. Each cell gets {@code seeds} seeds in
+ * the simulator and one on real nodes. The main phase lasts {@code realMillis} on real nodes; in
+ * the simulator, {@code stormMillis} with faults and then {@code calmMillis} without.
  */
 public record Profile(
     String word, long budgetMillis, int seeds, long realMillis, long stormMillis, long calmMillis) {
-  /** Every workload once, each with the few kinds of fault that it is weak against. */
+  /** Every workload once, each with the few fault kinds most likely to break it. */
   public static final Profile QUICK = new Profile("quick", 600_000, 3, 10_000, 15_000, 4_000);
 
   /** Every workload with every group of faults. */
@@ -32,12 +28,11 @@ public record Profile(
     return simulated ? seeds : 1;
   }
 
-  /** The length of the main phase of a run. */
   public long timeLimitMillis(boolean simulated) {
     return simulated ? stormMillis + calmMillis : realMillis;
   }
 
-  /** In the simulator, for how much of a main phase of that length there are faults. */
+  /** How much of a simulated main phase of this length has faults. */
   long faultMillis(long timeLimitMillis) {
     return timeLimitMillis * stormMillis / (stormMillis + calmMillis);
   }

@@ -91,7 +91,7 @@ public final class Suite {
     return unhealed;
   }
 
-  /** Does the runs, and records the invalid ones for the next suite. */
+  /** Executes the runs, and records the invalid ones for the next suite. */
   public SuiteSummary run(Trials trials, RunListener listener, Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
     List<SuiteRun> ended = new ArrayList<>();

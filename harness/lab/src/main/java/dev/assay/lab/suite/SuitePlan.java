@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The runs of a suite. Every seed follows from the suite's seed, the cell and a number, so that
- * taking one cell away does not change the others. All cells come before any has its second run:
- * when time is short, the breadth is kept.
+ * Plans a suite's runs. A cell is a system, a workload and faults. Each seed derives from the
+ * suite's seed, the cell and a number, so removing a cell does not affect the others. Every cell
+ * runs once before any runs twice, which preserves breadth when time is short.
  */
 public final class SuitePlan {
   private static final int CLIENTS = 8;
@@ -30,10 +30,10 @@ public final class SuitePlan {
   /** In the simulator, operations a second over all clients. */
   private static final double SIMULATED_RATE = 100;
 
-  /** So many kinds, at least, are paired with each workload. */
+  /** The minimum number of fault kinds paired with each workload. */
   private static final int KINDS = 3;
 
-  /** A short run has time to prove so many. */
+  /** A short run has time to prove this many kinds. */
   private static final int MOST_KINDS = 4;
 
   private static final String NONE = "none";
@@ -78,7 +78,7 @@ public final class SuitePlan {
     return List.copyOf(cells);
   }
 
-  /** Where workloads are few, each has several cells, since a run has time for a few kinds only. */
+  /** With few workloads each gets several cells, since a run has time for only a few kinds. */
   private List<Cell> paired(SuiteRequest.Tested system, List<String> workloads) {
     List<String> all = FaultKinds.expand(List.of("all"), request.base().nodes(), system.means());
     Map<String, Set<String>> paired = new FaultPairing(all).paired(workloads);
@@ -102,7 +102,7 @@ public final class SuitePlan {
     return new Cell(system, workload, words.equals(List.of(NONE)) ? List.of() : words, kinds);
   }
 
-  /** No faults, and every group that is possible here; of two with the same kinds the first. */
+  /** No faults, then every possible group; of groups with the same kinds, only the first. */
   private List<String> groups(FaultKinds.Means means) {
     Map<List<String>, String> groups = new LinkedHashMap<>();
     groups.put(List.of(), NONE);
@@ -147,13 +147,13 @@ public final class SuitePlan {
   }
 
   /**
-   * Pairs each workload with a few kinds of fault such that together they ask for every kind that
-   * is possible. First come the kinds by which hunts of seeded bugs break that workload, and those
-   * that are {@linkplain WorkloadKind#suiteFaults declared} for it; then the kinds that no workload
-   * has are dealt out, and workloads with too few get the rarest.
+   * Pairs each workload with a few fault kinds so that every possible kind is covered. A workload
+   * first gets the kinds that expose seeded bugs in it or are {@linkplain WorkloadKind#suiteFaults
+   * declared} for it. Unused kinds are then dealt out, and workloads with too few get the least
+   * used.
    */
   private static final class FaultPairing {
-    /** Hunts are of clusters on which all their kinds are possible. */
+    /** A cluster size at which all fault kinds of the seeded bugs are possible. */
     private static final int MANY_NODES = 9;
 
     private final List<String> kinds;
@@ -163,7 +163,7 @@ public final class SuitePlan {
       this.kinds = kinds;
     }
 
-    /** The kinds of each workload, those first that it is known to be weak against. */
+    /** The kinds of each workload, starting with those known to break it. */
     Map<String, Set<String>> paired(List<String> workloads) {
       Map<String, Set<String>> all = new LinkedHashMap<>();
       for (String workload : workloads) {
@@ -185,8 +185,8 @@ public final class SuitePlan {
     }
 
     /**
-     * The kinds by which hunts break the workload: the most frequent first, rare ones before. Those
-     * of a broadcast or a ring that must be asked for do not count.
+     * The kinds that expose seeded bugs in the workload: least used so far first, then most
+     * frequent. Bugs that need an opt-in broadcast protocol or a ring do not count.
      */
     private List<String> weakest(String workload) {
       Map<String, Integer> times = new TreeMap<>();

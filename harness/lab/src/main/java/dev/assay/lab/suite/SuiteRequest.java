@@ -16,16 +16,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a suite is asked for.
+ * The parameters of a suite.
  *
- * @param base what all runs share: cluster, nodes, time limit, bug, settings and what the user
- *     brings along; the seeds of all runs come from its seed
- * @param systems the systems under test
- * @param workloads what clients do; each is run with each of the faults
- * @param faults kinds and groups of faults, several with plus signs between them; empty for those
- *     that the profile pairs with each workload
- * @param seeds how many runs each cell gets
- * @param fit the times of faults that were asked for
+ * @param base shared by all runs: cluster, nodes, time limit, bug, settings and the user's own
+ *     additions; all seeds derive from its seed
+ * @param faults kinds and groups, combined with plus signs, each run with each workload; empty for
+ *     the profile's pairing
+ * @param seeds the number of runs per cell
+ * @param fit the requested fault timing
  */
 public record SuiteRequest(
     Profile profile,
@@ -39,12 +37,7 @@ public record SuiteRequest(
     return Backends.of(base).simulated();
   }
 
-  /**
-   * A system under test.
-   *
-   * @param means what can be done to its nodes and links
-   * @param unserved the workloads that cannot be run on it, and why
-   */
+  /** A system, its possible faults, and the workloads that it cannot run, with reasons. */
   public record Tested(String name, FaultKinds.Means means, Map<String, String> unserved) {
     /** The system and the cluster of a run. */
     public static Tested of(RunSpec base) throws IOException {

@@ -20,12 +20,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run of the suite and its result.
- *
- * @param reason one sentence: why it ended so
- * @param judged null if it was broken or not run
- * @param waivers those that cover it; empty unless it is waived
- * @param environment whether it is broken by the machine, such as a taken port, not by the harness
+ * A suite's run and its result, with a one-sentence reason. {@code judged} is null if the run was
+ * broken or not run; {@code waivers} is empty unless it is waived. {@code environment} means that
+ * the machine broke it (a taken port, for example), not the harness.
  */
 public record SuiteRun(
     ChosenRun planned,
@@ -47,7 +44,7 @@ public record SuiteRun(
     return new SuiteRun(planned, Status.NOT_RUN, reason, null, List.of(), false);
   }
 
-  /** A run that could not be finished, which says nothing about the system. */
+  /** A run that could not finish, which implies nothing about the system. */
   static SuiteRun broken(ChosenRun planned, Throwable cause, boolean environment) {
     String reason = String.valueOf(cause.getMessage());
     return new SuiteRun(planned, Status.ERROR, reason, null, List.of(), environment);

@@ -13,10 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Does the planned runs in order. It starts none that, at the average so far, would overrun the
- * budget.
- */
+/** Starts the planned runs in order, unless the average run so far would overrun the budget. */
 final class SuiteRunner {
   private static final String INTERRUPTED = "The suite was interrupted.";
 

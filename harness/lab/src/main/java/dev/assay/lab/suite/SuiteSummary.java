@@ -18,20 +18,20 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** The result of a suite: every planned run, the gravest first. */
+/** The result of a suite: every planned run, worst first. */
 public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
   public SuiteSummary {
     runs = runs.stream().sorted(Comparator.comparing(SuiteRun::status)).toList();
   }
 
-  /** How many runs there are of each status, the gravest first. */
+  /** The number of runs of each status, worst first. */
   public Map<Status, Integer> counts() {
     Map<Status, Integer> counts = new EnumMap<>(Status.class);
     runs.forEach(run -> counts.merge(run.status(), 1, Integer::sum));
     return counts;
   }
 
-  /** Every kind that was asked for, in a run that was done or in one that was not. */
+  /** Every requested fault kind, including those of runs that were not done. */
   public List<Kind> kinds() {
     Map<String, Kind> kinds = new TreeMap<>();
     for (SuiteRun run : runs) {
@@ -46,7 +46,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     return List.copyOf(kinds.values());
   }
 
-  /** The kinds that were asked for and not once proven. */
+  /** The requested fault kinds that were never proven. */
   public List<String> kindsNotProven() {
     return kinds().stream().filter(kind -> kind.proven() == 0).map(Kind::word).toList();
   }
@@ -59,8 +59,8 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
   }
 
   /**
-   * Invalid if a run is, and no waiver covers it; else unknown if a run is, was broken or was not
-   * done, or a kind of fault was not once proven; else valid.
+   * Invalid if an unwaived run is invalid; else unknown if a run is unknown, broken or not done, or
+   * a fault kind was never proven; else valid.
    */
   public Verdict verdict() {
     if (counts().containsKey(Status.INVALID)) {
@@ -70,7 +70,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     return good && !runs.isEmpty() && kindsNotProven().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
   }
 
-  /** One sentence: why the verdict is what it is. */
+  /** Explains the verdict in one sentence. */
   public String reason() {
     if (runs.isEmpty()) {
       return "There was nothing to run.";
@@ -87,7 +87,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
         + faults();
   }
 
-  /** A fault may not begin in its time, when the one before it takes long. */
+  /** A planned fault may never begin if the previous one takes too long. */
   private String faults() {
     List<FaultTally> all = new ArrayList<>();
     runs.forEach(run -> run.judgement().map(Judgement::faults).ifPresent(all::addAll));

@@ -19,19 +19,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The known violations. A file of them has one a line, six fields with bars between them, empty
- * lines, and comments that begin with a number sign:
- *
- * <pre>{@code
+ * Known violations. A run is waived only if every guarantee that it violates is. The file has one
+ * waiver per line, as six fields separated by bars; blank lines and {@code #} comments are ignored:
+ * <pre>
  * # workload | system    | guarantee    | anomaly          | until      | reason
  * register   | zookeeper | linearizable | non-linearizable | 2027-03-31 | ZOOKEEPER-1675
- * }</pre>
- *
- * <p>A run is waived when every promise that it breaks is; a new violation beside a known one is
- * news.
- *
- * @param live those that count
- * @param expired those whose day is over
+ * </pre>
  */
 public record Waivers(List<Waiver> live, List<Waiver> expired) {
   public static final Waivers NONE = new Waivers(List.of(), List.of());
@@ -49,12 +42,8 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   }
 
   /**
-   * Reads the lines of a file.
-   *
-   * @param workloads the workloads that there are
-   * @param today in UTC
-   * @throws IllegalArgumentException for what is no waiver; the message begins with the line's
-   *     number and says what to do
+   * Parses a file's lines; {@code today} is in UTC. A malformed line throws {@link
+   * IllegalArgumentException} with a message that starts with its number and names the fix.
    */
   public static Waivers parse(List<String> lines, Collection<String> workloads, LocalDate today) {
     List<Waiver> live = new ArrayList<>();
@@ -109,7 +98,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     return new IllegalArgumentException("line " + line + ": " + what);
   }
 
-  /** Those that cover a run, one for each promise that it breaks; empty when one is not covered. */
+  /** The waivers for a run's violations; empty if any violation is not covered. */
   List<Waiver> covering(RunSpec spec, Judgement judgement) {
     List<Waiver> covering = new ArrayList<>();
     for (Guarantee violation : RunFindings.violations(judgement)) {
@@ -123,10 +112,8 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   }
 
   /**
-   * A known violation that is accepted for now. Workload, system and anomaly may be {@code *}.
-   *
-   * @param line its line in the file
-   * @param until the last day on which it counts
+   * A known violation, accepted up to and including the day {@code until}. Workload, system and
+   * anomaly may be {@code *}.
    */
   public record Waiver(
       int line,

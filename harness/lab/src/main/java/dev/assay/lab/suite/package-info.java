@@ -1,16 +1,14 @@
 /**
- * The suite: many different runs of one system, one answer.
+ * The suite: many different runs of one system, with one verdict.
  *
- * <p>{@code Suite} ties the steps together: {@code SuitePlan} derives the runs from a request and
- * one seed, {@code FailedSeeds} puts earlier failures first, {@code SuiteRunner} keeps the budget,
+ * <p>{@code Suite} connects the steps: {@code SuitePlan} derives the runs from a request and one
+ * seed, {@code FailedSeeds} puts previous failures first, {@code SuiteRunner} enforces the budget,
  * {@code Waivers} excuses known violations and {@code SuiteSummary} gives the verdict.
  *
- * <p>Glossary: a <em>cell</em> of the matrix is a workload under some kinds of fault on a system;
- * with a seed it is a <em>planned</em> run. A planned run <em>ends</em> judged, broken (a fault of
- * the harness or of the machine, which says nothing of the system), or not run; together with the
- * waivers that gives its <em>status</em>. A workload is <em>weak</em> against a kind of fault when
- * the hunt of a seeded bug breaks that workload by it. A <em>waiver</em> names a violation that is
- * known, why it stays for now, and until when.
+ * <p>A <em>cell</em> is a workload under some fault kinds on a system; a seed makes it a
+ * <em>planned</em> run. A planned run is checked, broken (by the harness or the machine, which
+ * implies nothing about the system) or not run; this and the waivers give its <em>status</em>. A
+ * <em>waiver</em> names a known violation, why it is accepted, and until when.
  */
 @NullMarked
 package dev.assay.lab.suite;

@@ -5,7 +5,7 @@ import dev.assay.ring.request.Changes;
 import dev.assay.ring.view.Ensemble;
 import java.util.List;
 
-/** A move with a seeded bug: it takes a copy that is sent for one that is durable. */
+/** A move with a seeded bug: it treats a copy as durable as soon as it is sent. */
 final class FaultyEnsembles extends Ensembles {
   FaultyEnsembles(Transport transport) {
     super(transport, List.of());

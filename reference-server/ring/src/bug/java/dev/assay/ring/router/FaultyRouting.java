@@ -20,7 +20,7 @@ final class FaultyRouting extends Routing {
     this.bugs = bugs;
   }
 
-  /** With one bug the ensemble that joined as the n-th gets the virtual nodes of the n-th name. */
+  /** With {@code RING_ORDER_OF_JOINING}, the nth to join gets the nth name's virtual nodes. */
   @Override
   Route route(Asked asked, View view) {
     Route right = super.route(asked, view);

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A session of a command at one ensemble. Each call waits for the answer, for a while. */
+/** An admin command's session at one ensemble. Calls block, with a timeout. */
 final class EnsembleClient {
   private static final int TICKS = 6;
   private static final int PATIENCE_SECONDS = 15;
@@ -31,7 +31,7 @@ final class EnsembleClient {
       Login login) {
     this.ensemble = ensemble;
     this.transport = transport;
-    // Every call waits for its answer, and so notices the end of the connection itself.
+    // Every call waits for its reply, and so notices a closed connection itself.
     Link.Listener deaf = new Link.Listener() {};
     link = answered(() -> Link.open(transport, choice, ensemble, servers, login, deaf));
     tickEvery(Math.max(1, link.login().timeoutMillis() / TICKS));
@@ -58,7 +58,7 @@ final class EnsembleClient {
     return Answer.of(answered(() -> link.ask(frame)));
   }
 
-  /** Makes later reads see all that the ensemble has done so far. */
+  /** Makes later reads see everything that the ensemble has committed so far. */
   void sync(String path) {
     ask(OwnRequests.sync(path));
   }
@@ -71,7 +71,7 @@ final class EnsembleClient {
     return require("list " + what, OwnRequests.getChildren(path)).names();
   }
 
-  /** The answers to requests that are sent at once. */
+  /** Pipelines the requests and returns their replies. */
   List<Answer> askAll(List<byte[]> frames) {
     return answered(() -> {
       List<CompletableFuture<byte[]>> all = frames.stream().map(link::ask).toList();
@@ -80,7 +80,7 @@ final class EnsembleClient {
     });
   }
 
-  /** The answer, or a {@link RingException} that says what could not be done. */
+  /** Returns the reply; on an error, throws a {@link RingException} that names {@code what}. */
   Answer require(String what, byte[] frame) {
     Answer answer = ask(frame);
     if (answer.error() != 0) {
@@ -142,12 +142,12 @@ final class EnsembleClient {
     try {
       ask(OwnRequests.closeSession());
     } catch (RingException gone) {
-      // Then its time is over soon.
+      // The session will expire soon.
     }
     leave();
   }
 
-  /** Ends the connection; the session lives on for whoever takes it up. */
+  /** Closes the connection and leaves the session open to be resumed. */
   void leave() {
     transport.after(0, link::close);
   }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The sessions that one command has at ensembles; opened when they are needed. */
+/** One command's sessions at the ensembles, opened on demand. */
 class Ensembles implements AutoCloseable {
-  /** Of the command's own sessions. */
+  /** The timeout of the command's own sessions. */
   private static final int TIMEOUT_MILLIS = 10_000;
 
   private final Transport transport;
@@ -20,17 +20,13 @@ class Ensembles implements AutoCloseable {
   private final Map<String, EnsembleClient> own = new TreeMap<>();
   private final List<EnsembleClient> others = new ArrayList<>();
 
-  /**
-   * Opens nothing yet.
-   *
-   * @param proofs who the command is, as requests to authenticate
-   */
+  /** {@code proofs} are the auth requests that identify the command. */
   Ensembles(Transport transport, List<byte[]> proofs) {
     this.transport = transport;
     this.proofs = List.copyOf(proofs);
   }
 
-  /** The command's own session there. */
+  /** The command's own session at an ensemble. */
   EnsembleClient at(Ensemble ensemble) {
     return own.computeIfAbsent(
         ensemble.name(), name -> open(name, ensemble.servers(), Login.fresh(TIMEOUT_MILLIS)));
@@ -41,13 +37,13 @@ class Ensembles implements AutoCloseable {
     return new FencedBatch(at(to), version);
   }
 
-  /** The same where only the servers are known. */
+  /** The command's own session at the first ensemble, of which only the servers are known. */
   EnsembleClient first(List<String> servers) {
     return own.computeIfAbsent(
         "", _ -> open("that keeps the view", servers, Login.fresh(TIMEOUT_MILLIS)));
   }
 
-  /** Somebody else's session, or a new one for him: it lives as long as this, and then goes on. */
+  /** Resumes or opens a session on a client's behalf; it stays open after the command ends. */
   EnsembleClient as(Ensemble ensemble, Login login) {
     EnsembleClient client = open(ensemble.name(), ensemble.servers(), login);
     others.add(client);
@@ -68,7 +64,7 @@ class Ensembles implements AutoCloseable {
     others.forEach(EnsembleClient::leave);
   }
 
-  /** As if the command had been killed. */
+  /** Disconnects without closing the sessions, as if the command had been killed. */
   void vanish() {
     own.values().forEach(EnsembleClient::leave);
     own.clear();

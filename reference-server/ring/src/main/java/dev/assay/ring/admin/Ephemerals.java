@@ -19,11 +19,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates ephemeral nodes at their next owner, on behalf of the sessions that they belong to. Where
- * a client has no session yet, it gets one, and finds it when its router takes it up.
+ * Creates ephemeral nodes at their next owner on behalf of their sessions. A client without a
+ * session there gets one, which its router later resumes.
  */
 final class Ephemerals {
-  /** A client that comes back takes its session from this command, which then takes it again. */
+  /** A reconnecting client takes its session from this command, which must then retake it. */
   private static final int ATTEMPTS = 10;
 
   private final Ensembles ensembles;
@@ -33,7 +33,7 @@ final class Ephemerals {
   /** Read once, after the freeze: no later session has a node that moves. */
   private @Nullable Map<String, String> frozenOwners;
 
-  /** What the first ensemble keeps of a client, and in which version. */
+  /** A client's session entry at the first ensemble, with its data version. */
   private record Stored(String path, int version, SessionEntry entry) {}
 
   Ephemerals(Ensembles ensembles, View view) {
@@ -42,8 +42,8 @@ final class Ephemerals {
   }
 
   /**
-   * Nobody looks after sessions at an ensemble that is about to join: those of an earlier attempt,
-   * or of the time before it left. They hold nothing, and their end must not be their clients'.
+   * Drops stale backing sessions at a joining ensemble, left by a previous attempt or membership.
+   * They own nothing and no router keeps them alive, so their expiry must not end client sessions.
    */
   void forgetParts(Ensemble joining) {
     for (Map.Entry<String, String> part : owners().entrySet()) {
@@ -59,7 +59,7 @@ final class Ephemerals {
       if (stored == null || !stored.entry.retain(name -> !name.equals(joining.name()))) {
         return;
       }
-      // Its router may write it too, and the next reading tells who was first.
+      // The router may write the entry too; the next read shows which write won.
       Changes changes = Changes.within(view.version());
       changes.setData(path, stored.entry.write(), stored.version);
       EnsembleClient first = ensembles.at(view.first());
@@ -83,8 +83,8 @@ final class Ephemerals {
   }
 
   /**
-   * A session whose part at the leaving ensemble has expired has lost nodes, and must not go on.
-   * Its router would not find that out once the ensemble is gone, so its entry is deleted here.
+   * A session whose backing session at the leaving ensemble has expired has lost nodes and must
+   * end. Its router cannot detect that once the ensemble is gone, so its entry is deleted here.
    */
   void expireIncomplete(Ensemble leaving) {
     Map<String, String> parts = owners();
@@ -102,7 +102,7 @@ final class Ephemerals {
     });
   }
 
-  /** The entry of each session at any ensemble. */
+  /** Maps each backing session, as "ensemble id", to the path of its session entry. */
   private Map<String, String> owners() {
     EnsembleClient first = ensembles.at(view.first());
     first.sync(RingNodes.SESSIONS);

@@ -6,7 +6,7 @@ import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Znode;
 
-/** Changes at one ensemble, many in one request, and all for one version of the view. */
+/** Batches changes at one ensemble into multis, each fenced by one view version. */
 class FencedBatch {
   private static final int MOST_CHANGES = 500;
   private static final int MOST_BYTES = 512 << 10;
@@ -44,7 +44,7 @@ class FencedBatch {
     return changes;
   }
 
-  /** Sends what is left; false when nodes came or went meanwhile, and some request did nothing. */
+  /** Sends the rest; false if a request failed because of a concurrent create or delete. */
   boolean finish() {
     send();
     return !changedMeanwhile;

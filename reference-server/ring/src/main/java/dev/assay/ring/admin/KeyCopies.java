@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Brings keys from their owners to the next ones, and deletes them where nobody owns them. */
+/** Copies keys to their next owners, and deletes them at ensembles that do not own them. */
 final class KeyCopies {
   private static final String SYSTEM = "zookeeper";
 
   private static final int ATTEMPTS = 10;
 
   /**
-   * Sessions expire at the old owner during a move, which takes zxids. The new owner starts this
-   * far above the zxid of the freeze.
+   * Session expiry at the old owner consumes zxids during a move, so the new owner starts this far
+   * above the zxid of the freeze.
    */
   private static final long ZXID_MARGIN = 1L << 32;
 
@@ -36,7 +36,7 @@ final class KeyCopies {
     ephemerals = new Ephemerals(ensembles, view);
   }
 
-  /** Copies all that moves, one key at a time. */
+  /** Copies all moving keys, one at a time. */
   void copy() {
     steps.accept("clear what an earlier attempt has copied");
     forget(ensembles, view, steps);
@@ -56,7 +56,7 @@ final class KeyCopies {
     }
   }
 
-  /** Ends at the new owners the sessions that ended elsewhere meanwhile. */
+  /** Closes, at the new owners, the sessions that have meanwhile ended elsewhere. */
   void endOrphans() {
     steps.accept("end sessions that ended elsewhere");
     ephemerals.endOrphans();
@@ -118,7 +118,7 @@ final class KeyCopies {
     owned.forEach(each -> ephemerals.copy(each, from, to));
   }
 
-  /** Deletes what lies at an ensemble that does not own it. */
+  /** Deletes keys at ensembles that do not own them. */
   static void forget(Ensembles ensembles, View view, Consumer<String> steps) {
     for (Ensemble each : view.participants()) {
       EnsembleClient client = ensembles.at(each);
@@ -132,7 +132,7 @@ final class KeyCopies {
     }
   }
 
-  /** From below; what ends by itself meanwhile is no obstacle. */
+  /** Deletes a subtree bottom-up, retrying if nodes disappear concurrently. */
   static void delete(String top, EnsembleClient client, long version) {
     for (int attempt = 1; !deleted(top, client, version); attempt++) {
       if (attempt == ATTEMPTS) {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks that a move has all the rights that it needs, before anything is frozen. The ensembles
- * decide, by dry runs of the move's own requests, once for each distinct ACL.
+ * Checks a move's permissions before anything is frozen, by dry runs of the move's own requests at
+ * the ensembles, once per distinct ACL.
  */
 final class Preflight {
   private static final String PROBE = "ring-preflight-8d1c5e7a";
@@ -34,7 +34,7 @@ final class Preflight {
     this.view = view;
   }
 
-  /** Throws {@link RingException} for the first right that is missing. Changes nothing. */
+  /** Throws {@link RingException} for the first missing permission. Changes nothing. */
   void check() {
     List<Ensemble> receivers = KeyCopies.receivers(view);
     for (Ensemble each : view.participants()) {
@@ -70,7 +70,7 @@ final class Preflight {
     }
   }
 
-  /** An ensemble that joins gets the ring's node first. */
+  /** A joining ensemble first needs the ring's root node. */
   private Changes base(Ensemble ensemble) {
     Changes changes = new Changes();
     if (ensembles.at(ensemble).ask(OwnRequests.exists(RingNodes.ALL)).error()
@@ -104,7 +104,7 @@ final class Preflight {
     return new Znode(null, acl, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
   }
 
-  /** The ACL is checked before the node is looked at. */
+  /** The server checks the ACL before it looks at the node. */
   private static void requireDelete(EnsembleClient source, String path) {
     Changes changes = new Changes();
     changes.delete(path);

@@ -15,33 +15,28 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets an ensemble join or leave, from wherever an earlier attempt has stopped.
+ * Adds or removes an ensemble, resuming wherever a previous attempt stopped.
  *
  * <ol>
- *   <li><em>Frozen</em>: with the next view nobody writes what will have another owner.
- *   <li><em>Copied</em>: the new owners get it.
- *   <li><em>Flipped</em>: with the view after that they answer.
- *   <li><em>Released</em>: the old owners forget it.
+ * <li><em>Frozen</em>: the next view blocks writes to the keys that move.
+ * <li><em>Copied</em>: the keys are copied to their new owners.
+ * <li><em>Flipped</em>: with the view after that, the new owners serve them.
+ * <li><em>Released</em>: the old owners delete them.
  * </ol>
- *
- * Each write, of clients and of this, holds for one version of the view, of which each ensemble has
- * a fence. So what an earlier attempt still does comes to nothing once another one has begun.
+ * Every write, by a client or this class, is conditional on a view version, for which each ensemble
+ * has a fence node. So a previous attempt has no effect once another has begun.
  */
 final class Relocation {
   private final Ensembles ensembles;
   private final List<String> firstServers;
   private final Consumer<String> steps;
 
-  /** The version of the view's data, by which nobody else has replaced it meanwhile. */
+  /** The data version of the view's znode, which detects concurrent updates. */
   private int dataVersion;
 
   private boolean changing;
 
-  /**
-   * Does nothing yet.
-   *
-   * @param steps is told what is done next
-   */
+  /** {@code steps} is notified before each step. */
   Relocation(Ensembles ensembles, List<String> firstServers, Consumer<String> steps) {
     this.ensembles = ensembles;
     this.firstServers = firstServers;
@@ -61,7 +56,7 @@ final class Relocation {
     return ViewText.read(data.text());
   }
 
-  /** Does all that is left of this view's change, and returns the final view. */
+  /** Performs the rest of this view's change, and returns the final view. */
   View carryOut(View begun) {
     View view = begun;
     if (phase(view).moves()) {
@@ -91,10 +86,8 @@ final class Relocation {
   }
 
   /**
-   * Ends a move that has not flipped; all keys stay with their owners. An ensemble that was to join
-   * is not needed for that.
-   *
-   * @return what is left for the operator to do; empty for nothing
+   * Aborts a move that has not flipped; all keys stay with their owners. The joining ensemble need
+   * not be reachable. Returns what is left for the operator to do, or empty.
    */
   String abort(View frozen) {
     if (!phase(frozen).moves()) {
@@ -115,7 +108,7 @@ final class Relocation {
         : "";
   }
 
-  /** Empties an ensemble that has not joined after all. */
+  /** Empties an ensemble whose join was aborted. */
   private String dismiss(Ensemble joining, View aborted) {
     try {
       EnsembleClient client = ensembles.at(joining);
@@ -142,7 +135,7 @@ final class Relocation {
     ensembles.at(view.first()).require("keep the view", last);
   }
 
-  /** The view with which an ensemble begins to join, which must bring nothing. */
+  /** The view that starts a join. The ensemble must be empty and in no ring. */
   View joining(View view, Ensemble added) {
     View next = view.joining(added);
     EnsembleClient client = ensembles.at(added);
@@ -158,7 +151,7 @@ final class Relocation {
     return next;
   }
 
-  /** The view with which an attempt follows on one that was broken off. */
+  /** The view with which an interrupted change is resumed. */
   static View continued(View view) {
     return phase(view).moves() ? view.again() : view;
   }
@@ -175,8 +168,8 @@ final class Relocation {
   }
 
   /**
-   * Puts a view in force. Who loses something follows it before anybody who gets it: nobody reads
-   * from an old owner what a new one has changed.
+   * Installs a view at the ensembles that lose keys before those that gain them, so that no client
+   * reads from an old owner a key that the new owner has changed.
    */
   private void install(View view) {
     Change change = view.change().orElseThrow();
@@ -200,7 +193,7 @@ final class Relocation {
       if (phase(view) == Change.Phase.LEFT) {
         return;
       }
-      // An attempt that was held up must not put an old view in force where the ring has gone.
+      // A delayed attempt must not install an old view at an ensemble that has left.
       if (phase(view) != Change.Phase.JOINING || view().version() != view.version()) {
         throw new RingException("ensemble " + ensemble.name() + " has left the ring meanwhile");
       }
@@ -232,7 +225,7 @@ final class Relocation {
     return client.read(RingNodes.ALL).error() == Code.NO_NODE.number();
   }
 
-  /** It may join another ring, or this one again. */
+  /** Removes the ring's nodes, so that the ensemble can join a ring again. */
   private void retire(Ensemble left, long version) {
     steps.accept("retire " + left.name());
     if (outside(ensembles.at(left))) {

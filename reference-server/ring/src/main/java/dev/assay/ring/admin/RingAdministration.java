@@ -14,19 +14,16 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes rings of ensembles, reads their views and changes them. Throws {@link RingException}, and
- * {@link IllegalArgumentException} for what no ring can be.
+ * Creates rings of ensembles, reads their views and changes them. Throws {@link RingException}, or
+ * {@link IllegalArgumentException} for an invalid ring.
  */
 public final class RingAdministration {
 
   private RingAdministration() {}
 
   /**
-   * What a change needs to know.
-   *
-   * @param firstServers where the first ensemble takes clients, each as host:port
-   * @param proofs who carries it out, where ACLs want to know: requests to authenticate
-   * @param steps hears what is done next
+   * The parameters of a change: the first ensemble's client addresses (host:port), the auth
+   * requests that identify the operator to ACLs, and a listener that is notified before each step.
    */
   public record Command(List<String> firstServers, List<byte[]> proofs, Consumer<String> steps) {}
 
@@ -34,7 +31,7 @@ public final class RingAdministration {
     return with(List.of(), ensembles -> new Relocation(ensembles, firstServers, _ -> {}).view());
   }
 
-  /** Lends work its sessions, over sockets. */
+  /** Runs work with sessions over sockets, and closes them. */
   static <T> T with(List<byte[]> proofs, Function<Ensembles, T> work) {
     return SocketTransport.with(
         UnaryOperator.identity(),
@@ -45,17 +42,17 @@ public final class RingAdministration {
         });
   }
 
-  /** Lets an ensemble that holds nothing join a ring, and moves to it what it owns then. */
+  /** Adds an empty ensemble to a ring, and moves its share of the keys to it. */
   public static void join(Ensemble added, Command command) {
     var _ = relocate(command, move -> move.carryOut(move.joining(move.view(), added)));
   }
 
-  /** Lets an ensemble leave, and moves to the others what it owns. */
+  /** Removes an ensemble, and moves its keys to the others. */
   public static void leave(String name, Command command) {
     var _ = relocate(command, move -> move.carryOut(move.view().leaving(name)));
   }
 
-  /** Carries on with a change that was broken off; false when there is none. */
+  /** Resumes an interrupted change; returns false if there is none. */
   public static boolean resume(Command command) {
     if (view(command.firstServers()).change().isEmpty()) {
       return false;
@@ -64,7 +61,7 @@ public final class RingAdministration {
     return true;
   }
 
-  /** Ends a change that has not flipped; returns the outcome in one line. */
+  /** Aborts a change that has not flipped; returns the outcome in one line. */
   public static String abort(Command command) {
     return relocate(
         command,
@@ -96,10 +93,7 @@ public final class RingAdministration {
         });
   }
 
-  /**
-   * Makes a ring. What the ensembles hold already must lie where it belongs. Can be repeated when
-   * it was broken off.
-   */
+  /** Creates a ring; repeatable if interrupted. Existing keys must be at their owners. */
   public static void create(View view) {
     for (Ensemble each : view.ensembles()) {
       if (each.servers().isEmpty()) {
@@ -122,7 +116,7 @@ public final class RingAdministration {
       ensure(ensembles.at(each), RingNodes.OWNERS);
       ensure(ensembles.at(each), RingNodes.fence(view.version()));
     }
-    // The view comes last: with it routers begin.
+    // The view comes last, since routers start serving once it exists.
     EnsembleClient first = ensembles.at(view.first());
     ensure(first, RingNodes.SESSIONS);
     byte[] text = view.toString().getBytes(StandardCharsets.UTF_8);

@@ -46,7 +46,6 @@ final class Subtree {
     }
   }
 
-  /** Takes the next paths to read. */
   static List<String> some(ArrayDeque<String> left) {
     List<String> some = new ArrayList<>();
     while (!left.isEmpty() && some.size() < AT_ONCE) {

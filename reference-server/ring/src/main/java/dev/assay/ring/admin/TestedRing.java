@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The ring that the harness tests, in the simulator and on real nodes. Each node {@code n1}, ...
- * has a server of each ensemble {@code e1}, ... and a router. The second ensemble leaves and joins.
+ * The ring that the harness tests, simulated or real. Each node {@code n1}, ... runs a router and
+ * one server of each ensemble {@code e1}, ... The second ensemble leaves and joins.
  */
 public record TestedRing(int ensembles, int nodes) {
   /** The superuser that the servers of a tested ring must know: workloads set ACLs. */
@@ -23,12 +23,12 @@ public record TestedRing(int ensembles, int nodes) {
 
   private static final byte[] SUPER_PROOF = "mover:tested-ring".getBytes(StandardCharsets.UTF_8);
 
-  /** Balance is not what is tested, and each version of the view is placed anew. */
+  /** Few, since balance is not under test and each view version recomputes the ring. */
   private static final int VIRTUAL_NODES = 256;
 
   private static final int MOVING = 2;
 
-  /** What the view calls a server; a transport knows where it is. */
+  /** A server's name in the view; the transport maps it to an address. */
   public static String server(int ensemble, int node) {
     return "n" + node + ":" + ensemble;
   }
@@ -49,7 +49,7 @@ public record TestedRing(int ensembles, int nodes) {
         1, VIRTUAL_NODES, IntStream.rangeClosed(1, ensembles).mapToObj(this::ensemble).toList());
   }
 
-  /** A key that gets another owner with every change. */
+  /** A key whose owner changes with every join or leave. */
   public String movingKey() {
     View view = whole();
     Ensemble owner = ensemble(Math.min(MOVING, ensembles));
@@ -61,14 +61,12 @@ public record TestedRing(int ensembles, int nodes) {
   }
 
   /**
-   * Does what an operator would: makes the ring, finishes a change that was broken off, or lets the
-   * second ensemble leave or join. Blocks.
+   * Acts as an operator: creates the ring, resumes an interrupted change, or makes the second
+   * ensemble leave or join. Blocks. {@code steps} is notified before each step.
    *
-   * @param known the version of the view that is to be changed, or 0 to make the ring. Another
-   *     version is not changed, so that a request that was held up for long does no harm
-   * @param steps hears what is done next
-   * @return the view as it is read back, {@code view 3 of e1,e3; 12 keys copied}, or what went
-   *     wrong
+   * @param known the view version to change, or 0 to create the ring; other versions are left
+   *     alone, so a long-delayed request is harmless
+   * @return the view as read back ({@code view 3 of e1,e3; 12 keys copied}), or the error
    */
   public String change(
       Transport transport, long known, Set<SeededBug> bugs, Consumer<String> steps) {

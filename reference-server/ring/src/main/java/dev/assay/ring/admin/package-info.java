@@ -1,4 +1,4 @@
-/** What commands do with a ring: make one, read its view. Each call waits until it is done. */
+/** Blocking admin operations on a ring: create it, read its view, add and remove ensembles. */
 @NullMarked
 package dev.assay.ring.admin;
 

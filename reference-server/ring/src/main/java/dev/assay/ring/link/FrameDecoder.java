@@ -10,8 +10,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the stream into frames: a length of four bytes, then the content. It can stop before any
- * frame, and then holds no more than the rest of one read from the socket.
+ * Splits the stream into frames with a four-byte length prefix. It can pause before any frame, and
+ * then holds at most the rest of one socket read.
  */
 public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private final int maxBytes;
@@ -21,7 +21,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private @Nullable ChannelHandlerContext context;
   private byte @Nullable [] frame;
 
-  /** How much has arrived of the frame, or else of its length. */
+  /** The bytes received of the current frame, or else of its length prefix. */
   private int filled;
 
   private int limit;
@@ -29,11 +29,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private boolean stopped;
   private boolean resuming;
 
-  /**
-   * Refuses larger frames.
-   *
-   * @param firstBytes the limit for the first frame, with which the other side introduces itself
-   */
+  /** {@code firstBytes} limits the handshake frame and {@code maxBytes} all later ones. */
   public FrameDecoder(int firstBytes, int maxBytes) {
     this.limit = firstBytes;
     this.maxBytes = maxBytes;

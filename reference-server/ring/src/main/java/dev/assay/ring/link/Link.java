@@ -12,14 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A session at an ensemble, on a connection to one of its servers. On its transport's thread alone.
- */
+/** A session at an ensemble, connected to one server. Confined to the transport's thread. */
 public final class Link {
-  /** A login that takes longer makes others try another server first. */
+  /** After a slower login, other links try another server first. */
   private static final int SLOW_MILLIS = 400;
 
-  /** A server that takes the connection and says nothing has no leader. */
+  /** A server that accepts the connection and stays silent this long has no leader. */
   private static final int LOGIN_MILLIS = 3_000;
 
   private static final int LOGIN_BYTES = 1_024;
@@ -28,7 +26,7 @@ public final class Link {
   private static final int AUTH = -4;
   private static final byte[] PING_FRAME = new ByteWriter().int32(PING).int32(11).toBytes();
 
-  /** So many ticks without a word, and the server is taken for gone. */
+  /** The server is considered dead after this many silent ticks. */
   private static final int SILENT_TICKS = 3;
 
   private final String ensemble;
@@ -44,7 +42,6 @@ public final class Link {
   private boolean sent;
   private int silentTicks;
 
-  /** The user of a link. */
   public interface Listener {
     /** The address of the client for which a router opens the link; null for a command. */
     default @Nullable String client() {
@@ -59,7 +56,7 @@ public final class Link {
     /** A watch fired. */
     default void notified(Link link, byte[] frame) {}
 
-    /** The connection ended, which nobody here asked for; the session may live on. */
+    /** The connection ended unexpectedly; the session may still be alive. */
     default void lost(Link link) {}
   }
 
@@ -72,10 +69,8 @@ public final class Link {
   }
 
   /**
-   * Opens a session, or takes it up, at the first of these servers that answers; fails when none
-   * does. If the session has expired, the link's login has none.
-   *
-   * @param servers each as host:port
+   * Opens or resumes a session at the first server (host:port) that answers; fails if none does. If
+   * the session has expired, the link's login has session 0.
    */
   public static CompletableFuture<Link> open(
       Transport transport,
@@ -102,7 +97,7 @@ public final class Link {
     return login.session() == 0;
   }
 
-  /** Whether the ensemble has gone on to another view than the client's requests follow. */
+  /** Whether the ensemble has moved to a different view than the client's requests use. */
   public boolean outdated() {
     return outdated;
   }
@@ -116,17 +111,16 @@ public final class Link {
     return wire.receiving();
   }
 
-  /** Answers come in the order of the requests; when the connection ends, all that wait fail. */
+  /** Replies come in request order; when the connection ends, all pending ones fail. */
   public CompletableFuture<byte[]> ask(byte[] frame) {
     return send(frame, expected);
   }
 
-  /** The same with who the client is, which is answered out of turn. */
+  /** Sends an auth request, whose reply may come out of order. */
   public CompletableFuture<byte[]> prove(byte[] frame) {
     return send(frame, proofs);
   }
 
-  /** Completes when all of these have. */
   public static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {
     return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
   }
@@ -145,11 +139,9 @@ public final class Link {
   }
 
   /**
-   * A sixth of the session's timeout has gone by.
-   *
-   * @param clientAlive whether the client said something meanwhile: only then the session lives on
-   * @param heldBack whether the router does not read the link now, so silence means nothing
-   * @return whether the server still answers
+   * Called every sixth of the session timeout; returns whether the server still responds. The
+   * session is kept alive only if {@code clientAlive}: the client has sent something since. {@code
+   * heldBack} means that the router is not reading the link, so silence is ignored.
    */
   public boolean tick(boolean clientAlive, boolean heldBack) {
     boolean waiting = pinged || !expected.isEmpty() || !proofs.isEmpty();
@@ -165,12 +157,12 @@ public final class Link {
     return open && silentTicks <= SILENT_TICKS;
   }
 
-  /** Whether more is taken from the ensemble, which is held back by TCP meanwhile. */
+  /** Resumes or pauses reading; while paused, TCP applies backpressure to the ensemble. */
   public void read(boolean on) {
     wire.read(on);
   }
 
-  /** Ends the connection; the session lives until its time is over. */
+  /** Closes the connection; the session lives until it times out. */
   public void close() {
     open = false;
     wire.close();
@@ -198,7 +190,7 @@ public final class Link {
   private void ended() {
     open = false;
     IOException why = new IOException("the connection to " + ensemble + " has ended");
-    // First the owner, so that he takes nothing that fails now for an answer.
+    // Notify the listener first, so that it does not take the failures below for replies.
     listener.lost(this);
     List.copyOf(expected).forEach(each -> each.completeExceptionally(why));
     List.copyOf(proofs).forEach(each -> each.completeExceptionally(why));
@@ -206,7 +198,7 @@ public final class Link {
     proofs.clear();
   }
 
-  /** Tries one server after the other. */
+  /** Tries the servers in order. */
   private record Opening(
       Transport transport,
       ServerChoice choice,
@@ -225,7 +217,7 @@ public final class Link {
       attempt.unlessAnswered(SLOW_MILLIS, attempt::doubt);
     }
 
-    /** The connection to the first of some servers; it is the link's once the login is answered. */
+    /** The connection to the first remaining server; becomes the link after the login. */
     private final class Attempt implements Wire.Receiver {
       private final List<String> servers;
       private @Nullable Wire wire;

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The order in which the servers of an ensemble are tried. They take turns, and those that did not
- * answer of late come last: a session needs several ensembles, and would hardly ever be opened in
- * time if each could make it wait for a silent server. For any thread.
+ * Orders an ensemble's servers round-robin, with recently unresponsive ones last. A session needs
+ * several ensembles and would rarely open in time if each could stall on a silent server.
+ * Thread-safe.
  */
 public final class ServerChoice {
   private static final int DOUBT_MILLIS = 5_000;
@@ -25,7 +25,7 @@ public final class ServerChoice {
     return order;
   }
 
-  /** A server has kept a session waiting, or has lost it. */
+  /** Marks a server as slow or unresponsive for a while. */
   synchronized void doubt(String server, Transport clock) {
     doubts.merge(server, 1, Integer::sum);
     clock.after(DOUBT_MILLIS, () -> forgive(server));

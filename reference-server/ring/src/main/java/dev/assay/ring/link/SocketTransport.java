@@ -19,11 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Real sockets and real time, on one thread of Netty.
- *
- * @param addresses gives the host:port to dial for a server of the view
- */
+/** Real sockets and time on one Netty thread; {@code addresses} maps servers to host:port. */
 public record SocketTransport(EventLoop loop, UnaryOperator<String> addresses)
     implements Transport {
   private static final int CONNECT_MILLIS = 1_000;
@@ -31,7 +27,7 @@ public record SocketTransport(EventLoop loop, UnaryOperator<String> addresses)
   /** A list of children may be longer than any request. */
   private static final int MAX_ANSWER_BYTES = 16 << 20;
 
-  /** Lends work a transport with a thread of its own. */
+  /** Runs work with a transport that has its own thread. */
   public static <T> T with(UnaryOperator<String> addresses, Function<Transport, T> work) {
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
@@ -45,7 +41,7 @@ public record SocketTransport(EventLoop loop, UnaryOperator<String> addresses)
 
   @Override
   public void dial(String server, Wire.Receiver receiver) {
-    // A name is looked up elsewhere: a slow answer must not hold up those on this thread.
+    // Resolve on another thread, so that a slow DNS lookup does not block the event loop.
     var _ =
         CompletableFuture.supplyAsync(
                 () -> address(addresses.apply(server)), Thread::startVirtualThread)

@@ -9,7 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import java.net.InetSocketAddress;
 
-/** A channel of Netty as a wire. */
+/** Adapts a Netty channel to a wire. */
 public final class SocketWire extends ChannelInboundHandlerAdapter implements Wire {
   private static final int FLUSH_AFTER = 256;
 
@@ -25,7 +25,7 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
     decoder.admitBy(receiver::admits);
   }
 
-  /** Lets a receiver hear the frames of a channel that is not active yet. */
+  /** Attaches a receiver to a channel that is not active yet. */
   public static void attach(Channel channel, FrameDecoder decoder, Wire.Receiver receiver) {
     var flushes = new FlushConsolidationHandler(FLUSH_AFTER, true);
     channel.pipeline().addLast(flushes, decoder, new SocketWire(channel, decoder, receiver));
@@ -56,7 +56,7 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
     decoder.read(on);
   }
 
-  /** Without the interface that an IPv6 address may name. */
+  /** Strips the zone of an IPv6 address. */
   @Override
   public String address() {
     return channel.remoteAddress() instanceof InetSocketAddress remote

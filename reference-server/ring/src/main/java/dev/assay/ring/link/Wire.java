@@ -1,13 +1,13 @@
 package dev.assay.ring.link;
 
-/** One end of a connection that carries frames. Used on its transport's thread alone. */
+/** One end of a connection that carries frames. Confined to its transport's thread. */
 public interface Wire {
   void send(byte[] frame);
 
-  /** Sends a last frame, and closes behind it. */
+  /** Sends a last frame, then closes. */
   void sendLast(byte[] frame);
 
-  /** Whether the other end takes what is sent. */
+  /** False while the other end applies backpressure. */
   boolean writable();
 
   /** The IP address of the other end; empty if it has none. */
@@ -25,15 +25,15 @@ public interface Wire {
     return 0;
   }
 
-  /** Whether more is taken from the other end, which is held back meanwhile. */
+  /** Resumes or pauses reading; pausing applies backpressure to the other end. */
   void read(boolean on);
 
-  /** The receiver hears of it later, not during this call. */
+  /** The receiver is notified later, not during this call. */
   void close();
 
-  /** Hears what happens on a connection. */
+  /** Receives a connection's events. */
   interface Receiver {
-    /** Comes first, unless the other end is never reached. */
+    /** Called first, unless the other end is never reached. */
     void opened(Wire wire);
 
     /**
@@ -48,7 +48,7 @@ public interface Wire {
 
     default void writabilityChanged() {}
 
-    /** Comes last, and once, whichever end has closed. */
+    /** Called last, and once, whichever end has closed. */
     void closed(String why);
   }
 }

@@ -1,4 +1,4 @@
-/** Sessions at ensembles, as routers and commands open them. */
+/** Sessions at ensembles, for routers and admin commands. */
 @NullMarked
 package dev.assay.ring.link;
 

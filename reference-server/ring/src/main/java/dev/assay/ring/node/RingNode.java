@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of a {@link TestedRing}: a server of each ensemble and a router. Beside clients, the
- * router's port takes two commands of the harness: {@code srvr}, and {@code move VERSION} with a
- * line feed, which carries out {@link TestedRing#change} here, where faults hit it too.
+ * A node of a {@link TestedRing}: one server of each ensemble and a router. The router's port also
+ * accepts two harness commands: {@code srvr}, and {@code move VERSION} with a line feed, which runs
+ * {@link TestedRing#change} in this process so that faults affect it too.
  */
 public final class RingNode {
   private static final Logger LOG = LoggerFactory.getLogger(RingNode.class);
@@ -59,11 +59,8 @@ public final class RingNode {
   }
 
   /**
-   * Runs until one of the servers ends.
-   *
-   * @param arguments the router's host and port; then for each ensemble its server's {@code
-   *     zoo.cfg}, and where its servers take clients, in the order of the nodes, with commas
-   *     between them
+   * Runs until a server stops. Arguments: the router's host and port, then for each ensemble the
+   * local {@code zoo.cfg} and its servers' client addresses, comma-separated in node order.
    */
   public static void main(String[] arguments) {
     try {
@@ -94,7 +91,7 @@ public final class RingNode {
     return addresses.getOrDefault(server, server);
   }
 
-  /** That of the first ensemble's server, once all servers serve. */
+  /** The status of the first ensemble's server, once no local server is still looking. */
   private String status() {
     List<AtomicBroadcast.Status> all = servers.stream().map(ServerProcess::status).toList();
     AtomicBroadcast.Status told =
@@ -113,7 +110,7 @@ public final class RingNode {
     return outcome;
   }
 
-  /** Takes a connection from the router if it begins with a letter, as no frame does. */
+  /** Takes over a connection that begins with a letter, which no frame does. */
   private final class Commands extends ByteToMessageDecoder {
     private static final int MOST_BYTES = 32;
 
@@ -135,7 +132,7 @@ public final class RingNode {
 
     private void answer(ChannelHandlerContext context, ByteBuf in, Supplier<String> work) {
       in.skipBytes(in.readableBytes());
-      // Else the router would end a connection that says nothing to it.
+      // Otherwise the router would close the connection as idle.
       context
           .pipeline()
           .addAfter(

@@ -5,11 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request as a client sent it, and what it is about.
- *
- * @param paths all that it names, if it names any
- * @param numbersAtTop whether it lets the server number a node directly under {@code /}
- * @param atTop its first create and its first delete of a node directly under {@code /}
+ * A client's raw request and the paths that it names. {@code numbersAtTop} means that it creates a
+ * sequential node directly under {@code /}; {@code atTop} holds its first create and first delete
+ * directly under {@code /}.
  */
 public record Asked(
     byte[] frame,
@@ -18,7 +16,7 @@ public record Asked(
     List<String> paths,
     boolean numbersAtTop,
     List<Part> atTop) {
-  /** The objects around a request, and around each of its paths. */
+  /** Estimated memory overhead of a request, and of each of its paths. */
   private static final int OVERHEAD = 96;
 
   private static final int SEQUENTIAL = 2;
@@ -28,15 +26,10 @@ public record Asked(
     atTop = List.copyOf(atTop);
   }
 
-  /**
-   * One change of a request.
-   *
-   * @param index in a multi, from 0
-   * @param from the offset of its path in the frame
-   */
+  /** One change: its zero-based index in a multi, and its path's offset in the frame. */
   public record Part(int index, Operation operation, int from) {}
 
-  /** Throws {@link IllegalArgumentException} for what is no request. */
+  /** Throws {@link IllegalArgumentException} for a malformed request. */
   public static Asked read(byte[] frame) {
     ByteReader in = new ByteReader(frame);
     int xid = in.int32();
@@ -58,7 +51,7 @@ public record Asked(
     return bytes;
   }
 
-  /** Whether this request to authenticate names the scheme {@code key}. */
+  /** Whether this auth request uses the scheme {@code key}. */
   public boolean provesKey() {
     ByteReader in = new ByteReader(frame);
     in.int64();
@@ -66,7 +59,7 @@ public record Asked(
     return Frames.text(in).equals("key");
   }
 
-  /** Whether its client is told of later changes. */
+  /** Whether the request sets a watch. */
   public boolean watches() {
     return switch (operation) {
       case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> frame[frame.length - 1] != 0;
@@ -75,7 +68,7 @@ public record Asked(
     };
   }
 
-  /** Whether it is about this path alone. */
+  /** Whether this is the request's only path. */
   boolean about(String path) {
     return paths.size() == 1 && paths.getFirst().equals(path);
   }
@@ -90,7 +83,7 @@ public record Asked(
       this.length = length;
     }
 
-    /** Reads no further than it must, as the ensemble reads all. */
+    /** Parses only what routing needs; the ensemble parses the rest. */
     void one(Operation operation, ByteReader in) {
       int from = length - in.remaining();
       String path = Frames.text(in);

@@ -9,21 +9,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that an ensemble carries out together or not at all. */
+/** Builds a multi: changes that an ensemble applies atomically. */
 public final class Changes {
   private static final int END = -1;
 
   private final ByteWriter parts = new ByteWriter();
   private int count;
 
-  /** Nothing is done unless the ensemble follows this version of the view. */
+  /** A multi that fails unless the ensemble has the fence of this view version. */
   public static Changes within(long version) {
     Changes changes = new Changes();
     changes.part(Operation.CHECK, RingNodes.fence(version)).int32(-1);
     return changes;
   }
 
-  /** What a new session at an ensemble does first: it says which client's session it is part of. */
+  /** A new backing session's first request: it records the client session that it belongs to. */
   public static Changes naming(long client, long session) {
     Changes changes = new Changes();
     byte[] name = Long.toHexString(client).getBytes(StandardCharsets.US_ASCII);
@@ -47,12 +47,11 @@ public final class Changes {
     importNode("/", new Znode(null, Acl.OPEN, 0, zxid, zxid, zxid, 0, 0, 0, 0, 0, 0));
   }
 
-  /** Creates an empty node that everybody may do everything with. */
+  /** Creates an empty node with the open ACL. */
   public void create(String path) {
     create(path, null, CreateMode.PERSISTENT);
   }
 
-  /** Replaces the data, if they have this version. */
   public void setData(String path, byte[] data, int version) {
     part(Operation.SET_DATA, path).bytes(data).int32(version);
   }
@@ -61,7 +60,7 @@ public final class Changes {
     part(Operation.DELETE, path).int32(-1);
   }
 
-  /** How many there are, and how much memory they take. */
+  /** Whether both the number of parts and their size are below these limits. */
   public boolean fewerThan(int most, int mostBytes) {
     return count < most && parts.size() < mostBytes;
   }
@@ -75,7 +74,7 @@ public final class Changes {
     return Frames.multiHeader(out, Operation.CHECK.number(), false).string("").int32(-1);
   }
 
-  /** The request with one more part, which always fails: it changes nothing. Call it once. */
+  /** The request plus a part that always fails, so that it changes nothing. Call it once. */
   public byte[] dryRun() {
     var _ = failingCheck(parts);
     return frame();
@@ -92,12 +91,7 @@ public final class Changes {
     return Frames.joined(head, all, 0, all.length, Frames.MULTI_END);
   }
 
-  /**
-   * What became of them.
-   *
-   * @param part the one that failed, from 0; -1 for none, or for all
-   * @param error its error, or 0
-   */
+  /** The zero-based part that failed (-1 for none or the whole), and its error or 0. */
   public record Outcome(int part, int error) {
     public static Outcome of(OwnRequests.Answer answer) {
       if (answer.error() != 0) {

@@ -6,15 +6,14 @@ import dev.assay.server.tree.Code;
 import java.util.Optional;
 
 /**
- * Makes a write depend on the version of the view: it becomes a multi that begins with a check of
- * the fence, and its answer becomes again what the client expects.
+ * Fences a write: wraps it in a multi that first checks the view's fence, and unwraps the reply.
  */
 public final class Fence {
   private static final int ANY_VERSION = -1;
 
   private Fence() {}
 
-  /** The frame for an ensemble; that of a request that needs no fence is as it came. */
+  /** The frame to send to an ensemble; unchanged if the request needs no fence. */
   public static byte[] around(Asked asked, String fence) {
     if (!asked.operation().fenced()) {
       return asked.frame();
@@ -30,7 +29,7 @@ public final class Fence {
     return Frames.joined(head.toBytes(), frame, Frames.REQUEST_HEADER, frame.length, tail);
   }
 
-  /** The answer without the check; empty when the fence is another: then nothing was done. */
+  /** The reply without the check; empty if the fence is gone, so that nothing was written. */
   public static Optional<byte[]> without(Asked asked, byte[] reply) {
     if (!asked.operation().fenced() || reply.length <= Frames.REPLY_HEADER) {
       return Optional.of(reply);

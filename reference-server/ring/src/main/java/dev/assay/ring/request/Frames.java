@@ -9,34 +9,33 @@ import java.util.List;
 
 /** Parts of frames that several classes read and write. */
 public final class Frames {
-  /** The xid and the operation's number. */
+  /** The size of the xid and the opcode. */
   static final int REQUEST_HEADER = 8;
 
-  /** The xid, the position and the error. */
+  /** The size of the xid, the position (zxid) and the error. */
   public static final int REPLY_HEADER = 16;
 
-  /** An operation's number, whether it is the end, and an error. */
+  /** The size of the opcode, the done flag and the error. */
   static final int MULTI_HEADER = 9;
 
-  /** An error in the answer to a multi that failed. */
+  /** The size of one error result in the reply to a failed multi. */
   static final int FAILED_PART = MULTI_HEADER + Integer.BYTES;
 
-  /** Ends a multi. */
   static final byte[] MULTI_END = multiHeader(new ByteWriter(), -1, true).toBytes();
 
-  /** The body of a ZooKeeper's stat. */
+  /** The size of a serialized stat. */
   static final int STAT = 68;
 
   private static final int NONE = -1;
 
   private Frames() {}
 
-  /** A request of the router's own, about one path. */
+  /** Begins a router's own request for one path. */
   static ByteWriter request(Operation operation, String path) {
     return new ByteWriter().int32(0).int32(operation.number()).string(path);
   }
 
-  /** An answer of the router's own, without a body. */
+  /** A router's own reply, without a body. */
   public static byte[] reply(int xid, int error) {
     return header(xid, 0, error).toBytes();
   }
@@ -45,7 +44,7 @@ public final class Frames {
     return new ByteWriter().int32(xid).int64(position).int32(error);
   }
 
-  /** The position in an answer, by which clients say what they have seen. */
+  /** A reply's position (zxid), which clients report as the last one seen. */
   public static long position(byte[] reply) {
     return ByteBuffer.wrap(reply).getLong(Integer.BYTES);
   }
@@ -68,7 +67,7 @@ public final class Frames {
     return all.put(head).put(source, from, to - from).put(tail).array();
   }
 
-  /** What is null on the wire is an empty text: the ensemble that gets it refuses it. */
+  /** Reads null as an empty string, and leaves its rejection to the ensemble. */
   static String text(ByteReader in) {
     byte[] bytes = in.nullable();
     return bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8);
@@ -87,7 +86,7 @@ public final class Frames {
     texts.forEach(out::string);
   }
 
-  /** The length of a list, which may be null; every item has four bytes at least. */
+  /** The length of a list, 0 if null; every item takes at least four bytes. */
   static int count(ByteReader in) {
     int count = in.int32();
     if (count < NONE || (long) count * Integer.BYTES > in.remaining()) {

@@ -14,10 +14,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * A request that all ensembles answer, and the merging of their answers.
- *
- * @param positions how far the client has followed the ensembles
- * @param known whether the client has a session already at the ensemble of that name
+ * Scatters a request to the ensembles and merges their replies. {@code known} tests whether the
+ * client already has a session at the named ensemble.
  */
 public record Gathering(Asked asked, View view, Positions positions, Predicate<String> known) {
   private static final int CVERSION = 36;
@@ -25,7 +23,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
 
   private record Watches(byte[] frame, boolean any) {}
 
-  /** What each ensemble is asked that has to do with it, by its name. */
+  /** The request for each ensemble involved, by name. */
   public SortedMap<String, byte[]> frames() {
     SortedMap<String, byte[]> frames = new TreeMap<>();
     for (Ensemble each : view.ensembles()) {
@@ -38,7 +36,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
           }
         }
         case GET_CHILDREN, GET_CHILDREN2, ADD_WATCH -> frames.put(each.name(), asked.frame());
-        // Where the client has no session it has no nodes and no watches, and has seen nothing.
+        // Without a session there, the client has no nodes or watches and has seen nothing.
         default -> {
           if (first || known.test(each.name())) {
             frames.put(each.name(), asked.frame());
@@ -49,10 +47,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
     return frames;
   }
 
-  /**
-   * The part that is about an ensemble's own paths, with the position of that ensemble up to which
-   * the client knows what has happened.
-   */
+  /** The watches on an ensemble's own paths, with the last position that the client saw there. */
   private Watches watches(Ensemble ensemble) {
     ByteReader in = new ByteReader(asked.frame());
     ByteWriter out = new ByteWriter().int32(in.int32()).int32(in.int32());
@@ -62,7 +57,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
     boolean any = false;
     int lists = asked.operation() == Operation.SET_WATCHES ? 3 : 5;
     for (int list = 0; list < lists; list++) {
-      // Watches of data and of existence come first, and / has its data at one ensemble.
+      // Data and exists watches come first; the data of / is at one ensemble only.
       Predicate<String> here = list < 2 ? owned : orTop;
       List<String> paths = Frames.texts(in).stream().filter(here).toList();
       any |= !paths.isEmpty();
@@ -75,7 +70,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
     return !RingNodes.holds(path) && view.owner(path).name().equals(ensemble.name());
   }
 
-  /** The answer for the client, of those of all ensembles by their names. */
+  /** Merges the replies, keyed by ensemble name, into one for the client. */
   public byte[] merged(SortedMap<String, byte[]> answers) {
     byte[] first = answers.get(view.first().name());
     if (first == null) {
@@ -96,7 +91,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
     };
   }
 
-  /** What each ensemble lists of its own. */
+  /** The union of the names that each ensemble lists and owns. */
   private List<String> names(SortedMap<String, byte[]> answers, String above) {
     TreeSet<String> all = new TreeSet<>();
     for (Ensemble each : view.ensembles()) {
@@ -117,7 +112,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
     return out;
   }
 
-  /** The stat is the first ensemble's, but for what counts children. */
+  /** The stat is the first ensemble's, except for the child version and count. */
   private byte[] children(byte[] first, SortedMap<String, byte[]> answers) {
     List<String> names = names(answers, "/");
     byte[] list = list(first, names).toBytes();

@@ -5,11 +5,7 @@ import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.wire.ClientCodec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a session is opened, or taken up again, and what became of it.
- *
- * @param session 0 for a new one, and for one that has expired
- */
+/** A connect request or response; {@code session} is 0 for a new or an expired session. */
 public record Login(long session, byte[] password, int timeoutMillis) {
   private static final int PASSWORD_BYTES = 16;
 
@@ -18,9 +14,8 @@ public record Login(long session, byte[] password, int timeoutMillis) {
   }
 
   /**
-   * The connect request. It names no position, since the client's last may be another ensemble's.
-   *
-   * @param client the address that a router forwards; null for a command's own session
+   * The connect request. It has no last position, since the client's may be another ensemble's.
+   * {@code client} is the address that a router forwards; null for a command's own session.
    */
   public byte[] frame(@Nullable String client) {
     ByteWriter out = new ByteWriter().int32(0).int64(0).int32(timeoutMillis);

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where an answer names the sessions that ephemeral nodes belong to. Each ensemble numbers its
- * sessions by itself, and clients know the numbers that the first one gave out.
+ * Finds the ephemeral owners in a reply, for translation: each ensemble assigns its own session
+ * ids, and clients know only the first ensemble's.
  */
 public final class NodeOwners {
-  /** Where a stat has its owner, from its end. */
+  /** The offset of the ephemeral owner from the end of a stat. */
   private static final int FROM_END = 24;
 
-  /** Containers and nodes with a time to live have no session here but a mark. */
+  /** Container and TTL nodes have a marker in this field instead of a session. */
   private static final long MARK = 0xff;
 
   private NodeOwners() {}

@@ -4,7 +4,7 @@ import dev.assay.ring.view.View;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.client.WatchType;
 
-/** What an ensemble tells of a watch, and whom it concerns. */
+/** A watch event from an ensemble. */
 public record Notification(int type, String path) {
   public static Notification of(byte[] frame) {
     ByteReader body = OwnRequests.Answer.of(frame).body();
@@ -13,17 +13,17 @@ public record Notification(int type, String path) {
     return new Notification(type, Frames.text(body));
   }
 
-  /** Whether the ensemble has gone on from this view to another one. */
+  /** Whether the event is the deletion of this view's fence. */
   public boolean ends(View view) {
     return type == WatchType.NODE_DELETED.number() && path.equals(RingNodes.fence(view.version()));
   }
 
-  /** Whether the list of the keys has changed, of which each ensemble has a part. */
+  /** Whether the children of {@code /}, which all ensembles share, have changed. */
   public boolean ofTopChildren() {
     return type == WatchType.NODE_CHILDREN_CHANGED.number() && path.equals("/");
   }
 
-  /** Whether this ensemble says it for the ring; others may still hold what was theirs. */
+  /** Whether this ensemble owns the path; former owners may still hold copies. */
   public boolean ofOwner(String ensemble, View view) {
     return !RingNodes.holds(path) && view.owner(path).name().equals(ensemble);
   }

@@ -1,6 +1,6 @@
 package dev.assay.ring.request;
 
-/** ZooKeeper's operations, with its numbers, as far as a router tells them apart. */
+/** The ZooKeeper opcodes that a router distinguishes. */
 public enum Operation {
   CREATE(1, true),
   DELETE(2, true),
@@ -31,7 +31,7 @@ public enum Operation {
   /** The two sides of a move, which a router refuses. */
   EXPORT(1001, false),
   IMPORT(1002, false),
-  /** What the first ensemble answers, whatever it is. */
+  /** Any other opcode; sent to the first ensemble. */
   OTHER(-1, false);
 
   private final int number;
@@ -65,7 +65,7 @@ public enum Operation {
     return creates() || this == DELETE || this == SET_DATA || this == SET_ACL || this == MULTI;
   }
 
-  /** Whether a multi can hold it, and with it a check of the fence. */
+  /** Whether it is a write that fits in a multi, and so can be fenced. */
   boolean fenced() {
     return writes() && this != SET_ACL;
   }

@@ -7,13 +7,13 @@ import dev.assay.server.tree.Znode;
 import java.util.Arrays;
 import java.util.List;
 
-/** What routers and moves ask of ensembles for themselves, and what they read of the answers. */
+/** Encodes the requests that routers and moves send themselves, and decodes the replies. */
 public final class OwnRequests {
   private static final int ALL_PERMISSIONS = 31;
 
   private OwnRequests() {}
 
-  /** What an answer says: its error, or 0, and its body. */
+  /** A reply's error, or 0, and its body. */
   public record Answer(int error, ByteReader body) {
     public static Answer of(byte[] frame) {
       int error = Frames.error(frame);
@@ -27,9 +27,9 @@ public final class OwnRequests {
     }
   }
 
-  /** What a node has: its data and the version of them. */
+  /** A node's data and data version. */
   public record Data(String text, int version) {
-    /** Of the answer to {@link #getData}. */
+    /** Parses the reply to {@link #getData}. */
     public static Data of(ByteReader body) {
       String text = Frames.text(body);
       for (int skipped = 0; skipped < 4; skipped++) {
@@ -52,12 +52,11 @@ public final class OwnRequests {
     return Frames.request(Operation.EXPORT, path).toBytes();
   }
 
-  /** Of the answer to {@link #export}. */
+  /** Parses the reply to {@link #export}. */
   public static Znode exported(ByteReader body) {
     return Znode.read(new ByteReader(body.bytes()));
   }
 
-  /** Says who asks, in one of ZooKeeper's schemes. */
   public static byte[] authenticate(String scheme, byte[] proof) {
     ByteWriter header = new ByteWriter().int32(-4).int32(Operation.AUTH.number());
     return header.int32(0).string(scheme).bytes(proof).toBytes();
@@ -67,7 +66,7 @@ public final class OwnRequests {
     return Frames.request(Operation.GET_CHILDREN, path).int8(0).toBytes();
   }
 
-  /** Asks whether a node is there, and to be told when that changes. */
+  /** An exists request that sets a watch. */
   public static byte[] watch(String path) {
     return Frames.request(Operation.EXISTS, path).int8(1).toBytes();
   }
@@ -76,7 +75,7 @@ public final class OwnRequests {
     return Frames.request(Operation.SYNC, path).toBytes();
   }
 
-  /** Creates a node that everybody may do everything with. */
+  /** Creates a node with the open ACL. */
   public static byte[] create(String path, byte[] data, CreateMode mode) {
     return open(Frames.request(Operation.CREATE, path).bytes(data), mode).toBytes();
   }

@@ -8,38 +8,37 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * How far a client has followed each ensemble. It knows one number, that of the last answer that it
- * got, and names it when it comes back. Here its answers are numbered, and for the last ones it is
- * known where each ensemble was: so a watch that is set again tells what was missed, and no more.
+ * Tracks a client's position at each ensemble. A reconnecting client reports only one number, that
+ * of its last reply. So the router numbers the replies and records each ensemble's position for the
+ * recent ones, and a restored watch fires for exactly the missed changes.
  */
 public final class Positions {
-  /** So many answers may be on their way when a connection ends. */
+  /** The number of replies that may be in flight when a connection ends. */
   private static final int MOST = 64;
 
   private final ArrayDeque<Seen> newest = new ArrayDeque<>();
 
-  /** Where the ensembles were before those. */
+  /** Each ensemble's last position before those replies. */
   private final Map<String, Seen> before = new TreeMap<>();
 
   private long number;
 
-  /** With this answer the client has seen what an ensemble did up to a position. */
+  /** With reply {@code number}, the client has seen an ensemble up to a position. */
   record Seen(long number, String ensemble, long position) {}
 
-  /** The client is back, with the number of the last answer that it got. */
+  /** Resumes from the number of the last reply that the client received. */
   public void resume(long lastNumber) {
     number = lastNumber;
     newest.removeIf(each -> each.number > lastNumber);
     before.values().removeIf(each -> each.number > lastNumber);
   }
 
-  /** The number of the next answer, which is an ensemble's. */
+  /** Records an ensemble's reply and returns its number. */
   public long answered(String ensemble, long position) {
     add(new Seen(++number, ensemble, position));
     return number;
   }
 
-  /** That of the last answer. */
   public long last() {
     return number;
   }
@@ -52,7 +51,7 @@ public final class Positions {
     }
   }
 
-  /** Up to where a client with this answer has certainly followed an ensemble. */
+  /** The position of an ensemble that a client with this reply has certainly seen. */
   long at(long lastNumber, String ensemble) {
     long position = 0;
     for (Seen each : all()) {
@@ -69,14 +68,14 @@ public final class Positions {
     return all;
   }
 
-  /** As it is stored, for the next router. */
+  /** The stored form, for the next router. */
   String write() {
     return all().stream()
         .map(each -> "seen " + each.number + " " + each.ensemble + " " + each.position + "\n")
         .collect(Collectors.joining());
   }
 
-  /** One line of that. */
+  /** Parses one line of the stored form. */
   void read(String[] words) {
     add(new Seen(Long.parseLong(words[1]), words[2], Long.parseLong(words[3])));
   }

@@ -2,25 +2,25 @@ package dev.assay.ring.request;
 
 import java.util.Optional;
 
-/** The nodes that the ring keeps for itself, below one that every ensemble has. */
+/** The paths of the ring's own znodes. */
 public final class RingNodes {
-  /** All of them; clients are kept away. */
+  /** Their root, at every ensemble; clients have no access. */
   public static final String ALL = "/zookeeper/ring";
 
   /** The view, at the first ensemble. */
   public static final String VIEW = ALL + "/view";
 
-  /** A node for each session, at the first ensemble, that names its sessions at the others. */
+  /** At the first ensemble: a node per client session that lists its backing sessions. */
   public static final String SESSIONS = ALL + "/sessions";
 
-  /** At each ensemble a node for each session of a client, which says how the client knows it. */
+  /** At each ensemble: a node per backing session that holds the client's session id. */
   public static final String OWNERS = ALL + "/owners";
 
   private static final String FENCE = ALL + "/fence-";
 
   private RingNodes() {}
 
-  /** Is there as long as an ensemble takes requests by this version of the view. */
+  /** Exists as long as an ensemble accepts requests for this view version. */
   public static String fence(long version) {
     return FENCE + version;
   }
@@ -33,17 +33,17 @@ public final class RingNodes {
     return OWNERS + "/" + Long.toHexString(session);
   }
 
-  /** Beside {@link #owner}: a node whose name tells whose part a session is. */
+  /** A sibling of {@link #owner} whose name includes the client's session id. */
   public static String part(long client, long session) {
     return OWNERS + "/" + partOf(client) + Long.toHexString(session);
   }
 
-  /** How the names of such nodes begin. */
+  /** The prefix of those names for one client. */
   public static String partOf(long client) {
     return "of-" + Long.toHexString(client) + "-";
   }
 
-  /** The version that a node of that name is the fence of. */
+  /** The view version in a fence's name; empty for other names. */
   public static Optional<Long> fenced(String name) {
     String prefix = FENCE.substring(ALL.length() + 1);
     return name.startsWith(prefix)

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Applies the ACL of {@code /} to the keys of all ensembles. Only the first ensemble stores that
- * ACL, so it is asked in the client's own session: by a dry run of the create or delete.
+ * ACL, so it checks a dry run of the create or delete, in the client's own session.
  */
 public final class RootAcl {
   /** A dry run ends in one of these only after the ACL has permitted it. */
@@ -37,7 +37,7 @@ public final class RootAcl {
       return Asked.read(Frames.joined(Arrays.copyOf(frame, at), check, 0, check.length, rest));
     }
 
-    /** The answer to {@link #failing} as the answer to the client's multi. */
+    /** Converts the reply to {@link #failing} into the reply to the client's multi. */
     public byte[] reported(byte[] reply) {
       if (Frames.error(reply) != 0) {
         return reply;

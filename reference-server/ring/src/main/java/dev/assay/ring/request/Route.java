@@ -5,14 +5,14 @@ import dev.assay.ring.view.View;
 import dev.assay.server.tree.Code;
 import java.util.List;
 
-/** Who answers a request. */
+/** Where a request is sent. */
 public sealed interface Route {
   record To(Ensemble ensemble) implements Route {}
 
-  /** All of the ring, and the answers are merged. */
+  /** To all ensembles; the replies are merged. */
   record Everywhere() implements Route {}
 
-  /** Nobody: the router itself refuses it. */
+  /** The router rejects it. */
   record Refused(Code code) implements Route {}
 
   static Route of(Asked asked, View view) {
@@ -26,7 +26,7 @@ public sealed interface Route {
       case GET_CHILDREN, GET_CHILDREN2, SYNC, ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES ->
           asked.about("/") ? new Everywhere() : toOwner(asked, view);
       case EXPORT, IMPORT -> new Refused(Code.UNIMPLEMENTED);
-      // Each ensemble counts nodes of its own besides.
+      // Each ensemble's count would include its own system nodes.
       case COUNT_BELOW -> asked.about("/") ? new Refused(Code.UNIMPLEMENTED) : toOwner(asked, view);
       default -> toOwner(asked, view);
     };
@@ -45,7 +45,7 @@ public sealed interface Route {
     return new To(owner);
   }
 
-  /** It would hold for what the first ensemble owns, and for nothing else. */
+  /** A quota would apply only to the first ensemble's keys. */
   private static boolean ofQuota(List<String> paths) {
     return paths.stream().anyMatch(path -> path.startsWith("/zookeeper/quota/"));
   }

@@ -8,8 +8,8 @@ import java.util.SequencedMap;
 import java.util.function.Predicate;
 
 /**
- * What the first ensemble keeps of a client's session, so that any router can take it up: its
- * sessions at all ensembles, that one included, and how far it has followed them.
+ * The record of a client's session at the first ensemble, from which any router can resume it: its
+ * sessions at all ensembles, the first included, and its positions there.
  */
 public final class SessionEntry {
   private static final int WORDS = 5;
@@ -17,7 +17,7 @@ public final class SessionEntry {
   private final SequencedMap<String, Login> backings = new LinkedHashMap<>();
   private final Positions positions = new Positions();
 
-  /** Throws {@link IllegalArgumentException} for what is no entry. */
+  /** Throws {@link IllegalArgumentException} for a malformed entry. */
   public static SessionEntry read(String text) {
     SessionEntry entry = new SessionEntry();
     for (String line : text.lines().toList()) {
@@ -35,7 +35,7 @@ public final class SessionEntry {
     return entry;
   }
 
-  /** As it is stored: a line for each session, and for each thing that was seen. */
+  /** The stored form: one line per session and per recorded position. */
   public byte[] write() {
     StringBuilder text = new StringBuilder();
     backings.forEach((ensemble, login) -> {
@@ -52,7 +52,7 @@ public final class SessionEntry {
     backings.putLast(ensemble, login);
   }
 
-  /** Keeps the sessions at these ensembles; whether there were others. */
+  /** Keeps only the sessions at these ensembles; returns whether any was removed. */
   public boolean retain(Predicate<String> ensembles) {
     return backings.keySet().removeIf(ensembles.negate());
   }

@@ -1,10 +1,9 @@
 /**
- * What a router understands of ZooKeeper's protocol: enough of a request to know who answers it,
- * and enough of an answer to give it to a client of the whole ring. All else passes as it came. No
- * thread and no socket.
+ * The part of ZooKeeper's protocol that a router parses: enough to route a request and to adapt its
+ * reply for a client of the whole ring. All else passes through. No threads or sockets.
  *
- * <p>Glossary: a <em>fence</em> is a node that an ensemble has for one version of the view; a write
- * carries a check of it, so that an ensemble refuses what an older view sends there.
+ * <p>A <em>fence</em> is a znode that an ensemble has for one view version. A write includes a
+ * check of it, so the ensemble rejects writes that were routed by an older view.
  */
 @NullMarked
 package dev.assay.ring.request;

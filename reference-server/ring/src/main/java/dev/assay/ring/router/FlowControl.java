@@ -4,16 +4,16 @@ import dev.assay.ring.link.Transport;
 import java.util.function.Consumer;
 
 /**
- * The bounds on one client's requests and responses. Requests and responses have separate pools, so
- * queued requests cannot use up the memory that their own responses need.
+ * Bounds one client's requests and responses. They have separate pools, so queued requests cannot
+ * use up the memory that their own responses need.
  */
 final class FlowControl {
-  /** Unanswered requests of a client that takes its responses. */
+  /** The limit on pending requests of a client that reads its responses. */
   private static final int MAX_REQUESTS = 256;
 
   private static final int MAX_REQUEST_BYTES = 4 << 20;
 
-  /** The most that one client holds in a pool, if half of the pool is no less. */
+  /** The most that one client may hold in a pool; half of the pool if that is less. */
   private static final int MAX_BYTES = 64 << 20;
 
   /** Reads are sent ahead only while their responses are expected to stay below this. */
@@ -35,10 +35,8 @@ final class FlowControl {
   private boolean watching;
 
   /**
-   * For one connection.
-   *
-   * @param retry asks for refused frames again, and calls {@link #holds}
-   * @param close ends the connection, with the reason
+   * For one connection. {@code retry} asks for refused frames again and calls {@link #holds};
+   * {@code close} ends the connection with a reason.
    */
   FlowControl(Routing routing, Transport transport, Runnable retry, Consumer<String> close) {
     this.transport = transport;
@@ -61,14 +59,14 @@ final class FlowControl {
   }
 
   /**
-   * Whether to read another request. A client that does not take its responses may be blocked in a
-   * write, so it gets the larger bound: otherwise both sides would wait for each other.
+   * Whether to read another request. A client that is not reading its responses may be blocked in a
+   * write, so it gets the larger bound; otherwise both sides would deadlock.
    */
   boolean mayRead(int count, long bytes, boolean congested) {
     return congested ? bytes < maxBytes : count < MAX_REQUESTS && bytes < MAX_REQUEST_BYTES;
   }
 
-  /** Whether to send another request to an ensemble that has not answered {@code sent} yet. */
+  /** Whether to send another request to an ensemble that has {@code sent} pending. */
   boolean maySend(int sent, boolean write) {
     return sent < (write ? MAX_REQUESTS : window);
   }

@@ -28,15 +28,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of one client at the ensembles: opens them, takes them up again, and sees that all
- * follow the same view. Whatever fails here ends the client's connection, and it comes again.
+ * Opens and resumes one client's sessions at the ensembles, and keeps them on the same view. Any
+ * failure here closes the client's connection, and the client reconnects.
  */
 final class Links {
   private static final int PAUSE_MILLIS = 25;
   private static final int PROOF_OVERHEAD = 32;
   private static final int SAVING_MILLIS = 1_000;
 
-  /** While a view is put in force, its fences come one after the other. */
+  /** Retries, because a new view's fences appear at one ensemble after another. */
   private static final int ATTEMPTS = 80;
 
   private final Transport transport;
@@ -95,7 +95,7 @@ final class Links {
     return link == first ? view().first().name() : link.ensemble();
   }
 
-  /** Opens the client's session, or takes up all that belongs to it; without one it has expired. */
+  /** Opens or resumes the client's session and its backing sessions; session 0 if expired. */
   CompletableFuture<Login> login(Login asked) {
     return open("that keeps the view", routing.firstServers, asked)
         .thenCompose(link -> {
@@ -146,7 +146,7 @@ final class Links {
         });
   }
 
-  /** Nobody looks after a session at an ensemble that has left, and it may join again. */
+  /** Drops sessions at ensembles that have left: nothing renews them, and they may rejoin. */
   private CompletableFuture<Void> forgotten() {
     if (!entry.retain(view()::knows)) {
       return CompletableFuture.completedFuture(null);
@@ -155,8 +155,8 @@ final class Links {
   }
 
   /**
-   * One after the other. When one has expired, its nodes are gone, and so the whole session has:
-   * the others are taken up all the same, to be ended.
+   * Resumes the backing sessions in order. If one has expired, its nodes are gone and the whole
+   * session has expired; the rest are still resumed, in order to close them.
    */
   private CompletableFuture<Login> resume(SequencedMap<String, Login> left, boolean alive) {
     if (left.isEmpty()) {
@@ -172,7 +172,7 @@ final class Links {
           if (link.expired()) {
             return resume(left, false);
           }
-          // What comes after that on this link sees all that the client has seen before.
+          // Later requests on this link then see everything that the client has seen.
           var _ = link.ask(OwnRequests.sync("/"));
           return follow(link).thenCompose(_ -> resume(left, alive));
         });
@@ -183,8 +183,8 @@ final class Links {
   }
 
   /**
-   * Each ensemble ends its part of a session by its own clock. A client that hears that its session
-   * has expired relies on its nodes being gone, so this fails as long as a part is left.
+   * Fails while any backing session remains. Each ensemble expires sessions by its own clock, and a
+   * client that is notified of expiry relies on its ephemeral nodes being gone.
    */
   private CompletableFuture<Login> gone(Login session) {
     return glance("that keeps the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
@@ -206,7 +206,7 @@ final class Links {
         });
   }
 
-  /** One read in a new session, which sees all that was done before it was opened. */
+  /** One read in a new session, which sees everything committed before it was opened. */
   private CompletableFuture<Answer> glance(String ensemble, List<String> servers, byte[] read) {
     return open(ensemble, servers, Login.fresh(SAVING_MILLIS))
         .thenCompose(link -> {
@@ -216,15 +216,14 @@ final class Links {
         });
   }
 
-  /** Whether this link is needed still: an ensemble ends the connection of a session that ends. */
+  /** Whether losing this link is an error; ensembles disconnect sessions that close. */
   boolean needs(Link link) {
     return !ending && links.containsValue(link);
   }
 
   /**
-   * Closes all sessions, the client's own as the last one; gives the answer to that. Fails unless
-   * all of the client's nodes are surely gone. The entry goes only if no move has added a session
-   * to it.
+   * Closes all sessions, the client's own last, and returns that reply. Fails unless all of its
+   * ephemeral nodes are certainly gone. The entry is deleted only if no move added a session.
    */
   CompletableFuture<byte[]> end() {
     ending = true;
@@ -263,7 +262,7 @@ final class Links {
             });
   }
 
-  /** The link to an ensemble, where the client gets a session if it has none yet. */
+  /** The link to an ensemble; opens a backing session if the client has none there. */
   CompletableFuture<Link> to(Ensemble ensemble) {
     Link known = links.get(ensemble.name());
     if (known != null) {
@@ -272,7 +271,7 @@ final class Links {
     Login fresh = Login.fresh(first().login().timeoutMillis());
     return open(ensemble.name(), ensemble.servers(), fresh)
         .thenCompose(link -> {
-          // From now on it is looked after, and nobody waits for it in vain.
+          // From now on the link is ticked, so a silent server is detected.
           links.put(link.ensemble(), link);
           return named(link)
               .thenCompose(_ -> noted(link))
@@ -281,7 +280,7 @@ final class Links {
         });
   }
 
-  /** Before anything is done in the new session it is known to whoever takes the client up. */
+  /** Records the new session before it is used, so that any router can resume it. */
   private CompletableFuture<Void> noted(Link link) {
     entry.add(link.ensemble(), link.login());
     return save()
@@ -293,7 +292,7 @@ final class Links {
     return first().ask(OwnRequests.setData(path, entry.write(), entryVersion++));
   }
 
-  /** Whoever sees its nodes there is told the session that clients know. */
+  /** Records the client's session id there, for translating ephemeral owners. */
   private CompletableFuture<Void> named(Link link) {
     return link.ask(Changes.naming(first().login().session(), link.login().session()).frame())
         .thenAccept(answer ->
@@ -308,7 +307,7 @@ final class Links {
             .map(proof -> link.prove(proof).thenAccept(answer -> require(answer, "no such user"))));
   }
 
-  /** Tells all ensembles, and those that the client comes to use, who it is. */
+  /** Authenticates at all linked ensembles, and at those that are linked later. */
   CompletableFuture<byte[]> prove(byte[] proof) {
     proofs.add(proof);
     proofBytes += proof.length + PROOF_OVERHEAD;
@@ -327,7 +326,7 @@ final class Links {
     return proofBytes;
   }
 
-  /** Reads the view anew until all links follow it. */
+  /** Rereads the view until all links follow it. */
   CompletableFuture<View> renewed() {
     CompletableFuture<View> result = new CompletableFuture<>();
     renew(result, ATTEMPTS);
@@ -361,7 +360,7 @@ final class Links {
         });
   }
 
-  /** Whether all ensembles have this view already. */
+  /** Switches to the view; returns whether all linked ensembles have it already. */
   private CompletableFuture<Boolean> adopt(View newest) {
     view = newest;
     links.put(newest.first().name(), first());
@@ -375,7 +374,7 @@ final class Links {
         .thenApply(_ -> links.values().stream().noneMatch(Link::outdated));
   }
 
-  /** Sees whether the ensemble has this view, and hears when it has another one. */
+  /** Checks that the ensemble has this view's fence, and watches it. */
   private CompletableFuture<Link> follow(Link link) {
     link.outdated(false);
     links.put(ensemble(link), link);
@@ -402,7 +401,7 @@ final class Links {
     return entry.positions();
   }
 
-  /** The same as {@link #close}, after what the next router wants to know was noted. */
+  /** Saves the session entry for the next router, then calls {@link #close}. */
   void leave() {
     if (ending || closed || first == null) {
       close();
@@ -413,7 +412,7 @@ final class Links {
     transport.after(SAVING_MILLIS, this::close);
   }
 
-  /** Ends the connections; the sessions live until their time is over. */
+  /** Closes the connections; the sessions live until they time out. */
   void close() {
     closed = true;
     opened.forEach(Link::close);

@@ -3,8 +3,8 @@ package dev.assay.ring.router;
 import java.util.ArrayDeque;
 
 /**
- * Memory that all clients of a router share. A client has a small allowance outside the pool, so
- * small frames neither wait nor take the lock. Larger frames are admitted in the order of arrival.
+ * Memory shared by a router's clients. Each has a small allowance outside the pool, so small frames
+ * neither wait nor take the lock. Larger frames are admitted in arrival order.
  */
 final class MemoryPool {
   static final int ALLOWANCE = 64 << 10;
@@ -55,11 +55,7 @@ final class MemoryPool {
     /** False only if the pool knows nothing of this share. */
     private boolean active;
 
-    /**
-     * Holds nothing yet.
-     *
-     * @param wake called on any thread when memory was reserved after a refusal; must not block
-     */
+    /** {@code wake} runs on any thread when a refused request is granted; it must not block. */
     Share(Runnable wake) {
       this.wake = wake;
     }

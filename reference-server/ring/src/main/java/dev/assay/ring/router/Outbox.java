@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** What goes to a client, in its order, though some of it is not complete yet. */
+/** The frames for a client, sent in order even if they complete out of order. */
 final class Outbox {
-  /** The objects around a waiting frame. */
+  /** Estimated memory overhead of a waiting frame. */
   private static final int OVERHEAD = 128;
 
   private final Wire client;
@@ -17,11 +17,7 @@ final class Outbox {
 
   private record Entry(CompletableFuture<byte[]> frame, int bytes) {}
 
-  /**
-   * For one client.
-   *
-   * @param drained called after a frame that had to wait was sent
-   */
+  /** {@code drained} is called after a frame that had to wait was sent. */
   Outbox(Wire client, Runnable drained) {
     this.client = client;
     this.drained = drained;
@@ -42,7 +38,7 @@ final class Outbox {
     }
   }
 
-  /** The memory of all frames that the client has not taken, beyond the socket's small buffer. */
+  /** The memory of all frames that the client has not read, beyond the socket's small buffer. */
   long bytes() {
     return bytes + client.backlog();
   }

@@ -33,19 +33,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client on one connection. Its requests take effect in their order, whoever owns the paths: it
- * has unanswered requests at one ensemble at a time, and what another one owns waits for these. So
- * answers leave in the order of the requests, too.
+ * One client connection. It has pending requests at only one ensemble at a time, and requests for
+ * another wait. So requests take effect, and replies are sent, in request order.
  */
 final class RoutedSession implements Link.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(RoutedSession.class);
 
   private static final int MAX_HELD_EVENTS = 256;
 
-  /** All that a client may say of who it is. */
+  /** The limit on a client's auth requests in total. */
   private static final int MAX_PROOF_BYTES = 64 << 10;
 
-  /** Each session's timeout has so many ticks. */
+  /** Ticks per session timeout. */
   private static final int TICKS = 6;
 
   private static final int OPENING_MILLIS = 10_000;
@@ -61,10 +60,10 @@ final class RoutedSession implements Link.Listener {
   private final Routing routing;
   private final ArrayDeque<Asked> waiting = new ArrayDeque<>();
 
-  /** Those that an ensemble turned away, since it had another view. */
+  /** Requests to resend, because their ensemble had a different view. */
   private final List<Asked> turnedAway = new ArrayList<>();
 
-  /** Events that came after the view had ended: they may tell of a move, and not of a change. */
+  /** Events received after the view ended: they may stem from a move, not a real change. */
   private final List<Runnable> heldEvents = new ArrayList<>();
 
   private @Nullable Link active;
@@ -86,7 +85,7 @@ final class RoutedSession implements Link.Listener {
   private boolean heard;
   private boolean closed;
 
-  /** Whether the client waits for changes of the list of keys. */
+  /** Whether the client watches the children of the root. */
   private enum TopWatch {
     NONE,
     ONCE,
@@ -195,7 +194,7 @@ final class RoutedSession implements Link.Listener {
         });
   }
 
-  /** Sessions live on while the client lives, and it is cut off when an ensemble is silent. */
+  /** Keeps the sessions alive while the client is; disconnects it if an ensemble is silent. */
   private void tick() {
     silentTicks = heard || client.writable() ? 0 : silentTicks + 1;
     if (silentTicks > TICKS) {
@@ -212,7 +211,6 @@ final class RoutedSession implements Link.Listener {
     heard = false;
   }
 
-  /** Sends what may be sent now. */
   private void advance() {
     boolean goesOn = true;
     while (goesOn && open && !busy && !closed) {
@@ -225,7 +223,7 @@ final class RoutedSession implements Link.Listener {
     }
   }
 
-  /** Whether the next one may follow at once. */
+  /** Returns whether the next request may follow at once. */
   private boolean advance(Asked next) {
     return switch (routing.route(next, links.view())) {
       case Route.To(Ensemble ensemble) -> advance(next, ensemble);
@@ -244,7 +242,7 @@ final class RoutedSession implements Link.Listener {
 
   private boolean advance(Asked next, Ensemble owner) {
     if (routing.frozen(next, links.view())) {
-      // Another ensemble gets it now: the next view says who takes writes.
+      // The key is moving; the next view decides which ensemble accepts the write.
       return false;
     }
     Optional<Link> link = links.known(owner.name());
@@ -309,7 +307,7 @@ final class RoutedSession implements Link.Listener {
   private void answered(Asked asked, Link link, Optional<byte[]> answer) {
     boolean written = asked.operation().writes();
     if (answer.isEmpty() || (link.outdated() && !written)) {
-      // Nothing was done, or it was read from an ensemble that may not own it any more.
+      // The write had no effect, or the read came from a possible former owner.
       link.outdated(true);
       turnedAway.add(asked);
     } else if (link.outdated() && asked.operation() == Operation.SET_ACL) {
@@ -328,7 +326,7 @@ final class RoutedSession implements Link.Listener {
     Frames.position(reply, links.positions().answered(ensemble, position));
   }
 
-  /** The answer as it is, or later with the sessions that clients know. */
+  /** The reply, with its ephemeral owners translated to the session ids that clients know. */
   private CompletableFuture<byte[]> withOwners(Asked asked, Link link, byte[] reply) {
     CompletableFuture<byte[]> whole = CompletableFuture.completedFuture(reply);
     if (link == links.first()) {
@@ -363,7 +361,7 @@ final class RoutedSession implements Link.Listener {
     heard |= !waiting.isEmpty();
   }
 
-  /** Follows a newer view, once all that is under way was answered or turned away. */
+  /** Switches to a newer view once no request is in flight. */
   private void renew() {
     if (sent > 0) {
       return;
@@ -374,10 +372,10 @@ final class RoutedSession implements Link.Listener {
     then(
         links.renewed(),
         after -> {
-          // Between two views that are further apart keys may have moved away and back.
+          // If a version was skipped, keys may have moved away and back.
           if (after.version() > before.version() + 1
               || !Movement.between(before, after).isEmpty()) {
-            // Its watches are at ensembles that own the paths no more; it sets them when it comes.
+            // Its watches may be at former owners; it sets them again when it reconnects.
             close("the view has changed");
             return;
           }
@@ -452,7 +450,7 @@ final class RoutedSession implements Link.Listener {
           answers.values().forEach(each -> keptBytes -= each.length);
           boolean outdated = links.all().stream().anyMatch(Link::outdated);
           if (outdated && asked.watches()) {
-            // To set them once more would make them fire twice.
+            // Setting them again would make them fire twice.
             close("the view changed while watches were set");
           } else if (outdated) {
             turnedAway.add(asked);
@@ -466,7 +464,7 @@ final class RoutedSession implements Link.Listener {
         });
   }
 
-  /** Each ensemble tells of its own keys, and the client shall hear it once. */
+  /** Each ensemble fires for its own keys, but the client must be notified only once. */
   private void watchTop(Asked asked) {
     switch (asked.operation()) {
       case GET_CHILDREN, GET_CHILDREN2 -> {
@@ -474,7 +472,7 @@ final class RoutedSession implements Link.Listener {
           topWatch = TopWatch.ONCE;
         }
       }
-      // Which of them are about / the ensembles know: then all that they tell is passed on.
+      // Only the ensembles know which of these watch /, so forward all their events.
       case SET_WATCHES, SET_WATCHES2, ADD_WATCH -> topWatch = TopWatch.ALWAYS;
       default -> {}
     }
@@ -523,7 +521,7 @@ final class RoutedSession implements Link.Listener {
     }
   }
 
-  /** The session is over, and this is the last that its client hears. */
+  /** Ends the session with a last frame to the client. */
   private void end(byte[] lastWords) {
     closed = true;
     flow.close();
@@ -564,7 +562,7 @@ final class RoutedSession implements Link.Listener {
     links.read(client.writable());
   }
 
-  /** Ends the connection; the client comes again, here or at another router. */
+  /** Closes the connection; the client reconnects, here or at another router. */
   void close(String why) {
     if (!closed) {
       closed = true;

@@ -28,14 +28,14 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes clients until it is closed. */
+/** A router's socket server; accepts clients until it is closed. */
 public final class Router implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
-  /** A stranger may make the router hold so much, for so long. */
+  /** The limit on the first frame, before the client has a session. */
   private static final int CONNECT_BYTES = 1_024;
 
-  /** With a fence around it a request must still be small enough for an ensemble. */
+  /** A request must still fit an ensemble's limit after it is fenced. */
   private static final int MAX_REQUEST_BYTES = ClientCodec.MAX_FRAME_BYTES - 128;
 
   private final RouterSettings settings;
@@ -48,10 +48,8 @@ public final class Router implements AutoCloseable {
   private final Channel listening;
 
   /**
-   * What the process around a router adds to it.
-   *
-   * @param addresses gives the host:port to dial for a server of the view
-   * @param front may put handlers of its own before the router's
+   * Hooks for the enclosing process: {@code addresses} maps a server of the view to the host:port
+   * to dial, and {@code front} may add handlers before the router's.
    */
   public record Host(
       Set<SeededBug> bugs, UnaryOperator<String> addresses, Consumer<Channel> front) {}
@@ -80,12 +78,12 @@ public final class Router implements AutoCloseable {
     }
   }
 
-  /** Takes clients from now on; fails when the address cannot be had. */
+  /** Starts accepting clients; fails if the address cannot be bound. */
   public static Router start(RouterSettings settings) throws IOException {
     return start(settings, new Host(Set.of(), UnaryOperator.identity(), _ -> {}));
   }
 
-  /** The same within a process that does more. */
+  /** Starts a router that is embedded in another process. */
   public static Router start(RouterSettings settings, Host host) throws IOException {
     return new Router(settings, host);
   }
@@ -99,12 +97,12 @@ public final class Router implements AutoCloseable {
     return routing.requests.used() + routing.responses.used();
   }
 
-  /** Ends all connections. Sessions live on, and their clients may go to another router. */
+  /** Closes all connections. Sessions survive, and their clients may go to another router. */
   @Override
   public void close() {
     listening.close().awaitUninterruptibly();
     clients.close().awaitUninterruptibly();
-    // What the next router wants to know is still being noted.
+    // Session entries are still being saved for the next router.
     group
         .shutdownGracefully(100, 2_000, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(5, TimeUnit.SECONDS);

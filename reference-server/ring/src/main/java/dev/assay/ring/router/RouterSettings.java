@@ -3,16 +3,13 @@ package dev.assay.ring.router;
 import java.util.List;
 
 /**
- * What a router must know; all else is in the ring.
- *
- * @param port 0 for any that is free
- * @param firstServers where the first ensemble takes clients, each as host:port
- * @param mostClients how many connections there may be at once
- * @param memoryBytes for the requests and responses of all clients
+ * A router's settings; all else is stored in the ring. Port 0 picks a free one. {@code
+ * firstServers} are the first ensemble's client addresses (host:port), {@code mostClients} limits
+ * connections, and {@code memoryBytes} covers all clients' requests and responses.
  */
 public record RouterSettings(
     String host, int port, List<String> firstServers, int mostClients, long memoryBytes) {
-  /** With an eighth of the heap: a request has a second copy on its way to an ensemble. */
+  /** Uses an eighth of the heap, since a request is copied on its way to an ensemble. */
   public RouterSettings(String host, int port, List<String> firstServers, int mostClients) {
     this(host, port, firstServers, mostClients, Runtime.getRuntime().maxMemory() / 8);
   }

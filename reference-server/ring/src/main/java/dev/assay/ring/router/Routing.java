@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A router without its sockets: what its sessions share, and the rules that they follow. */
+/** A router without its sockets: the state and the routing rules that its sessions share. */
 public class Routing {
-  /** A connection that says nothing is ended after so long. */
+  /** A connection that sends nothing is closed after this time. */
   private static final int STRANGER_MILLIS = 10_000;
 
   private static final int MOST_WARNINGS = 1_000;
@@ -32,7 +32,7 @@ public class Routing {
   private final Consumer<String> warnings;
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-  /** All sessions read the same view, which is then placed once. */
+  /** Cached, so that the ring is computed once for all sessions. */
   private volatile Known last = new Known("", null);
 
   private record Known(String text, @Nullable View view) {}
@@ -45,11 +45,8 @@ public class Routing {
   }
 
   /**
-   * The right one, or one with the seeded bugs that are switched on.
-   *
-   * @param firstServers where the first ensemble takes clients, each as host:port
-   * @param memoryBytes for the requests and responses of all clients
-   * @param warnings hears why clients are turned away
+   * Creates a router with the given seeded bugs, if any. The servers and memory are as in {@code
+   * RouterSettings}; {@code warnings} receives the reasons why clients are rejected.
    */
   public static Routing of(
       List<String> firstServers, long memoryBytes, Set<SeededBug> bugs, Consumer<String> warnings) {
@@ -58,12 +55,11 @@ public class Routing {
         : new FaultyRouting(firstServers, memoryBytes, warnings, bugs);
   }
 
-  /** Serves one connection of a client. */
   public Wire.Receiver accept(Transport transport) {
     return new Accepted(transport);
   }
 
-  /** Throws {@link IllegalArgumentException} for what is no view. */
+  /** Throws {@link IllegalArgumentException} for a malformed view. */
   final View view(String text) {
     Known known = last;
     if (known.view != null && known.text.equals(text)) {
@@ -97,7 +93,7 @@ public class Routing {
     return RingNodes.fence(view.version());
   }
 
-  /** Whether what an ensemble answers after this may be about keys that it owns no more. */
+  /** Whether the ensemble's later replies may concern keys that it no longer owns. */
   boolean outdates(Notification notification, View view) {
     return notification.ends(view);
   }

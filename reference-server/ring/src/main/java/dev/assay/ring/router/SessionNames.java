@@ -10,22 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The sessions that clients know, by those that ensembles know. Each ensemble has a node for each
- * of its sessions that says it; what a router has read once holds for good.
+ * Maps backing session ids to client session ids, from each ensemble's owner nodes. A mapping never
+ * changes, so it is cached.
  */
 final class SessionNames {
   private static final int MOST = 100_000;
 
-  /** While a session ends, a node may be read whose owner is not known any more. */
+  /** The unknown owner of a node that is read while its session ends. */
   private static final long NOBODY = -1;
 
   private final Map<String, Long> known = new ConcurrentHashMap<>();
 
-  /**
-   * The session that clients know.
-   *
-   * @param view its version: an ensemble that joined again may number its sessions anew
-   */
+  /** Keyed by view version too, since an ensemble that rejoins may reuse session ids. */
   CompletableFuture<Long> name(Link link, long session, long view) {
     String key = view + " " + link.ensemble() + " " + session;
     Long name = known.get(key);

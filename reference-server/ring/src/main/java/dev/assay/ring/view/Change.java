@@ -4,22 +4,20 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** An ensemble that comes or goes, and how far that is. */
+/** A join or leave in progress, and its phase. */
 public record Change(Phase phase, Ensemble ensemble) {
-  /**
-   * In a view with a change of the first two kinds, what will have another owner is not written.
-   */
+  /** In the first two phases, writes to the keys that move are blocked. */
   public enum Phase {
-    /** It will own something, and gets it now. */
+    /** Its future keys are being copied to it. */
     JOINING,
-    /** It owns something, which others get now. */
+    /** Its keys are being copied to the others. */
     LEAVING,
-    /** It owns its part, and the others still have to forget that. */
+    /** It owns its keys; the others must still delete their copies. */
     JOINED,
-    /** It owns nothing, and still has to forget what it had. */
+    /** It owns nothing, and must still delete its copies. */
     LEFT;
 
-    /** Whether some keys have no writes now. */
+    /** Whether some keys are frozen. */
     public boolean moves() {
       return this == JOINING || this == LEAVING;
     }

@@ -4,11 +4,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * One ensemble of a ring.
- *
- * @param name places it on the ring: another name is another ensemble
- * @param weight how many times as much it owns as one of weight 1
- * @param servers where it takes clients, each as host:port; none where it is only thought of
+ * One ensemble of a ring. Its name is its identity and places it on the ring; its share is
+ * proportional to its weight. {@code servers} are its client addresses (host:port), empty for a
+ * hypothetical ensemble.
  */
 public record Ensemble(String name, int weight, List<String> servers) {
   static final int MAX_WEIGHT = 100;
@@ -16,7 +14,7 @@ public record Ensemble(String name, int weight, List<String> servers) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
   private static final Pattern SERVER = Pattern.compile("[^\\s,=]{1,255}:[0-9]{1,5}");
 
-  /** Throws {@link IllegalArgumentException} for what no view can hold. */
+  /** Throws {@link IllegalArgumentException} for an invalid name, weight or address. */
   public Ensemble {
     servers = List.copyOf(servers);
     if (!NAME.matcher(name).matches()) {

@@ -2,9 +2,9 @@ package dev.assay.ring.view;
 
 import java.util.List;
 
-/** A share of the ring that goes from one ensemble to another when a view follows on another. */
+/** A share of the ring that moves from one ensemble to another between two views. */
 public record Movement(String from, String to, double share) {
-  /** All that moves; in the order of names. */
+  /** All movements, ordered by name. */
   public static List<Movement> between(View before, View after) {
     return Ring.compared(before.ring(), after.ring()).stream()
         .filter(each -> !each.from.equals(each.to))

@@ -9,7 +9,7 @@ import java.util.function.BinaryOperator;
 
 /** The virtual nodes of some ensembles, in the order of their points. */
 final class Ring {
-  /** Moves the order of numbers without a sign to that of numbers with one. */
+  /** XOR with this maps unsigned order to signed order. */
   private static final long SIGN = Long.MIN_VALUE;
 
   private static final double WHOLE = 0x1p64;
@@ -17,13 +17,9 @@ final class Ring {
   private final long[] points;
   private final Ensemble[] owners;
 
-  /**
-   * Places ensembles.
-   *
-   * @param virtualNodes how many one of weight 1 has
-   */
+  /** {@code virtualNodes} is the number per unit of weight. */
   Ring(int virtualNodes, List<Ensemble> ensembles) {
-    // Of two at the same point the first by name has it, whichever joined first.
+    // On a collision the first name wins, regardless of join order.
     BinaryOperator<Ensemble> firstByName =
         BinaryOperator.minBy(Comparator.comparing(Ensemble::name));
     TreeMap<Long, Ensemble> all = new TreeMap<>();
@@ -46,7 +42,7 @@ final class Ring {
     return owners[next == points.length ? 0 : next];
   }
 
-  /** How much of the ring each pair of owners has, before and after; in the order of names. */
+  /** The share of the ring for each pair of old and new owner, ordered by name. */
   static List<Movement> compared(Ring before, Ring after) {
     long[] ends = Arrays.copyOf(before.points, before.points.length + after.points.length);
     System.arraycopy(after.points, 0, ends, before.points.length, after.points.length);
@@ -54,7 +50,7 @@ final class Ring {
     TreeMap<String, TreeMap<String, Double>> shares = new TreeMap<>();
     long last = ends[ends.length - 1];
     for (long end : ends) {
-      // The first arc begins at the last point: the ring has no end.
+      // The first arc wraps around from the last point.
       double length = part(end - last);
       shares
           .computeIfAbsent(before.ownerAt(end).name(), _ -> new TreeMap<>())

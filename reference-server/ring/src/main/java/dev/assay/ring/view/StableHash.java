@@ -3,9 +3,9 @@ package dev.assay.ring.view;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The hash of keys and virtual nodes. It may never change: stored data lies where it says. FNV-1a
- * over the bytes in UTF-8, and then three steps that let each bit depend on all, which FNV does not
- * do for short texts that differ in their last letter.
+ * The hash of keys and virtual nodes. It must never change, since it locates stored data. FNV-1a
+ * over UTF-8, then three mixing steps, because FNV alone avalanches poorly for short strings that
+ * differ in their last character.
  */
 final class StableHash {
   private static final long BASIS = 0xcbf29ce484222325L;

@@ -7,18 +7,16 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * How evenly ensembles with drawn names own some paths, and what moves when another one joins.
+ * The balance of randomly named ensembles over some paths, and what moves when another joins.
  *
- * @param worstShare the share of paths that is furthest from an even one, as a part of that: 1.05
- *     for 5 % more
- * @param moved the paths that another ensemble owns afterwards, as a part of the even share that
- *     the new one should get
- * @param strayed how many of those went to an ensemble that was there before
+ * @param worstShare the share furthest from even, relative to even: 1.05 is 5 % more
+ * @param moved the paths that change owner, relative to the new ensemble's even share
+ * @param strayed how many of those went to an old ensemble
  */
 public record Trial(double worstShare, double moved, int strayed) {
   private static final int NAME_LETTERS = 8;
 
-  /** So many ensembles of weight 1, one more, and these paths. */
+  /** Measures N ensembles of weight 1, and the join of one more. */
   public static Trial of(
       int ensembles, int virtualNodes, List<String> paths, RandomGenerator random) {
     List<Ensemble> all = new ArrayList<>();

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which ensembles there are, and by that who owns which path. The first ensemble keeps the view; it
- * also owns {@code /} and ZooKeeper's own nodes.
+ * A versioned list of ensembles, which determines the owner of each path. The first ensemble stores
+ * the view, and also owns {@code /} and ZooKeeper's own nodes.
  */
 public final class View {
-  /** So that four ensembles own within 10 % of the same. */
+  /** Enough for the shares of four ensembles to be within 10 % of even. */
   public static final int VIRTUAL_NODES = 1024;
 
-  /** With a single one there would be no arc between two. */
+  /** A single point would form no arc. */
   private static final int FEWEST_VIRTUAL_NODES = 2;
 
   private static final int MOST_VIRTUAL_NODES = 1 << 20;
@@ -27,15 +27,13 @@ public final class View {
   private final @Nullable Change change;
   private final Ring ring;
 
-  /** That of the next view, while something moves; else the same. */
+  /** The next view's ring during a move; otherwise the same ring. */
   private final Ring next;
 
   /**
-   * Checks and places the ensembles; throws {@link IllegalArgumentException} for what cannot be.
-   *
-   * @param version from 1 on; whenever requests are to go elsewhere, or wait, there is the next one
-   * @param virtualNodes how many an ensemble of weight 1 has
-   * @param ensembles in the order in which they joined, which only decides which is the first
+   * Builds the ring; throws {@link IllegalArgumentException} for an invalid view. Versions start at
+   * 1 and increase whenever requests must be rerouted or wait. {@code virtualNodes} is per unit of
+   * weight. {@code ensembles} are in join order, which only determines the first.
    */
   public View(long version, int virtualNodes, List<Ensemble> ensembles) {
     this(version, virtualNodes, ensembles, null);
@@ -85,22 +83,22 @@ public final class View {
     return virtualNodes;
   }
 
-  /** Those that own something, in the order in which they joined. */
+  /** The ensembles that own keys, in join order. */
   public List<Ensemble> ensembles() {
     return ensembles;
   }
 
-  /** The one that keeps the view. */
+  /** The ensemble that stores the view. */
   public Ensemble first() {
     return ensembles.getFirst();
   }
 
-  /** What is not finished yet. */
+  /** The change in progress. */
   public Optional<Change> change() {
     return Optional.ofNullable(change);
   }
 
-  /** Whether an ensemble of that name owns something, or will soon. */
+  /** Whether the named ensemble owns keys or is joining. */
   public boolean knows(String name) {
     return ensemble(name).isPresent()
         || (change != null
@@ -108,7 +106,7 @@ public final class View {
             && change.ensemble().name().equals(name));
   }
 
-  /** All that must follow this view: with the one that comes, or has gone and must forget. */
+  /** The ensembles that must follow this view, including one that is joining or has just left. */
   public List<Ensemble> participants() {
     List<Ensemble> all = new ArrayList<>(ensembles);
     if (change != null && ensemble(change.ensemble().name()).isEmpty()) {
@@ -125,17 +123,17 @@ public final class View {
     return ensembles.stream().filter(each -> each.name().equals(name)).findAny();
   }
 
-  /** Who answers for a path; what is no path belongs to the first ensemble, which refuses it. */
+  /** A path's owner; a malformed path goes to the first ensemble, which rejects it. */
   public Ensemble owner(String path) {
     return owner(ring, path);
   }
 
-  /** Who answers for it when the change under way is done. */
+  /** A path's owner once the change in progress is done. */
   public Ensemble nextOwner(String path) {
     return owner(next, path);
   }
 
-  /** Whether its owner changes now: it is read, but not written. */
+  /** Whether the path is changing owner, and so is read-only. */
   public boolean moves(String path) {
     return next != ring && !nextOwner(path).equals(owner(path));
   }
@@ -145,7 +143,7 @@ public final class View {
     return key.isEmpty() ? first() : on.owner(key);
   }
 
-  /** The name that decides who owns a path; empty for what the first ensemble always owns. */
+  /** The component that decides a path's owner; empty if the first ensemble always owns it. */
   public static String key(String path) {
     if (!path.startsWith("/")) {
       return "";
@@ -155,19 +153,19 @@ public final class View {
     return key.equals(SYSTEM) ? "" : key;
   }
 
-  /** Which part of the ring each ensemble owns, by name. */
+  /** Each ensemble's share of the ring, by name. */
   public SortedMap<String, Double> shares() {
     SortedMap<String, Double> shares = new TreeMap<>();
     Ring.compared(ring, ring).forEach(each -> shares.put(each.from(), each.share()));
     return shares;
   }
 
-  /** The next view, in which one more ensemble is there. */
+  /** The next view, with one more ensemble. */
   public View joined(Ensemble added) {
     return new View(version + 1, virtualNodes, after(new Change(Change.Phase.JOINING, added)));
   }
 
-  /** The next view, in which one is missing. The first one stays: it keeps the view. */
+  /** The next view, without an ensemble. The first cannot leave: it stores the view. */
   public View left(String name) {
     return new View(
         version + 1, virtualNodes, after(new Change(Change.Phase.LEAVING, leaver(name))));
@@ -181,12 +179,12 @@ public final class View {
         .orElseThrow(() -> new IllegalArgumentException("the ring has no ensemble " + name));
   }
 
-  /** The next view, in which an ensemble gets what it will own. */
+  /** The next view, which starts a join. */
   public View joining(Ensemble added) {
     return changing(new Change(Change.Phase.JOINING, added));
   }
 
-  /** The next view, in which others get what an ensemble owns. */
+  /** The next view, which starts a leave. */
   public View leaving(String name) {
     return changing(new Change(Change.Phase.LEAVING, leaver(name)));
   }
@@ -200,12 +198,12 @@ public final class View {
     return new View(version + 1, virtualNodes, ensembles, begun);
   }
 
-  /** The next view with the same change under way: what was begun by this one is void. */
+  /** The next view with the same change in progress, which fences off the previous attempt. */
   public View again() {
     return new View(version + 1, virtualNodes, ensembles, change);
   }
 
-  /** The next view, in which the new owners answer. */
+  /** The next view, in which the new owners serve the keys. */
   public View moved() {
     Change moving = change().orElseThrow();
     Change done = new Change(moving.phase().done(), moving.ensemble());
@@ -221,7 +219,7 @@ public final class View {
     return new View(version + 2, virtualNodes, ensembles, cleanUp);
   }
 
-  /** The same view, and all is forgotten that others own. */
+  /** The same view after the old owners have deleted their copies. */
   public View finished() {
     return new View(version, virtualNodes, ensembles);
   }
@@ -236,7 +234,7 @@ public final class View {
     return all;
   }
 
-  /** As it is stored; {@link ViewText#read} reads it. */
+  /** The stored form, which {@link ViewText#read} parses. */
   @Override
   public String toString() {
     return ViewText.write(this);

@@ -42,7 +42,7 @@ public final class ViewText {
     text.append(" weight ").append(ensemble.weight()).append(" at ").append(servers).append('\n');
   }
 
-  /** Throws {@link IllegalArgumentException}, with the line, for what is no view. */
+  /** Throws {@link IllegalArgumentException}, naming the line, for a malformed view. */
   public static View read(String text) {
     List<String> lines = text.lines().toList();
     if (lines.size() < HEAD || !lines.getFirst().equals(FORMAT)) {

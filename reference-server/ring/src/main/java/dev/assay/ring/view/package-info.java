@@ -1,12 +1,11 @@
 /**
- * Which ensemble owns which path, decided by consistent hashing. Pure: the same view gives the same
- * owners in every process and release, in whatever order the ensembles joined.
+ * Assigns paths to ensembles by consistent hashing. Pure: the same view gives the same owners in
+ * every process and release, in whatever order the ensembles joined.
  *
- * <p>Glossary: a <em>key</em> is the first name of a path, and all below it has the same owner; the
- * <em>ring</em> is all numbers of 64 bits, the first following the last; a <em>virtual node</em> is
- * a point on it, and its ensemble owns the keys whose hash lies between the point before and this
- * one; a <em>share</em> is a part of the ring, from 0 to 1; a <em>view</em> is the list of
- * ensembles with a version.
+ * <p>A <em>key</em> is a path's first component; its whole subtree has one owner. The <em>ring</em>
+ * is the circle of 64-bit numbers. A <em>virtual node</em> is a point on it, whose ensemble owns
+ * the keys that hash between the previous point and this one. A <em>share</em> is a fraction of the
+ * ring; a <em>view</em> is a versioned list of ensembles.
  */
 @NullMarked
 package dev.assay.ring.view;

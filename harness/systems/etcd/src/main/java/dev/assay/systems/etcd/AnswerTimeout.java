@@ -6,9 +6,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** How long an answer is waited for. */
+/** The timeout for a response. */
 record AnswerTimeout(long millis) {
-  /** What was not answered in time is given up: it may still take effect. */
+  /** Cancels the request on timeout; it may still take effect. */
   <T> T await(CompletableFuture<T> answer)
       throws ExecutionException, TimeoutException, InterruptedException {
     try {

@@ -17,12 +17,12 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease, and the connection to the member that it is kept alive through. A connection over which
- * an answer failed to come is given up; the next one proves itself by the lease before any request
- * is sent over it, so that what finds no member surely was not done. Used by one thread.
+ * A lease and the connection that keeps it alive. A connection is dropped after a timeout. The next
+ * one must grant or renew the lease before any request is sent, so a request that finds no member
+ * definitely had no effect. Used by one thread.
  */
 final class Attachment {
-  /** How long a request waits for a connection before it is given up unsent. */
+  /** How long a request waits for a connection before it fails unsent. */
   private static final long CONNECT_MILLIS = 1_000;
 
   private static final long MOVE_MILLIS = 2_500;
@@ -30,7 +30,7 @@ final class Attachment {
   private static final AnswerTimeout BRIEF = new AnswerTimeout(CONNECT_MILLIS);
   private static final AnswerTimeout ANSWER = new AnswerTimeout(2_500);
 
-  /** The transport tells by it, to the console, what it finds on this machine. */
+  /** gRPC's logger, which prints environment details to the console by default. */
   private static final Logger TRANSPORT = Logger.getLogger("io.grpc");
 
   static {
@@ -81,7 +81,7 @@ final class Attachment {
     };
   }
 
-  /** The caller was told what {@link #serve} returned. */
+  /** Called once the result of {@link #serve} has been delivered to the caller. */
   void answered() {
     watching.answered();
   }
@@ -112,7 +112,7 @@ final class Attachment {
     return reply;
   }
 
-  /** Empty when there is a connection and a lease, else why not. */
+  /** Connects and ensures a lease; returns the reason for a failure, or empty. */
   private String connect(long millis) throws InterruptedException {
     if (connected) {
       return "";
@@ -158,7 +158,7 @@ final class Attachment {
     return builder.interceptor(new KeptLease()).build();
   }
 
-  /** Keeps the lease alive when it is time, and takes the connection up again when it is lost. */
+  /** Renews the lease when due, and reconnects if the connection was lost. */
   void pulse() throws InterruptedException {
     Client current = client;
     if (lease == NO_LEASE || System.nanoTime() - lastPulse < PULSE_NANOS) {
@@ -246,7 +246,7 @@ final class Attachment {
     hangUp();
   }
 
-  /** Gives the lease back, if that is possible in a moment, and hangs up. Does not block. */
+  /** Tries briefly to revoke the lease, and disconnects. Does not block. */
   void close() {
     Client current = client;
     long ended = lease;
@@ -263,7 +263,7 @@ final class Attachment {
         var _ = BRIEF.await(client.getLeaseClient().revoke(lease));
       }
     } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException _) {
-      // It expires by itself.
+      // The lease will expire.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -9,13 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the errors of etcd's client mean: its own exceptions, and those of its transport, which it
- * hands on from the key-value calls, wrapped or not. When in doubt, the outcome is unknown. A
- * member that runs out of space carries a change out and says afterwards that there was no space
- * for it.
+ * Classifies the etcd client's exceptions and the gRPC ones that it passes on, wrapped or not. When
+ * in doubt, the outcome is unknown: a member that runs out of space, for example, applies the
+ * change and then reports that there was no space.
  */
 final class ErrorMeanings {
-  /** By these etcd refuses what it has looked at and not begun. */
+  /** Codes with which etcd rejects a request before executing it. */
   private static final Set<ErrorCode> REFUSALS =
       Set.of(
           ErrorCode.INVALID_ARGUMENT,
@@ -25,7 +24,7 @@ final class ErrorMeanings {
           ErrorCode.PERMISSION_DENIED,
           ErrorCode.UNAUTHENTICATED);
 
-  /** The same under codes that mean other things too. */
+  /** Messages of such rejections whose codes are ambiguous. */
   private static final Set<String> REFUSING_WORDS =
       Set.of(
           "etcdserver: too many requests",
@@ -47,14 +46,14 @@ final class ErrorMeanings {
         : new Reply.Unknown(known.getErrorCode() + ": " + said);
   }
 
-  /** The lease has expired, and the session with it. */
+  /** Whether the lease, and so the session, has expired. */
   static boolean leaseGone(Throwable error) {
     EtcdException known = known(error);
     return known.getErrorCode() == ErrorCode.NOT_FOUND
         && String.valueOf(known.getMessage()).contains("lease not found");
   }
 
-  /** Its own exception, or what it makes of that of the transport; else one that says nothing. */
+  /** The client's exception among the causes, or else its conversion of the error. */
   private static EtcdException known(Throwable error) {
     for (@Nullable Throwable each = error; each != null; each = each.getCause()) {
       if (each instanceof EtcdException known) {

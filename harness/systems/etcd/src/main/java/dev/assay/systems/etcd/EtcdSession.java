@@ -10,9 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with one member of etcd. Requests are carried out one after the other, by a thread of
- * the session's own that also keeps its lease alive, so that answers and notices come in one order.
- * Nothing is sent twice; what was not answered in time is unknown.
+ * A session with one etcd member. One thread executes requests in order and keeps the lease alive,
+ * so replies and notices are totally ordered. Nothing is resent; a timeout is an unknown outcome.
  */
 final class EtcdSession implements Coordination {
   private static final int WAITING_MAXIMUM = 1_000;
@@ -24,11 +23,10 @@ final class EtcdSession implements Coordination {
   private volatile Consumer<Notice> listener = _ -> {};
   private volatile boolean closed;
 
-  /** What the session's thread has to do. */
   private sealed interface Work {
     record Open(Request request, Consumer<Reply> completion) implements Work {}
 
-    /** Something that came in by itself. */
+    /** A callback from the watch stream. */
     record News(Runnable news) implements Work {}
   }
 

@@ -25,30 +25,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's released server. Its members announce one address each, to which the others connect by
- * {@code HTTP_PROXY}, so that every link can be broken.
+ * The released etcd server. Each member advertises one address, which the others reach through
+ * {@code HTTP_PROXY}, so that every link can be cut.
  */
 public final class EtcdSystem implements SystemUnderTest {
   private static final String PEER = "peer";
   private static final String LOOPBACK = "127.0.0.1";
   private static final long RECOVERY_MILLIS = 20_000;
 
-  /** Measured are one to two seconds; the rest is for a machine that does other work. */
+  /** Measured: one to two seconds. The rest is margin for a busy machine. */
   private static final long FAILOVER_MILLIS = 5_000;
 
-  /** So many elections may fail, or be late, before one has a leader. */
+  /** Failover may take this many election timeouts. */
   private static final long ELECTIONS = 10;
 
   private static final InstalledServer PROGRAM = new InstalledServer("etcd", "etcd-server");
 
   private static final String UNSUPPORTED = "ETCD_UNSUPPORTED_ARCH";
 
-  /** {@code snapshot-count}, {@code enable-v2}. */
+  /** A flag name, such as {@code snapshot-count} or {@code enable-v2}. */
   private static final Pattern FLAG = Pattern.compile("[a-z][a-z0-9-]*");
 
   private static final Pattern VERSION = Pattern.compile("etcd Version: *(\\S+)");
 
-  /** Times as for the other systems; snapshots often enough to be met in a short run. */
+  /** The other systems' timeouts; snapshots frequent enough to occur in a short run. */
   private static final Map<String, String> USUAL =
       Map.of(
           "heartbeat-interval", "50",
@@ -75,7 +75,7 @@ public final class EtcdSystem implements SystemUnderTest {
     return true;
   }
 
-  /** A program in Go asks the kernel for the time, and no library comes between. */
+  /** Go programs read the clock without libc, so clock faults cannot be injected. */
   @Override
   public Map<String, String> unsupportedActions() {
     Map<String, String> unsupported = new TreeMap<>(SystemUnderTest.super.unsupportedActions());
@@ -120,10 +120,8 @@ public final class EtcdSystem implements SystemUnderTest {
   }
 
   /**
-   * What etcd 3.4 must find in its environment to run on other processors than those that it was
-   * tested on. Later versions that need no such word take no notice of it.
-   *
-   * @param processor as Java calls it
+   * The environment that etcd 3.4 needs on untested processors; later versions ignore it. {@code
+   * processor} is Java's name for the architecture.
    */
   static Map<String, String> willing(String processor) {
     return switch (processor) {
@@ -133,7 +131,7 @@ public final class EtcdSystem implements SystemUnderTest {
     };
   }
 
-  /** Out of {@code etcd Version: 3.4.23}. */
+  /** Parses {@code etcd Version: 3.4.23}. */
   static String version(String said) {
     Matcher version = VERSION.matcher(said);
     return version.find() ? version.group(1) : "";
@@ -176,7 +174,7 @@ public final class EtcdSystem implements SystemUnderTest {
     return commandInImage(plan);
   }
 
-  /** In a network namespace of its own a node has its address, and needs no gateway. */
+  /** In its own network namespace a node has its own address and needs no gateway. */
   @Override
   public Command commandInImage(NodePlan plan) {
 
@@ -222,7 +220,7 @@ public final class EtcdSystem implements SystemUnderTest {
         .collect(Collectors.joining(","));
   }
 
-  /** Where a member says that the others reach it. */
+  /** The peer URL that a member advertises. */
   static String peerUrl(NodePlan plan, String node) {
     return url(host(plan, node), peerPort(plan, node));
   }
@@ -239,7 +237,7 @@ public final class EtcdSystem implements SystemUnderTest {
     return "http://" + host + ":" + port;
   }
 
-  /** A member takes clients once it has found the cluster's leader. */
+  /** A member accepts clients only once it has found the cluster's leader. */
   @Override
   public boolean answersAlone() {
     return false;
@@ -270,7 +268,7 @@ public final class EtcdSystem implements SystemUnderTest {
     return node -> new EtcdSession(clients, node, timeoutMillis);
   }
 
-  /** What a member says of itself by the JSON form of its maintenance service. */
+  /** Reads a member's status from the JSON gateway of its maintenance service. */
   static final class MemberStatus {
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
@@ -287,9 +285,7 @@ public final class EtcdSystem implements SystemUnderTest {
       }
     }
 
-    /**
-     * The term is the epoch. A leader that has been replaced and does not know says that it leads.
-     */
+    /** The term is the epoch. A deposed leader may still report that it leads. */
     static NodeStatus of(String json) {
       String member = number(json, "member_id");
       String leader = number(json, "leader");
@@ -310,12 +306,9 @@ public final class EtcdSystem implements SystemUnderTest {
     }
   }
 
-  /**
-   * Which versions of etcd may answer a linearizable read from what they have when a leader is
-   * paused (issue 20418).
-   */
+  /** The etcd versions whose reads may be stale after a leader pause (etcd issue 20418). */
   static final class StaleReads {
-    /** Not inside of a longer row of numbers, as an address is one. */
+    /** Does not match inside a longer dotted number, such as an IP address. */
     private static final Pattern VERSION =
         Pattern.compile(
             "(?<![\\d.])(\\d{1,6})\\.(\\d{1,6})\\.(\\d{1,6})(?![\\d.]*\\d)"
@@ -323,7 +316,7 @@ public final class EtcdSystem implements SystemUnderTest {
 
     private static final Pattern UPGRADED = Pattern.compile(", upgraded to ");
 
-    /** By the second number: the first that has it, and the first that has it no more. */
+    /** By minor version: the first affected patch release and the first fixed one. */
     private static final Map<Integer, List<Integer>> AFFECTED =
         Map.of(4, List.of(20, 42), 5, List.of(0, 28), 6, List.of(0, 9));
 
@@ -333,11 +326,7 @@ public final class EtcdSystem implements SystemUnderTest {
 
     private StaleReads() {}
 
-    /**
-     * What is known; empty when the version does not have it.
-     *
-     * @param versions as a run has recorded them; one that cannot be read may have it
-     */
+    /** Describes the bug; empty if no recorded version has it. An unparsable one may have it. */
     static String known(String versions) {
       boolean unread = false;
       for (String each : UPGRADED.split(versions, -1)) {
@@ -351,7 +340,7 @@ public final class EtcdSystem implements SystemUnderTest {
       return unread ? KNOWN + "; which version ran here is not known." : "";
     }
 
-    /** One that came before a release has what was mended in the release only. */
+    /** A pre-release of the fixed version counts as affected. */
     private static boolean affected(Matcher version) {
       int minor = Integer.parseInt(version.group(2));
       int patch = Integer.parseInt(version.group(3));

@@ -11,11 +11,11 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 
 /**
- * Lets a change keep the lease of its key. etcd offers that ({@code ignore_lease}), and its client
- * does not: a put in a transaction that names the lease {@link #KEPT} is sent in this way.
+ * Lets a put keep its key's lease. etcd supports this ({@code ignore_lease}) but its client does
+ * not, so this interceptor rewrites transactional puts that name the lease {@link #KEPT}.
  */
 final class KeptLease implements ClientInterceptor {
-  /** The number of no lease; the client refuses negative ones. */
+  /** A sentinel that is no real lease; the client rejects negative ids. */
   static final long KEPT = Long.MAX_VALUE;
 
   @Override

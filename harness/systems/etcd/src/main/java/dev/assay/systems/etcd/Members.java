@@ -17,20 +17,20 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The members of a cluster, by the JSON form of etcd's cluster service. */
+/** Changes cluster membership through the JSON gateway of etcd's cluster service. */
 final class Members implements Membership {
   private static final Duration LIMIT = Duration.ofSeconds(2);
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
 
-  /** A node that has this file in its folder joins a cluster that is there already. */
+  /** A node with this file in its folder joins an existing cluster. */
   private static final String JOINS = "joins";
 
   private static final Pattern MEMBER = Pattern.compile("\\{\"ID\":\"(\\d+)\"[^{}]*\\}");
   private static final Pattern PEER_URL = Pattern.compile("\"peerURLs\":\\[\"([^\"]+)\"");
   private static final int OK = 200;
 
-  /** What etcd's flag {@code initial-cluster-state} must be for a node that has no data. */
+  /** The value of {@code initial-cluster-state} for a node without data. */
   static String initialState(NodePlan plan) {
     return Files.exists(plan.folder().resolve(JOINS)) ? "existing" : "new";
   }
@@ -43,10 +43,7 @@ final class Members implements Membership {
         .toList();
   }
 
-  /**
-   * The members' identities, by the URLs that they announce. A node says what it has applied, which
-   * may be old; a linearizable read before makes it apply what was agreed on until then.
-   */
+  /** Member ids by peer URL. A linearizable read first brings the node's list up to date. */
   private static Map<String, String> ids(NodePlan asked) throws IOException, InterruptedException {
     var _ = post(asked, "kv/range", "{\"key\":\"AA==\"}");
     return parse(post(asked, "cluster/member/list", "{}"));

@@ -33,8 +33,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a running cluster with TLS or credentials. Their status is asked over gRPC,
- * because etcd's JSON gateway refuses client certificates once authentication is enabled.
+ * The members of a running cluster with TLS or credentials. Status is queried over gRPC, because
+ * etcd's JSON gateway refuses client certificates once authentication is enabled.
  */
 final class SecuredMembers {
   private static final Duration LOGIN = Duration.ofSeconds(10);

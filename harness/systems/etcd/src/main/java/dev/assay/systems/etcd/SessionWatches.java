@@ -16,16 +16,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches of a session, which fire once. They are fed by one watch of etcd on the whole tree,
- * which tells of all changes in the order of their revisions; etcd promises no order between
- * several. What is waited for is the first change after the revision of a read: what happens
- * between the read and the watch is not missed.
+ * A session's one-shot watches. One etcd watch on the whole tree feeds them in revision order; etcd
+ * guarantees no order across watches. A watch fires on the first change after its read's revision,
+ * so changes between the read and the watch are not missed.
  *
- * <p>The stream is taken up again from here, after the last change that was heard of. Its client
- * does that by itself too, but from the revision at which the server took the watch, and may leave
- * out what was to come before.
- *
- * <p>All but the client's calls is done by the session's thread.
+ * <p>This class resumes the stream after the last change received. The client would resume too, but
+ * from the revision at which the server accepted the watch, which may skip earlier changes.
+ * Everything except the client's callbacks runs on the session's thread.
  */
 final class SessionWatches {
   private final Consumer<Notice> listener;
@@ -42,15 +39,13 @@ final class SessionWatches {
 
   private record Heard(Change change, long revision) {}
 
-  /**
-   * The listener is called on the session's thread; {@code later} queues a task for that thread.
-   */
+  /** The listener runs on the session's thread, for which {@code later} queues a task. */
   SessionWatches(Consumer<Notice> listener, Consumer<Runnable> later) {
     this.listener = listener;
     this.later = later;
   }
 
-  /** One connection's worth of changes. */
+  /** The watch stream of one connection. */
   private final class Stream implements Watch.Listener {
     private volatile boolean over;
     private Watch.@Nullable Watcher watcher;
@@ -84,13 +79,12 @@ final class SessionWatches {
     }
   }
 
-  /** There is a connection. */
   void attach(Watch watch) {
     client = watch;
     open();
   }
 
-  /** There is none; what was on its way will come again. */
+  /** Called when the connection is lost; events in flight will be received again. */
   void detach() {
     client = null;
     closeStream();
@@ -103,7 +97,7 @@ final class SessionWatches {
     }
   }
 
-  /** The session is over, and its watches with it. */
+  /** Drops all watches when the session ends. */
   void clear() {
     closeStream();
     armed.clear();
@@ -112,7 +106,7 @@ final class SessionWatches {
     next = 0;
   }
 
-  /** Opens the stream, if something was asked for and it is not open. */
+  /** Opens the stream if a watch has been set and it is not open yet. */
   void open() {
     Watch watch = client;
     if (watch != null && stream == null && next > 0) {
@@ -123,7 +117,7 @@ final class SessionWatches {
     }
   }
 
-  /** Tells of the next change after that revision, at which the place was read. */
+  /** Sets a watch for the first change after the revision of the read. */
   void set(Place place, long revision) {
     Heard heard = last.get(place);
     if (heard != null && heard.revision > revision) {
@@ -138,7 +132,7 @@ final class SessionWatches {
     }
   }
 
-  /** Tells what a read that was answered asked for, and had happened before. */
+  /** After a read's reply, fires its watch if the change had already arrived. */
   void answered() {
     due.forEach(listener);
     due.clear();

@@ -20,15 +20,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Requests as transactions of etcd, one after the other. Each is one transaction, and so atomic,
- * but for the sequential names, which are tried again when another client took the number first:
- * then the transaction surely did nothing. All reads are linearizable, so that a sync has nothing
- * to do. A deletion does not ask for children, for which etcd's client has no condition.
+ * Executes each request as one atomic etcd transaction. A sequential create is retried if another
+ * client took the number, since the failed transaction had no effect. Reads are linearizable, so
+ * sync is a no-op. Delete does not check for children: etcd's client has no such condition.
  */
 record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching) {
   private static final int TRIES = 20;
 
-  /** Carries out a request that is not about the session itself, under the session's lease. */
+  /** Executes any request except session control, under the session's lease. */
   Reply call(Request request, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     return switch (request) {
@@ -75,7 +74,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
             .commit());
   }
 
-  /** Of what is absent the data are not watched. */
+  /** Sets no watch on an absent node. */
   private Reply data(String path, boolean watch)
       throws ExecutionException, TimeoutException, InterruptedException {
     GetResponse answer = patience.await(keys.get(TreeKeys.key(path)));
@@ -149,7 +148,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     return new Reply.NotDone("others took the next number " + TRIES + " times");
   }
 
-  /** The first part that does not hold says why. */
+  /** On failure, the first part whose condition is false determines the error. */
   private Reply multi(List<Request.Single> parts, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     List<Cmp> conditions = new ArrayList<>();

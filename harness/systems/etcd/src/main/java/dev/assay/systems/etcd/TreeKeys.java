@@ -15,7 +15,7 @@ import io.etcd.jetcd.options.PutOption;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Nodes of a tree as keys: names, conditions, and what a key says as a node's stat. */
+/** Maps znodes to etcd keys: names, conditions and stats. */
 final class TreeKeys {
 
   private TreeKeys() {}
@@ -25,8 +25,8 @@ final class TreeKeys {
   }
 
   /**
-   * A counter of a node's sequential children, one for all of them however their names begin: who
-   * came first shows in the numbers alone. It outlives the node, so that no name comes again.
+   * The key of the counter shared by a node's sequential children, so that the numbers alone give
+   * creation order, whatever the prefix. It outlives the node, so names are never reused.
    */
   static ByteSequence counter(String parent) {
     return key("sequence:" + parent);
@@ -45,7 +45,7 @@ final class TreeKeys {
     return new Cmp(key(path), Cmp.Op.GREATER, CmpTarget.version(0));
   }
 
-  /** The version counts from 0, as in the tree; -1 stands for any. */
+  /** The version counts from 0, as in ZooKeeper; -1 matches any. */
   static Cmp at(String path, int version) {
     return version < 0
         ? present(path)
@@ -62,7 +62,7 @@ final class TreeKeys {
     return Op.put(key, data.length == 0 ? ByteSequence.EMPTY : ByteSequence.from(data), option);
   }
 
-  /** New data for a node that is there, which stays with the session that it has. */
+  /** Sets an existing node's data and keeps its lease. */
   static Op change(String path, byte[] data) {
     return put(key(path), data, KeptLease.KEPT);
   }
@@ -71,13 +71,13 @@ final class TreeKeys {
     return Op.delete(key(path), DeleteOption.DEFAULT);
   }
 
-  /** The keys below, without their data. */
+  /** Reads all descendants' keys, without their data. */
   static Op below(String path) {
     ByteSequence prefix = key(path.equals("/") ? "/" : path + "/");
     return Op.get(prefix, GetOption.builder().isPrefix(true).withKeysOnly(true).build());
   }
 
-  /** The names of the children among the keys below. */
+  /** The names of the direct children among the descendants. */
   static List<String> names(String path, GetResponse below) {
     int start = path.equals("/") ? 1 : path.length() + 1;
     return below.getKvs().stream()
@@ -90,7 +90,7 @@ final class TreeKeys {
     return folder(kv, 0);
   }
 
-  /** As {@link #stat}, of a node whose children were counted. */
+  /** Like {@link #stat}, with the number of children. */
   static Stat folder(KeyValue kv, int children) {
     return new Stat(
         kv.getCreateRevision(),
@@ -104,7 +104,7 @@ final class TreeKeys {
         children);
   }
 
-  /** A session's id is its lease's; empty for none. */
+  /** The session id for a lease; empty for none. */
   static String session(long lease) {
     return lease == 0 ? "" : "0x" + Long.toHexString(lease);
   }
@@ -117,7 +117,7 @@ final class TreeKeys {
     return new Reply.Refused(why);
   }
 
-  /** A stat, or that the node is not there. */
+  /** A reply with the stat, or {@code NO_NODE}. */
   static Reply done(String path, GetResponse answer) {
     if (!has(answer)) {
       return refused(Refusal.NO_NODE);

@@ -14,9 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers, counters and lists in a key-value bucket. What a replica answers may be old, so every
- * operation that looks at a value writes under the condition of its revision: a read writes the
- * same value again.
+ * Registers, counters and lists in a key-value bucket. Replicas may return stale data, so every
+ * operation that reads a value does a write conditional on its revision; a read rewrites the value.
  */
 final class BucketCalls {
   private static final String BUCKET = "assay";
@@ -83,7 +82,7 @@ final class BucketCalls {
     }
   }
 
-  /** Returns the value that was replaced. Every attempt before the last was refused for certain. */
+  /** Returns the replaced value. Every attempt before the last was definitely rejected. */
   static String update(KeyValue bucket, String key, UnaryOperator<String> change)
       throws IOException, JetStreamApiException {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {

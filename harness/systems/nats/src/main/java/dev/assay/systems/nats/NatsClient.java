@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to one server, which is never made again and repeats nothing. */
+/** One connection to one server, without reconnects or retries. */
 final class NatsClient implements OperationClient {
   static final Duration LIMIT = Duration.ofSeconds(2);
   private static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
@@ -23,12 +23,7 @@ final class NatsClient implements OperationClient {
   private final StreamCalls stream;
   private final Consumer<String> used;
 
-  /**
-   * Connects.
-   *
-   * @param host the name in the server's certificate
-   * @param used receives the name of the stream that each operation uses
-   */
+  /** {@code host} is the name in the certificate; {@code used} receives each call's stream. */
   NatsClient(
       String address, int replicas, ClientSecurity security, String host, Consumer<String> used)
       throws IOException, InterruptedException {

@@ -53,7 +53,7 @@ public final class NatsSystem extends InstalledSystem {
   private static final Pattern UP_TO_2_10_22 =
       Pattern.compile("(?<![\\d.])2\\.(\\d\\.\\d+|10\\.(1?\\d|2[0-2]))\\b");
 
-  /** One for each node; on a running cluster 3, or 1 if the server is not clustered. */
+  /** One per node; on a running cluster 3, or 1 if the server is not clustered. */
   private volatile int replicas = 3;
 
   private volatile boolean syncsAlways;
@@ -111,7 +111,7 @@ public final class NatsSystem extends InstalledSystem {
     return settings.getOrDefault(SYNC_INTERVAL, "").replace("\"", "").equalsIgnoreCase("always");
   }
 
-  /** A version that cannot be read may be an old one. */
+  /** An unparsable version is treated as an old one. */
   @Override
   public String knownCause(Violation violation) {
     String version = violation.version();
@@ -217,9 +217,8 @@ public final class NatsSystem extends InstalledSystem {
   }
 
   /**
-   * Servers tell each other where a third one listens, which would be a way around the proxy. So
-   * each advertises its port on an address at which it does not listen, and only the configured
-   * routes connect.
+   * Servers gossip each other's addresses, which would bypass the proxy. So each advertises an
+   * address on which it does not listen, and only the configured routes connect.
    */
   private static String clusterLines(String host, int port, String routes) {
     return """

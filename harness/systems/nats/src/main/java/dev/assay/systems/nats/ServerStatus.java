@@ -16,8 +16,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks one server who leads. This happens many times a second, so it uses a few lines of the
- * protocol: a connection of the client library starts five threads.
+ * Asks a server for the leader. This runs many times a second, so it speaks the protocol directly:
+ * a connection of the client library starts five threads.
  */
 final class ServerStatus implements AutoCloseable {
   private static final JsonMapper MAPPER =
@@ -44,7 +44,7 @@ final class ServerStatus implements AutoCloseable {
     }
   }
 
-  /** Asks a server of a running cluster as its clients log in, without a system account. */
+  /** Asks a server of a running cluster with client credentials, not the system account. */
   static NodeStatus ask(String host, int port, ClientSecurity security, String stream) {
     try (ServerStatus server = new ServerStatus()) {
       JsonNode info = server.logIn(host, port, security, RUNNING_MILLIS);
@@ -71,7 +71,7 @@ final class ServerStatus implements AutoCloseable {
     }
   }
 
-  /** A run uses one stream, whose leader counts; until there is one, that of the metadata. */
+  /** Uses the leader of the run's one stream, or the metadata leader until that exists. */
   static NodeStatus of(JsonNode answer) {
     String own = answer.at("/server/name").asString("");
     if (!answer.path("server").has("cluster")) {

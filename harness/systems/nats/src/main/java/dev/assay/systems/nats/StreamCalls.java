@@ -21,9 +21,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets and queues as subjects of a stream. An element is a message. To read or to dequeue, a client
- * publishes a mark and consumes the subject up to it: the mark's place in the stream is the moment
- * of the operation, and each mark takes a queue's first element.
+ * Sets and queues as subjects of a stream, with one message per element. To read or dequeue, a
+ * client publishes a marker and consumes the subject up to it. The marker's position is the
+ * linearization point, and each marker removes a queue's first element.
  */
 final class StreamCalls {
   static final String STREAM = "assay";
@@ -33,7 +33,7 @@ final class StreamCalls {
   private final Connection connection;
   private final int replicas;
 
-  /** How far this client has read each queue, and what it held there. */
+  /** How far this client has replayed each queue, and its contents at that point. */
   private final Map<String, Replayed> queues = new HashMap<>();
 
   private static final class Replayed {

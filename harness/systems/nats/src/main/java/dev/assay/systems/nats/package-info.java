@@ -1,9 +1,8 @@
 /**
- * NATS JetStream as a system under test. It promises that a replicated stream is one durable order
- * of the messages that it has acknowledged, and that a write under the condition of a revision is
- * atomic. It does not promise that a read is fresh, nor that a consumer delivers only once. Clients
- * rely on what is promised and no more: {@link dev.assay.systems.nats.BucketCalls} and {@link
- * dev.assay.systems.nats.StreamCalls} say how.
+ * NATS JetStream as a system under test. It guarantees that a replicated stream is one durable
+ * order of its acknowledged messages, and that a write conditional on a revision is atomic. It does
+ * not guarantee fresh reads or exactly-once delivery. The clients rely only on the guarantees; see
+ * {@link dev.assay.systems.nats.BucketCalls} and {@link dev.assay.systems.nats.StreamCalls}.
  */
 @NullMarked
 package dev.assay.systems.nats;

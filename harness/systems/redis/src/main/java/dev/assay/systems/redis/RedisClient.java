@@ -19,15 +19,15 @@ import redis.clients.jedis.util.IOUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Each operation is one script on a master, followed by {@code WAIT}. Every script writes
- * something, so that reads and refusals too count only once the replicas have all that they saw.
- * With too few replicas the outcome is unknown.
+ * Runs each operation as one script on a master, followed by {@code WAIT}. Every script writes, so
+ * reads and refusals also complete only once the replicas have everything that they observed. If
+ * too few replicas acknowledge, the outcome is unknown.
  */
 record RedisClient(Jedis master, int awaited) implements OperationClient {
   static final int MILLIS = 2_000;
   private static final long WAIT_MILLIS = 1_000;
 
-  /** A refusal is its word after an exclamation mark. A lock is a lease of two seconds. */
+  /** A refusal is returned as {@code !reason}. A lock is a two-second lease. */
   private static final String SCRIPT =
       """
       local f, key, value, call = ARGV[1], KEYS[1], cjson.decode(ARGV[2]), redis.call

@@ -27,7 +27,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** {@code redis-server} on each node, once as a server and once as its Sentinel. */
+/** Runs {@code redis-server} twice on each node: as a server and as its Sentinel. */
 public final class RedisSystem extends InstalledSystem {
   private static final List<String> WORKLOADS =
       List.of(
@@ -84,7 +84,7 @@ public final class RedisSystem extends InstalledSystem {
     return 75_000;
   }
 
-  /** Clients need the master itself: a majority that they reach need not serve them. */
+  /** No bound: clients need the master itself, so a reachable majority may not serve them. */
   @Override
   public long failoverMillis(Map<String, String> settings) {
     return 0;
@@ -142,7 +142,7 @@ public final class RedisSystem extends InstalledSystem {
     return this;
   }
 
-  /** Both write down in their files who the master is, so these are written once. */
+  /** Server and Sentinel record the master in their files, so these are written only once. */
   @Override
   protected List<String> configure(NodePlan plan, String host) throws IOException {
     Map<String, String> settings =
@@ -172,7 +172,7 @@ public final class RedisSystem extends InstalledSystem {
         program.word(plan.settings()));
   }
 
-  /** It is told of all others, which it would take ten seconds to find. */
+  /** Lists all other nodes, which the Sentinel would take ten seconds to discover. */
   private static String sentinel(NodePlan plan, int majority) {
     StringBuilder text =
         new StringBuilder(
@@ -221,7 +221,7 @@ public final class RedisSystem extends InstalledSystem {
     }
   }
 
-  /** A client works with the master that its node's Sentinels have last named to that node. */
+  /** Connects to the master that the node currently follows. */
   @Override
   protected OperationClient open(String node, Function<String, String> address) throws IOException {
     RunningRedis outside = running;
@@ -251,7 +251,7 @@ public final class RedisSystem extends InstalledSystem {
         .formatted(host, announced);
   }
 
-  /** As durable as Redis can be, so that what is lost is lost by a failover. */
+  /** The most durable settings, so that any loss is due to a failover. */
   private static String serverLines(int port, String announced) {
     return """
     port %s

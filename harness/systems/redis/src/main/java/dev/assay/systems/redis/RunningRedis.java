@@ -16,7 +16,7 @@ import redis.clients.jedis.exceptions.JedisException;
 record RunningRedis(RunningCluster cluster) {
   private static final int LOGIN_MILLIS = 5_000;
 
-  /** Logs in to every node, and checks that a failover cannot lead away from the endpoints. */
+  /** Logs in to every node, and checks that a failover can only promote an endpoint. */
   void check() throws IOException {
     int masters = 0;
     int replicas = 0;
@@ -59,7 +59,7 @@ record RunningRedis(RunningCluster cluster) {
           return other;
         }
       } catch (JedisException _) {
-        // A node that is down is not a master to work with.
+        // Skip a node that is down.
       }
     }
     throw new IOException(node + " is a replica, and no endpoint is its master");

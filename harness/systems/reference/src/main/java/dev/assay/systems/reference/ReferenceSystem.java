@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The reference server, one JVM for each node, as a local process or in a container. */
 public final class ReferenceSystem implements SystemUnderTest {
-  /** The system property that names the server's class path; set by the launcher of the harness. */
+  /** The system property with the server's class path; set by the launcher. */
   public static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
 
   private static final String MAIN = "dev.assay.server.runtime.Main";
 
-  /** It makes the archive of classes, which halves the time that a server takes to start. */
+  /** The training run for the AOT cache, which halves a server's startup time. */
   private static final String REHEARSAL = "dev.assay.server.runtime.ImageTraining";
 
   private static final String CLASSES = "/opt/assay/server.aot";
@@ -46,8 +46,8 @@ public final class ReferenceSystem implements SystemUnderTest {
   private static final long RECOVERY_MILLIS = 20_000;
 
   /**
-   * A follower that its leader has not heard of for a second is lost, and the other way round. So
-   * few entries and such a short log that a run has snapshots, and files of the log that are full.
+   * Leader and followers time out after one second of silence. Snapshot and log limits are small
+   * enough that a run takes snapshots and fills log segments.
    */
   private static final Map<String, String> SMALL =
       Map.of(
@@ -58,7 +58,7 @@ public final class ReferenceSystem implements SystemUnderTest {
           "4lw.commands.whitelist", "ruok,envi",
           "txnLogSizeLimitInKb", "32");
 
-  /** What the server and its libraries use of Java, as jdeps lists it. */
+  /** The JDK modules that the server and its libraries need, according to jdeps. */
   private static final List<String> MODULES =
       List.of(
           "java.base",
@@ -70,7 +70,7 @@ public final class ReferenceSystem implements SystemUnderTest {
           "jdk.jfr",
           "jdk.unsupported");
 
-  /** A search for another system at the same time sets another one. */
+  /** Captured once: a concurrent lookup of another system changes the property. */
   private final String classPath;
 
   private final @Nullable RingLayout ring;
@@ -98,7 +98,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     return "reference";
   }
 
-  /** It is built together with this module. */
+  /** The server is built together with this module. */
   @Override
   public String version(Map<String, String> settings) {
     String version = ReferenceSystem.class.getPackage().getImplementationVersion();
@@ -115,7 +115,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     return Map.of(ActionKind.MEMBERSHIP.word(), "the members of the reference server are fixed");
   }
 
-  /** One that understands the first level of the language of requests, and no other. */
+  /** A server limited to feature level 1. */
   @Override
   public Map<String, String> olderVersion() {
     return Map.of("featureLevel", "1");
@@ -172,7 +172,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     return command(plan, System.getProperty("java.home"), options, classPath);
   }
 
-  /** As the launcher does: asks for them where Linux gives them only to those who ask. */
+  /** Like the launcher, requests huge pages if Linux grants them only on {@code madvise}. */
   static List<String> largePages(Path policy) {
     try {
       boolean asked = Files.readString(policy).contains("[madvise]");
@@ -183,9 +183,8 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   /**
-   * The options for the classes that the launcher keeps beside the folder of the jars, as it gives
-   * them itself. Java does not notice that a jar is newer than they are, and would run the old
-   * ones.
+   * The launcher's options for its AOT cache beside the jars' folder. Empty if the cache is missing
+   * or older than a jar, since the JVM would not notice and would run the old classes.
    */
   static List<String> linkedClasses(String classPath) {
     List<File> jars = Stream.of(classPath.split(File.pathSeparator, -1)).map(File::new).toList();
@@ -204,7 +203,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     return flags;
   }
 
-  /** Nothing but jars: a folder of classes is for tests that start local processes. */
+  /** Uses jars only; class folders occur only in tests that start local processes. */
   @Override
   public Optional<Image> image(Map<String, String> settings) {
     Image image = imageOfJars();
@@ -249,11 +248,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     return new Command(words, Map.of());
   }
 
-  /**
-   * What the user sets replaces what is usual here.
-   *
-   * @throws IllegalArgumentException for a setting that only the cluster can make
-   */
+  /** User settings override defaults; cluster-owned keys throw {@link IllegalArgumentException}. */
   static Map<String, String> configuration(NodePlan plan) {
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put("myid", Integer.toString(plan.number()));

@@ -13,20 +13,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A node of a ring: a server of each ensemble, and a router on the port for clients. To the cluster
- * the servers' own ports for clients are ports of peers, so that faults reach the links of routers.
+ * A ring node: one server of each ensemble, and a router on the client port. The servers' own
+ * client ports are declared as peer ports, so that faults affect the routers' links.
  */
 record RingLayout(int ensembles) {
   static final String ENSEMBLES = "ring.ensembles";
 
-  /**
-   * What a router adds to a failover: it notices a silent server, and may wait for it once more.
-   */
+  /** A router's share of a failover: it detects a silent server and may wait for it again. */
   static final long ROUTER_MILLIS = 7_000;
 
   private static final String MAIN = "dev.assay.ring.node.RingNode";
 
-  /** The superuser as which that main class moves keys: its {@code TestedRing.SUPER_DIGEST}. */
+  /** The superuser that moves keys; must equal {@code TestedRing.SUPER_DIGEST}. */
   private static final String MOVER = "mover:EAzn7POKsOzGYH1g5CxEFI+sN4I=";
 
   private static final String ROUTERS = "routers";
@@ -40,7 +38,7 @@ record RingLayout(int ensembles) {
         .toList();
   }
 
-  /** Writes the servers' configurations; the main class with its arguments. */
+  /** Writes the servers' configurations; returns the main class and its arguments. */
   List<String> program(NodePlan node) {
     String host = ReferenceSystem.host(node, node.name());
     List<String> words = new ArrayList<>(List.of(MAIN, host, Integer.toString(node.clientPort())));
@@ -49,7 +47,7 @@ record RingLayout(int ensembles) {
       Map<String, String> keys = ReferenceSystem.configuration(server);
       keys.remove(ENSEMBLES);
       keys.putIfAbsent("DigestAuthenticationProvider.superDigest", MOVER);
-      // All lie on the node's one disk; the first where damage looks for files.
+      // All share the node's disk; the first is where file damage faults look.
       keys.put(
           "dataDir", node.folder().resolve(number == 1 ? "data" : "data/e" + number).toString());
       try {

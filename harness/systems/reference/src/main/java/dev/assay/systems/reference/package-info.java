@@ -1,7 +1,4 @@
-/**
- * The reference server as a system under test: how its nodes are started, and how they are asked
- * for their state. Sessions with them are those of ZooKeeper's official client.
- */
+/** The reference server as a system under test, accessed with ZooKeeper's official client. */
 @NullMarked
 package dev.assay.systems.reference;
 

@@ -15,13 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The jars of a ZooKeeper server: those that come with the harness, or those of a folder of the
- * user's, such as {@code lib} of a release or of a build of his own.
- *
- * @param all absolute, in the order of the class path
+ * A ZooKeeper server's jars, as absolute paths in class path order: the bundled ones, or those in a
+ * user's folder, such as {@code lib} of a release or a custom build.
  */
 record ServerJars(List<Path> all) {
-  /** The system property that names the class path of the server that comes with the harness. */
+  /** The system property with the bundled server's class path. */
   static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
 
   /** The setting that names a folder of another server's jars. */
@@ -29,10 +27,7 @@ record ServerJars(List<Path> all) {
 
   private static final Pattern SERVER = Pattern.compile("zookeeper-(\\d.*)\\.jar");
 
-  /**
-   * What a release logs with says each packet when it finds no configuration: warnings, to where
-   * the server's output goes.
-   */
+  /** Limits logging to warnings on stdout; unconfigured, a release logs every packet. */
   private static final Map<String, String> LOGGING =
       Map.of(
           "logback.xml",
@@ -56,11 +51,7 @@ record ServerJars(List<Path> all) {
     all = List.copyOf(all);
   }
 
-  /**
-   * Those of a node: these, unless others are set.
-   *
-   * @throws IllegalArgumentException when the folder that is set holds no server
-   */
+  /** These jars, or the set folder's; {@link IllegalArgumentException} if it has no server. */
   ServerJars or(Map<String, String> settings) {
     String folder = settings.get(SETTING);
     if (folder == null) {
@@ -74,7 +65,7 @@ record ServerJars(List<Path> all) {
     return jars;
   }
 
-  /** Those that come with the harness. */
+  /** The bundled jars. */
   static ServerJars supplied() {
     String classPath =
         System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path", ""));
@@ -111,11 +102,7 @@ record ServerJars(List<Path> all) {
     return all.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
-  /**
-   * The options that keep a release's own library for logs quiet; writes what they name.
-   *
-   * @param folder the node's
-   */
+  /** Writes a quiet logging configuration to the node's folder; returns its JVM options. */
   List<String> logging(Path folder) {
     String library = names().anyMatch(name -> name.startsWith("logback-")) ? "logback" : "log4j";
     if (names().noneMatch(name -> name.contains(library))) {

@@ -29,22 +29,19 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   private static final String LOOPBACK = "127.0.0.1";
 
   /**
-   * A server announces to its peers, when it connects to them, the very election address that it
-   * listens on, and one of a higher number hangs up and calls back there: past the proxy. An
-   * announced wildcard is ignored (QuorumCnxManager.InitialMessage), and the caller looks into its
-   * own configuration, which names the proxy's port. So a server lists itself by the wildcard.
+   * A server that connects to a peer announces its own election address, and a peer with a higher
+   * id disconnects and calls back there, bypassing the proxy. An announced wildcard is ignored
+   * (QuorumCnxManager.InitialMessage) and the peer uses its own configuration, which names the
+   * proxy's port. So each server lists itself by the wildcard.
    */
   private static final String ANYWHERE = "0.0.0.0";
 
   private static final long RECOVERY_MILLIS = 20_000;
 
-  /**
-   * Mostly it takes a second. When the leader goes soon after another node was started again, the
-   * other two may find no leader for more than five.
-   */
+  /** Usually one second, but over five if the leader fails soon after another node restarts. */
   private static final long FAILOVER_MILLIS = 20_000;
 
-  /** Times as for the reference server; sessions of any time that a test may want. */
+  /** The reference server's timeouts, and a wide range of session timeouts. */
   private static final Map<String, String> USUAL =
       Map.of(
           "tickTime", "200",
@@ -61,7 +58,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
           "-Dorg.slf4j.simpleLogger.showDateTime=true",
           "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
 
-  /** What the server and its libraries use of Java, as jdeps lists it. */
+  /** The JDK modules that the server and its libraries need, according to jdeps. */
   private static final List<String> MODULES =
       List.of(
           "java.base",
@@ -74,7 +71,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
           "jdk.jfr",
           "jdk.unsupported");
 
-  /** A search for another system at the same time sets another class path. */
+  /** Captured once: a concurrent lookup of another system changes the class path. */
   private final ServerJars supplied = ServerJars.supplied();
 
   @Override
@@ -142,13 +139,12 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     return command(plan, jars, System.getProperty("java.home"), jars.classPath());
   }
 
-  /** That of the server's jar, by its name. */
   @Override
   public String version(Map<String, String> settings) {
     return supplied.or(settings).version().orElse("");
   }
 
-  /** As {@code srvr} begins. */
+  /** The start of the response to {@code srvr}. */
   @Override
   public String versionLine() {
     return "Zookeeper version: ";
@@ -185,11 +181,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     return plan.folder().resolve("data");
   }
 
-  /**
-   * What the user sets replaces what is usual here.
-   *
-   * @throws IllegalArgumentException for a setting that only the cluster can make
-   */
+  /** User settings override defaults; cluster-owned keys throw {@link IllegalArgumentException}. */
   static Map<String, String> configuration(NodePlan plan) {
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put("dataDir", data(plan).toString());
@@ -207,7 +199,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
 
   private static String address(NodePlan plan, String node) {
     Map<String, Integer> ports = plan.peers().get(node);
-    // Without the proxy it needs no wildcard, with which 3.5.7 elects no leader there.
+    // Without the proxy no wildcard is needed, and 3.5.7 would elect no leader with one.
     String own = plan.listenHost().equals(LOOPBACK) ? ANYWHERE : plan.listenHost();
     return ports == null ? address(own, plan.listen()) : address(host(plan, node), ports);
   }
@@ -221,8 +213,8 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   }
 
   /**
-   * What the word {@code srvr} says, but for the epoch: the zxid there is that of the last change,
-   * and an idle ensemble has changed nothing since its leader was elected.
+   * The {@code srvr} status, except for the epoch: its zxid is that of the last change, which in an
+   * idle ensemble may predate the current leader.
    */
   @Override
   public NodeStatus status(NodePlan plan) {
@@ -231,7 +223,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     return new NodeStatus(said.reachable(), said.mode(), epoch, said.detail());
   }
 
-  /** The epoch that the node has followed last, from the file that ZooKeeper keeps it in. */
+  /** The node's current epoch, from ZooKeeper's {@code currentEpoch} file. */
   static long epoch(NodePlan plan, long otherwise) {
     Path file = data(plan).resolve("version-2").resolve("currentEpoch");
     try {
@@ -241,7 +233,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     }
   }
 
-  /** Without an epoch: what {@code srvr} says of it may be that of the last change. */
+  /** Omits the epoch, since {@code srvr} may report that of the last change. */
   @Override
   public NodeStatus statusOf(String host, int port) {
     NodeStatus said = ServerWord.ask(host, port);

@@ -22,9 +22,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests as calls of ZooKeeper's client. Answers come on the client's event thread.
- *
- * @param plainCreate whether the server knows only the creation that answers without a stat
+ * Maps requests to calls of ZooKeeper's client; replies arrive on its event thread. {@code
+ * plainCreate} is for servers that support only the create that returns no stat.
  */
 record Calls(ZooKeeper client, boolean plainCreate) {
 
@@ -56,7 +55,7 @@ record Calls(ZooKeeper client, boolean plainCreate) {
     }
   }
 
-  /** The client says so itself on each of its connections, and the server answers only a no. */
+  /** The client sends the credentials on each connection; only a rejection is reported. */
   private void prove(Request.Prove prove, Consumer<Reply> completion) {
     String proof = prove.user() + ":" + prove.password();
     client.addAuthInfo("digest", proof.getBytes(StandardCharsets.UTF_8));
@@ -143,7 +142,7 @@ record Calls(ZooKeeper client, boolean plainCreate) {
     return new Reply.Done(path, stat(stat), Long.toString(stat.getMzxid()));
   }
 
-  /** All parts of a multi have one zxid; the first part that reports one speaks for it. */
+  /** All parts of a multi share one zxid; it is taken from the first setData result. */
   private static Reply done(List<OpResult> results) {
     for (OpResult result : results) {
       if (result instanceof OpResult.SetDataResult set) {

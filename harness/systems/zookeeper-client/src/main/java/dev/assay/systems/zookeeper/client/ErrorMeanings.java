@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.data.Stat;
 
-/** What the codes of ZooKeeper's client mean. When in doubt, the outcome is unknown. */
+/** Classifies the ZooKeeper client's error codes. When in doubt, the outcome is unknown. */
 final class ErrorMeanings {
   private ErrorMeanings() {}
 
@@ -30,7 +30,7 @@ final class ErrorMeanings {
     try {
       code = Code.get(number);
     } catch (IllegalArgumentException _) {
-      // A server newer than this client, or one that is mistaken.
+      // The server is newer than this client, or faulty.
       return new Reply.Unknown("code " + number);
     }
     return switch (code) {

@@ -17,7 +17,7 @@ import org.apache.zookeeper.proto.RequestHeader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** ZooKeeper's client with one address at a time, and with what its public methods cannot do. */
+/** ZooKeeper's client, pinned to one address and extended beyond its public API. */
 final class Handle extends ZooKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(Handle.class);
 
@@ -29,7 +29,7 @@ final class Handle extends ZooKeeper {
     this.host = host;
   }
 
-  /** A handle of a new session. The watcher may hear of it before this returns. */
+  /** Opens a new session. The watcher may be called before this returns. */
   static Handle open(String address, int timeoutMillis, Watcher watcher) throws IOException {
     return new Handle(address, timeoutMillis, watcher, new SingleHostProvider(address));
   }
@@ -41,41 +41,38 @@ final class Handle extends ZooKeeper {
   }
 
   /**
-   * Gives the connection up and takes the same session up at that address; the client sets its
-   * watches again there, and a server that has seen less than the client refuses it.
+   * Drops the connection and resumes the session at that address. The client restores its watches
+   * there; a server that is behind the client refuses it.
    */
   void move(String address) {
     try {
       updateServerList(address);
-      // The client's thread sleeps until its next ping is due, and does not notice that its socket
-      // was closed. A packet wakes it; it is lost with the connection, or does no harm on the next.
+      // The client's thread sleeps until its next ping and misses that its socket was closed. A
+      // packet wakes it, and is either lost with the connection or harmless on the next.
       sync("/", (_, _, _) -> {}, null);
     } catch (IOException e) {
-      // The old connection could not even be closed; then it is lost, and the next is elsewhere.
+      // Closing failed, but the connection is lost anyway and the next uses the new address.
       LOG.debug("session {}: {}", getSessionId(), e.toString());
     }
   }
 
-  /** Whether the present connection is to the address that is wanted now. */
+  /** Whether the current connection is to the requested address. */
   boolean isWhereItShallBe() {
     return host.address().equals(testableRemoteSocketAddress());
   }
 
   /**
-   * Once the watcher has heard of {@code Expired}: whether a server said so. The client comes to it
-   * by itself too, when it has heard nothing for 4/3 of the timeout. A server says it by a timeout
-   * of zero, which the client notes before it tells; else the last one that was granted stays.
+   * After {@code Expired}: whether a server reported it. The client also expires a session itself
+   * after 4/3 of the timeout in silence. A server reports expiry as a timeout of zero, which the
+   * client stores before notifying; otherwise the last granted timeout remains.
    */
   boolean endedByServer() {
     return getSessionTimeout() <= 0;
   }
 
   /**
-   * Asks the server to end the session, behind all that was asked before; {@link #close} does not
-   * tell whether it did. What is asked later fails.
-   *
-   * @param answer {@code Done}, or {@code Unknown} when the server did not confirm it; comes on the
-   *     client's event thread
+   * Closes the session after all pending requests; later ones fail. Unlike {@link #close}, reports
+   * {@code Done}, or {@code Unknown} without confirmation, on the client's event thread.
    */
   void end(Consumer<Reply> answer) {
     RequestHeader header = new RequestHeader();
@@ -90,15 +87,14 @@ final class Handle extends ZooKeeper {
   }
 
   /**
-   * Closes the connection and stops the client, and leaves the session to expire: the server is
-   * told nothing, as when the client's process dies. Blocks for a moment. What is open fails, and
-   * then the watcher hears of {@code Expired} or {@code Closed}.
+   * Stops the client without notifying the server, as in a crash, so the session expires. Blocks
+   * briefly. Pending requests fail; then the watcher receives {@code Expired} or {@code Closed}.
    */
   void abandon() {
     cnxn.disconnect();
   }
 
-  /** Says good-bye to the server, which takes time when the server does not listen. */
+  /** Closes the session, which is slow if the server is unresponsive. */
   @Override
   public synchronized void close() {
     try {
@@ -109,8 +105,8 @@ final class Handle extends ZooKeeper {
   }
 
   /**
-   * The one address that a handle of ZooKeeper's client knows. The client's own list of one would
-   * pause for a second before each attempt, and not connect anew for the address that it has.
+   * A handle's single address. With one address, the client's own provider would pause a second
+   * before each attempt and would not reconnect when given its current address.
    */
   static final class SingleHostProvider implements HostProvider {
     private volatile InetSocketAddress address;
@@ -119,7 +115,7 @@ final class Handle extends ZooKeeper {
       this.address = parse(address);
     }
 
-    /** {@code host:port}, as an address. */
+    /** Parses {@code host:port}. */
     static InetSocketAddress parse(String address) {
       int colon = address.lastIndexOf(':');
       return new InetSocketAddress(
@@ -143,11 +139,7 @@ final class Handle extends ZooKeeper {
     @Override
     public void onConnected() {}
 
-    /**
-     * The present connection is given up, even if it is to the same address.
-     *
-     * @param addresses one, which is not resolved
-     */
+    /** Takes one unresolved address and drops the connection, even to the same address. */
     @Override
     public boolean updateServerList(
         Collection<InetSocketAddress> addresses, InetSocketAddress current) {

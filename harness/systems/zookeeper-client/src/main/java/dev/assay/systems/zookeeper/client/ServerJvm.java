@@ -4,14 +4,14 @@ import dev.assay.core.run.JvmFlags;
 import java.util.List;
 import java.util.Map;
 
-/** The options of the Java that runs a node. */
+/** The JVM options of a node. */
 public final class ServerJvm {
-  /** The setting that gives nodes a heap, and the optimising compiler, as operators run them. */
+  /** The setting that gives nodes a heap size and the optimizing compiler, as in production. */
   public static final String HEAP = "heap";
 
   private ServerJvm() {}
 
-  /** Throws {@link IllegalArgumentException} when the heap is no size. */
+  /** Throws {@link IllegalArgumentException} if the heap size is malformed. */
   public static List<String> options(Map<String, String> settings) {
     String heap = settings.getOrDefault(HEAP, "");
     if (!heap.matches("|[1-9][0-9]{0,5}[mMgG]")) {

@@ -9,7 +9,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The four-letter word {@code srvr}, and what it says. */
+/** Sends the four-letter word {@code srvr} and parses the response. */
 public final class ServerWord {
   private static final int LIMIT_MILLIS = 1_000;
   private static final int SIZE_MAXIMUM = 64 << 10;
@@ -60,7 +60,7 @@ public final class ServerWord {
         true, value(answer, "Mode").orElse(otherwise), epoch(answer), answer.strip());
   }
 
-  /** The line of its own; ZooKeeper has none, but its zxid has the epoch in the upper half. */
+  /** From the {@code Epoch} line, which ZooKeeper lacks, or else the zxid's upper half. */
   private static long epoch(String answer) {
     try {
       Optional<String> epoch = value(answer, "Epoch");

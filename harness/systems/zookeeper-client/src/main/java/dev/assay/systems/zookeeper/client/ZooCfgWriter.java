@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The file {@code zoo.cfg}: one key and its value a line. */
+/** Writes {@code zoo.cfg}, one key and value per line. */
 public final class ZooCfgWriter {
   private static final String NAME = "zoo.cfg";
 
-  /** Measured are one to two seconds; the rest is for a machine that does other work. */
+  /** Measured: one to two seconds. The rest is margin for a busy machine. */
   private static final long FAILOVER_MILLIS = 5_000;
 
-  /** In so many times the silence that tells that a leader is lost another one serves. */
+  /** Failover may take this many leader timeouts. */
   private static final long SILENCES = 5;
 
   private ZooCfgWriter() {}
 
-  /** Within what time a majority serves without the leader that it had, with such settings. */
+  /** The time within which a majority must serve again after losing its leader. */
   public static long failoverMillis(Map<String, String> settings) {
     long silence =
         SettingNumber.highest(settings, "tickTime", 200)
@@ -31,10 +31,8 @@ public final class ZooCfgWriter {
   }
 
   /**
-   * What the cluster decides, and then what is usual, where the user sets nothing else. A blank
-   * setting counts as none.
-   *
-   * @throws IllegalArgumentException for a setting that only the cluster can make
+   * Merges the cluster's keys, the defaults and the user's settings. Settings override defaults
+   * unless blank; one for a cluster's key throws {@link IllegalArgumentException}.
    */
   public static Map<String, String> merged(
       Map<String, String> decided, Map<String, String> usual, Map<String, String> settings) {
@@ -66,7 +64,7 @@ public final class ZooCfgWriter {
     }
   }
 
-  /** ZooKeeper reads the file as Latin-1, and takes a backslash for the beginning of a code. */
+  /** ZooKeeper reads the file as Latin-1 and treats a backslash as an escape. */
   private static String escaped(String value) {
     return value
         .chars()
@@ -77,11 +75,7 @@ public final class ZooCfgWriter {
         .collect(Collectors.joining());
   }
 
-  /**
-   * One of a node's ports.
-   *
-   * @throws IllegalArgumentException when there is none of that name
-   */
+  /** A node's named port; throws {@link IllegalArgumentException} if there is none. */
   public static int port(Map<String, Integer> ports, String name) {
     Integer port = ports.get(name);
     if (port == null) {

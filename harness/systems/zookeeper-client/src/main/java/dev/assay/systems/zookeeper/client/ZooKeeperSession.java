@@ -17,19 +17,19 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session by ZooKeeper's official client, which knows exactly one address at a time. It connects
- * again by itself, but never sends an operation twice: what was open when the connection broke is
- * unknown. When the session is over, the next request opens another one, by a new handle.
+ * A session through ZooKeeper's official client, pinned to one address at a time. It reconnects
+ * automatically but never resends: operations in flight on a broken connection are unknown. After
+ * the session ends, the next request opens a new one with a new handle.
  *
- * <p>Answers and events come in one order, on the event thread of the handle. What changes here is
- * guarded by this object's lock; no listener is called under it.
+ * <p>Replies and events arrive in one order on the handle's event thread. Mutable state is guarded
+ * by this object's lock, and no listener is called under it.
  */
 public final class ZooKeeperSession implements Coordination {
-  /** How long a request waits for a connection before it is given up unsent. */
+  /** How long a request waits for a connection before it fails unsent. */
   private static final Executor PATIENCE =
       CompletableFuture.delayedExecutor(1_000, TimeUnit.MILLISECONDS);
 
-  /** The same for a move: the client pauses for up to a second before it connects again. */
+  /** The same for a move: the client pauses for up to a second before it reconnects. */
   private static final Executor MOVE_PATIENCE =
       CompletableFuture.delayedExecutor(2_500, TimeUnit.MILLISECONDS);
 
@@ -45,7 +45,6 @@ public final class ZooKeeperSession implements Coordination {
   private volatile Consumer<Notice> listener = _ -> {};
 
   private enum State {
-    /** Not served, and the client tries. */
     CONNECTING,
     SERVED,
     /** The server was asked to end the session. */
@@ -61,7 +60,7 @@ public final class ZooKeeperSession implements Coordination {
     }
   }
 
-  /** One session, from the opening of its handle on. */
+  /** One session and its handle. */
   private final class Life implements Watcher {
     private final Handle handle;
     private final Calls calls;
@@ -119,12 +118,7 @@ public final class ZooKeeperSession implements Coordination {
     return open(address, node, timeoutMillis, false);
   }
 
-  /**
-   * The same with a server that may be old.
-   *
-   * @param plainCreate whether it knows only the creation that answers without a stat, as ZooKeeper
-   *     3.4
-   */
+  /** {@code plainCreate} is for old servers, such as 3.4, whose create returns no stat. */
   public static Coordination open(
       Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
     ZooKeeperSession session = new ZooKeeperSession(address, node, timeoutMillis, plainCreate);
@@ -164,7 +158,7 @@ public final class ZooKeeperSession implements Coordination {
     news.add(() -> unsent.answer(new Reply.NotDone(why)));
   }
 
-  /** Ends an open move with an unknown outcome, and refuses the requests that wait. */
+  /** Ends a pending move with an unknown outcome, and refuses the waiting requests. */
   private void abort(String ofMove, String ofWaiting, List<Runnable> news) {
     moved(new Reply.Unknown(ofMove), news);
     waiting.forEach(open -> refuse(open, ofWaiting, news));
@@ -176,7 +170,7 @@ public final class ZooKeeperSession implements Coordination {
       return;
     }
     if (!which.handle.isWhereItShallBe()) {
-      // It was about to connect when the session moved.
+      // The client was already connecting to the old address when the session moved.
       which.handle.move(address.apply(node));
       return;
     }
@@ -198,7 +192,7 @@ public final class ZooKeeperSession implements Coordination {
     }
   }
 
-  /** A handle that is stopped without a good-bye ends with the same event as one that expired. */
+  /** An abandoned handle ends with the same event as an expired one. */
   private void expired(Life which, List<Runnable> news) {
     if (which != life) {
       news.add(which.whenStopped);
@@ -252,7 +246,7 @@ public final class ZooKeeperSession implements Coordination {
     }
   }
 
-  /** Events may be late: the client can know already that the connection is lost. */
+  /** Events may lag: the client may already know that the connection is lost. */
   private void sendWaiting() {
     Life current = life;
     while (current != null
@@ -294,7 +288,7 @@ public final class ZooKeeperSession implements Coordination {
     news.forEach(Runnable::run);
   }
 
-  /** Answered behind all that was open: that fails when the handle stops, and then it says so. */
+  /** Abandons the session. Replies once the handle has stopped and pending requests failed. */
   private void leave(Open open, List<Runnable> news) {
     Life left = life;
     if (left == null || left.handle.getSessionId() == 0) {

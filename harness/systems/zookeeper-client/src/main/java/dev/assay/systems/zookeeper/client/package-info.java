@@ -1,8 +1,7 @@
 /**
- * What systems that speak ZooKeeper's protocol have in common: <em>sessions</em> with them by
- * ZooKeeper's official client, the <em>word</em> {@code srvr} by which a server says how it is, and
- * the file {@code zoo.cfg}. A session is pinned to one node, so that nothing is tried again behind
- * the runner's back.
+ * Code shared by systems that speak ZooKeeper's protocol: sessions through the official client, the
+ * {@code srvr} status command and {@code zoo.cfg}. A session is pinned to one node, so that nothing
+ * is retried without the runner's knowledge.
  */
 @NullMarked
 package dev.assay.systems.zookeeper.client;
