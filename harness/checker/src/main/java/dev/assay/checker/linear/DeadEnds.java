@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Tries every order of a few operations and says where each one stops. What it comes to is a graph
- * of configurations, joined by the operations that lead from one to the next.
+ * Tries every order of a few operations and reports where each gets stuck. The result is a graph
+ * whose nodes are configurations and whose edges are operations.
  */
 final class DeadEnds<S, C> {
   private static final int MOST_OPERATIONS = 20;
@@ -25,18 +25,14 @@ final class DeadEnds<S, C> {
   private static final int MOST_SENTENCES = 6;
   private static final int UNEXPLORED = -1;
 
-  /** Of a larger graph only the shortest ways to the ends that come furthest are drawn. */
+  /** A larger graph shows only the shortest paths to the deepest dead ends. */
   private static final int MOST_NODES = 60;
 
   private static final int MOST_STATES = 3;
 
-  /**
-   * The start of an order, and the state that it leads to.
-   *
-   * @param parent the number of the configuration from which it was first reached
-   */
+  /** A prefix of an order, its state, and the configuration it was first reached from. */
   private record Place<S>(List<Integer> taken, S state, int parent) {
-    /** One bit for each operation that is taken. */
+    /** The taken operations as a bit mask. */
     int bits() {
       int bits = 0;
       for (int at : taken) {
@@ -46,7 +42,7 @@ final class DeadEnds<S, C> {
     }
   }
 
-  /** An operation that leads from one configuration to another, by their numbers. */
+  /** An edge between two configurations, given by their numbers. */
   private record Move(int from, int to, int operation) {}
 
   private final Model<S, C> model;
@@ -63,7 +59,7 @@ final class DeadEnds<S, C> {
     this.operations = operations;
   }
 
-  /** Of these operations; nothing is tried when they are many. */
+  /** Explores the orders of the operations, unless there are too many operations. */
   static <S, C> DeadEnds<S, C> of(
       Model<S, C> model, Order order, List<NamedOperation<C>> operations) {
     DeadEnds<S, C> found = new DeadEnds<>(model, order, operations);
@@ -74,7 +70,7 @@ final class DeadEnds<S, C> {
     return found;
   }
 
-  /** One sentence for each way to begin an order, those that come furthest first. */
+  /** One sentence for each dead end, deepest first. */
   List<String> sentences() {
     List<String> sentences = new ArrayList<>(furthest().stream().map(this::sentence).toList());
     if (ends.size() > MOST_SENTENCES) {
@@ -91,7 +87,7 @@ final class DeadEnds<S, C> {
     return model.describeState(place.state());
   }
 
-  /** The same with all configurations on the way. */
+  /** The dead ends as a graph, with the configurations that lead to them. */
   FailureGraph graph(String title) {
     Set<Integer> drawn = drawn();
     List<Integer> kept = List.copyOf(drawn);
@@ -116,7 +112,7 @@ final class DeadEnds<S, C> {
     return new FailureGraph(title + left, nodes, edges);
   }
 
-  /** The numbers of the configurations that are drawn. */
+  /** The numbers of the configurations to draw. */
   private Set<Integer> drawn() {
     Set<Integer> drawn = new TreeSet<>();
     for (Place<S> end : places.size() <= MOST_NODES ? places : furthest()) {
@@ -158,9 +154,8 @@ final class DeadEnds<S, C> {
   }
 
   /**
-   * For each operation the states that are possible right after it, over all orders that were
-   * tried; for those that the furthest order does not reach, why they cannot come next. Nothing
-   * where nothing was tried.
+   * For each operation, the possible states right after it over all orders tried or, if the deepest
+   * order does not reach it, why it cannot come next. Empty if nothing was explored.
    */
   List<KnownThen> known() {
     List<KnownThen> known = new ArrayList<>();
@@ -200,7 +195,7 @@ final class DeadEnds<S, C> {
             : "");
   }
 
-  /** The number of the configuration; negative for one that was left out. */
+  /** Returns the configuration's number, or a negative number if it was skipped. */
   private int explore(Place<S> place) {
     Map.Entry<Integer, S> configuration = Map.entry(place.bits(), place.state());
     Integer before = known.get(configuration);
@@ -242,7 +237,7 @@ final class DeadEnds<S, C> {
     return candidates;
   }
 
-  /** An operation that is missing and must come before; negative if there is none. */
+  /** An untaken operation that must precede {@code at}; negative if there is none. */
   private int waitsFor(int at, int taken) {
     NamedOperation<C> operation = operations.get(at);
     for (int other = 0; other < operations.size(); other++) {

@@ -8,45 +8,39 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to find out whether the operations on one object have an order. {@link OrderChecker} tries
- * all of them in turn.
+ * A procedure that decides whether the operations on one object have a legal order. {@link
+ * OrderChecker} tries the deciders in turn.
  */
 interface Decider {
-  /** Null where this way cannot tell. */
+  /** Returns null if this decider cannot decide the history. */
   <S, C> @Nullable Decision decide(Subhistory<S, C> history);
 
-  /** What was found out. */
   sealed interface Decision {
     /**
-     * There is an order, which was replayed ({@link Subhistory#explained}).
+     * A legal order exists and was replayed ({@link Subhistory#explained}).
      *
-     * @param places of the operations in their list, in that order
-     * @param configurations how many a search went through
+     * @param places the order, as indexes into the list of operations
+     * @param configurations how many the search visited
      * @param hinted whether it is the order that the server reported
      */
     record Explained(int[] places, long configurations, boolean hinted) implements Decision {}
 
-    /** There is no order. */
+    /** No legal order exists. */
     sealed interface NoOrder extends Decision {}
 
-    /**
-     * Some operations alone have none.
-     *
-     * @param model what the object, or a part of it, is meant to do
-     * @param operations these alone have no order
-     */
+    /** These operations alone have no legal order under this model of the object or a part. */
     record Impossible(Model<?, ?> model, List<OperationRecord> operations) implements NoOrder {}
 
-    /** There is none, for this reason. */
+    /** No legal order exists, for the given reason. */
     record Contradicted(Finding reason) implements NoOrder {}
 
-    /** The object consists of several ones, by their names, which may be judged alone. */
+    /** The object splits into named parts that can be checked independently. */
     record Parts(SequencedMap<String, List<OperationRecord>> operations) implements Decision {}
 
-    /** A search used up the configurations of its turn; a longer one may decide. */
+    /** A search used up the configurations of its turn; a longer turn may decide. */
     record Paused() implements Decision {}
 
-    /** The limits did not suffice. */
+    /** A limit was reached before a decision. */
     record GaveUp(String why) implements Decision {}
   }
 }

@@ -20,19 +20,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells why the operations on one key have no order. */
+/** Explains why the operations on one key have no legal order. */
 final class Explainer<S, C> {
-  /** Of a longer story the first and the last operations are told. */
+  /** A longer counterexample lists only its first and last operations. */
   private static final int LONGEST_STORY = 40;
 
-  /** With more operations than these, it is told from a moment on. */
+  /** For a longer counterexample, the explainer tries to summarize the prefix. */
   private static final int SHORT = 10;
 
   private final String guarantee;
   private final Model<S, C> model;
   private final Order order;
 
-  /** What is told first; empty where it begins at the beginning. */
+  /** The summary of the omitted prefix; empty if there is none. */
   private final String preface;
 
   Explainer(String guarantee, Model<S, C> model, Order order) {
@@ -47,10 +47,9 @@ final class Explainer<S, C> {
   }
 
   /**
-   * The result for a key whose operations are impossible.
+   * The result for a key whose operations have no legal order.
    *
-   * @param shown those of them that are impossible by themselves, in any order; not believed if the
-   *     search finds an order of them
+   * @param shown a subset, in any order, claimed to have none; ignored if the search finds one
    */
   Guarantee explain(
       OrderChecker.KeyHistory key, List<OperationRecord> shown, int invalidKeys, Budget budget) {
@@ -67,7 +66,7 @@ final class Explainer<S, C> {
     return later != null ? later : tell(key, small, Set.of(), invalidKeys);
   }
 
-  /** Told from the last moment on at which one state alone was possible; null if there is none. */
+  /** Explains from the last moment with only one possible state; null if there is none. */
   private @Nullable Guarantee later(
       OrderChecker.KeyHistory key,
       List<OperationRecord> impossible,
@@ -128,7 +127,7 @@ final class Explainer<S, C> {
     sorted.sort(
         Comparator.comparingLong(OperationRecord::returnIndex)
             .thenComparingLong(operation -> operation.invoke().index()));
-    // Those of unknown outcome first: they are what the others may build on.
+    // Indeterminate operations first: the others may depend on them.
     sorted.sort(Comparator.comparing(operation -> operation.outcome() != EntryType.INFO));
     List<NamedOperation<C>> told = new ArrayList<>();
     for (OperationRecord operation : sorted) {
@@ -207,16 +206,9 @@ final class Explainer<S, C> {
     return evidence;
   }
 
-  /**
-   * An operation as a story tells it.
-   *
-   * @param name a short name: {@code w1}, {@code r2}
-   * @param operation the operation
-   * @param call what it means
-   * @param words the call in words
-   */
+  /** An operation in a counterexample, with a short name such as {@code w1} or {@code r2}. */
   record NamedOperation<C>(String name, OperationRecord operation, C call, String words) {
-    /** "the write of 5 by process 3 on n2, from 12.0 ms to 13.5 ms". */
+    /** For example, "the write of 5 by process 3 on n2, from 12.0 ms to 13.5 ms". */
     String sentence() {
       String outcome =
           switch (operation.outcome()) {
@@ -232,12 +224,12 @@ final class Explainer<S, C> {
       return operation.outcome() != EntryType.INFO;
     }
 
-    /** Whether it was over before the other began. */
+    /** Whether this operation completed before the other was invoked. */
     boolean before(NamedOperation<C> other) {
       return mandatory() && operation.returnIndex() < other.operation.invoke().index();
     }
 
-    /** Whether it stands before the other in each order; {@code changes} says if that one does. */
+    /** Whether this must precede {@code other}; {@code changes} is true if that one writes. */
     boolean mustPrecede(NamedOperation<C> other, Order order, boolean changes) {
       return before(other)
           && (order == Order.REAL_TIME
@@ -247,12 +239,10 @@ final class Explainer<S, C> {
   }
 
   /**
-   * Recognises the frequent violations of a register in a shrunk history.
+   * Recognizes common register anomalies in a shrunk history.
    *
-   * @param model the register, or what is like one
-   * @param order which operations must come before which
-   * @param all all operations on it, for what happened later
-   * @param told the shrunk history, in the order of completions
+   * @param all all operations on the register, to see what happened later
+   * @param told the shrunk history, in completion order
    */
   record RegisterAnomalies<S, C>(
       RegisterLike<S, C> model,
@@ -260,12 +250,7 @@ final class Explainer<S, C> {
       List<OperationRecord> all,
       List<NamedOperation<C>> told) {
 
-    /**
-     * A violation that has a name.
-     *
-     * @param anomaly its class
-     * @param however what is wrong, as a sentence that begins with "However,"
-     */
+    /** An anomaly's name and its explanation, a sentence that begins with "However,". */
     record Shape(String anomaly, String however) {}
 
     @Nullable Shape recognise() {
@@ -291,7 +276,7 @@ final class Explainer<S, C> {
       return effect == null ? null : effect.produces();
     }
 
-    /** Whether it replaces one state by another. */
+    /** Whether the call requires one state and produces another, like a compare-and-set. */
     private boolean compares(C call) {
       return required(call) != null && produced(call) != null;
     }
@@ -327,7 +312,7 @@ final class Explainer<S, C> {
           "However, nobody ever wrote %s.".formatted(value));
     }
 
-    /** Two that succeeded in replacing a value which was there only once. */
+    /** Detects two successful replacements of a value that was written only once. */
     private @Nullable Shape succeededTwice(NamedOperation<C> last, S wanted) {
       if (!compares(last.call())) {
         return null;
@@ -348,7 +333,7 @@ final class Explainer<S, C> {
       return null;
     }
 
-    /** The last one saw a value that another had replaced before. */
+    /** Detects that the last operation saw a value that had already been overwritten. */
     private @Nullable Shape overwritten(NamedOperation<C> last, S wanted) {
       for (NamedOperation<C> newer : told) {
         S value = produced(newer.call());
@@ -399,7 +384,7 @@ final class Explainer<S, C> {
       return producers.size() == 1 ? producers.getFirst() : null;
     }
 
-    /** Whether something that could stand after {@code change} produces the value. */
+    /** Whether an operation that could follow {@code change} produces the value. */
     private boolean producedAfter(NamedOperation<C> change, S wanted) {
       return told.stream()
           .anyMatch(each ->
@@ -409,8 +394,8 @@ final class Explainer<S, C> {
     }
 
     /**
-     * Whether the write's value was observed afterwards, or that of a later write which the stale
-     * operation missed too. The write was then overwritten or hidden, and need not be lost.
+     * Whether the write's value was observed afterwards, or that of a later write that the stale
+     * operation also missed. If so, the write was overwritten or hidden, not necessarily lost.
      */
     private boolean seenAfter(NamedOperation<C> newer, S value, NamedOperation<C> stale) {
       Set<S> missed = new HashSet<>();

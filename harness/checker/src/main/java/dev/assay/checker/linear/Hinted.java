@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries the order that the server reported: changes by their hints, and each read after the change
- * of the same number. Where that order is not legal, operations near by are moved, and it is
- * followed again from there on. What comes out must be verified: a hint may speed up a "yes", and
- * says nothing when it fails.
+ * Tries the order that the server reported: writes sorted by hint, each read after the write with
+ * the same hint. Where that order is illegal, it moves nearby operations and continues. The result
+ * must be verified: hints can speed up a valid verdict, but their failure proves nothing.
  */
 final class Hinted {
   private Hinted() {}
 
-  /** Null where hints lead to no order. */
+  /** Returns null if the hints yield no legal order. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     int[] places =
         history.order() == Order.REAL_TIME
@@ -26,7 +25,7 @@ final class Hinted {
     return places == null ? null : history.reported(places);
   }
 
-  /** Places in the list, in an order that the hints lead to; null if they lead to none. */
+  /** The order that the hints yield, as indexes into the list; null if they yield none. */
   static <S, C> int @Nullable [] order(
       Model<S, C> model, List<OperationRecord> operations, Budget budget) {
     long hints = operations.stream().filter(HintedItem::hasHint).count();
@@ -55,19 +54,19 @@ final class Hinted {
   }
 
   /**
-   * Changes a plan where it stops, so that it leads on: moves operations within a window around the
-   * one that is not legal, as real time allows. The window grows until the plan leads through all
-   * of it. If one move does not suffice, the most promising ones are followed by further moves. All
-   * of it is bounded, so that a failure says nothing.
+   * Repairs a stuck plan by moving operations, as real time allows, within a window around the
+   * illegal one. The window grows until the plan runs through all of it. If one move is not enough,
+   * the most promising moves are extended by others. The work is bounded, so failure proves
+   * nothing.
    */
   static final class HintedRepair<S, C> {
-    /** How far windows reach to both sides of the operation that is not legal. */
+    /** The radii of the windows around the illegal operation. */
     private static final int[] REACHES = {8, 32, 128, 512};
 
-    /** In wider windows only moves to and from the place where the plan stops are tried. */
+    /** Beyond this radius, only moves to and from the stuck position are tried. */
     private static final int ALL_MOVES = 32;
 
-    /** So many moves are followed by others, and so many follow one another. */
+    /** How many moves are extended by others, and the longest sequence of moves. */
     private static final int WIDTH = 6;
 
     private static final int DEPTH = 4;
@@ -84,15 +83,15 @@ final class Hinted {
     private long tried;
     private boolean spent;
 
-    /** How much work there may be until it follows moves no farther. */
+    /** The work count at which move sequences are no longer extended. */
     private long mostFollowed;
 
-    /** The window: its first place, and the one behind it. */
+    /** The window: {@code first} is inclusive, {@code until} exclusive. */
     private int first;
 
     private int until;
 
-    /** A move, and to which place the plan leads after it. */
+    /** A move, and the position that the plan reaches after it. */
     private record Move(int from, int to, int reached) {
       private int low() {
         return Math.min(from, to);
@@ -106,7 +105,7 @@ final class Hinted {
       this.mostWork = (long) WORK_EACH * plan.size() + WORK_AT_LEAST;
     }
 
-    /** Leads on from where the plan stops; false if nothing was found that does. */
+    /** Gets the plan past the position where it is stuck; false if no repair was found. */
     boolean repair() {
       int stop = run.at();
       Move farthest = new Move(stop, stop, stop);
@@ -128,7 +127,7 @@ final class Hinted {
       return farthest.reached() > stop && apply(farthest) && run.at() > stop;
     }
 
-    /** Whether the plan leads through the window after one of the moves, and perhaps others. */
+    /** Whether one of the moves, perhaps extended, gets the plan through the window. */
     private boolean follow(List<Move> moves, int depth) {
       for (Move move : moves) {
         if (depth == 1 && move.reached() < until) {
@@ -160,7 +159,7 @@ final class Hinted {
       return true;
     }
 
-    /** The moves after which the plan leads past where it stops, the best ones first. */
+    /** The moves that get the plan past {@code stop}, best first. */
     private List<Move> moves(int stop, boolean all) {
       List<Move> moves = new ArrayList<>();
       boolean back = true;
@@ -174,7 +173,7 @@ final class Hinted {
       return spent || (!moves.isEmpty() && moves.getFirst().reached() == until);
     }
 
-    /** Tries the moves of which this is the first place; false if there is no way back from one. */
+    /** Tries the moves whose lower position is {@code low}; false if one cannot be undone. */
     private boolean tryMoves(int low, int stop, boolean all, List<Move> moves) {
       List<HintedItem<C>> before = plan.copy(low, until);
       long firstEnd = plan.at(low).end();

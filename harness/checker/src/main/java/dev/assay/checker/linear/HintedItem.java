@@ -7,18 +7,18 @@ import dev.assay.checker.model.Model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation that has a bearing, with the hint that its completion carries.
+ * An operation that is relevant to the model, with the hint from its completion.
  *
- * @param place its place in the list of operations
+ * @param place its index in the list of operations
  * @param start the index of its invocation
  * @param end the index of its completion; {@link Long#MAX_VALUE} if its outcome is unknown
- * @param hinted whether it has a hint that is a number
- * @param hint that number, unsigned; the greatest one if there is none
+ * @param hinted whether it has a numeric hint
+ * @param hint that number, unsigned; the maximum if there is none
  */
 public record HintedItem<C>(
     int place, long start, long end, C call, boolean readOnly, boolean hinted, long hint) {
 
-  /** The item of an operation; null if the operation has no bearing. */
+  /** The item for an operation; null if the model ignores the operation. */
   public static <C> @Nullable HintedItem<C> of(
       Model<?, C> model, int place, OperationRecord operation) {
     C call = model.interpret(operation);
@@ -50,12 +50,12 @@ public record HintedItem<C>(
     return new HintedItem<>(place, start, end, call, readOnly, false, -1);
   }
 
-  /** Whether it may have taken effect, or not. */
+  /** Whether the outcome is unknown. */
   boolean optional() {
     return end == Long.MAX_VALUE;
   }
 
-  /** By hint, changes before reads, and then by the beginning. */
+  /** Orders by hint, then writes before reads, then by invocation. */
   public static int compare(HintedItem<?> a, HintedItem<?> b) {
     int byHint = Long.compareUnsigned(a.hint, b.hint);
     int byKind = byHint == 0 ? Boolean.compare(a.readOnly, b.readOnly) : byHint;

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * An order of all operations that took effect, which always agrees with real time: at first by
- * their hints, as far as these agree with real time.
+ * An order of all mandatory operations that always respects real time. It starts in hint order, as
+ * far as the hints agree with real time.
  */
 final class HintedPlan<C> {
   private final List<HintedItem<C>> items;
 
-  /** At each place the first end of the items from there on. */
+  /** For each position, the earliest completion among the items from there on. */
   private final long[] endsLeft;
 
   private HintedPlan(List<HintedItem<C>> items) {
@@ -32,7 +32,7 @@ final class HintedPlan<C> {
     return new HintedPlan<>(without.isEmpty() ? credible : merged(credible, without));
   }
 
-  /** Those without a hint stand as late as real time allows. */
+  /** Places the items without a hint as late as real time allows. */
   private static <C> List<HintedItem<C>> merged(
       List<HintedItem<C>> credible, List<HintedItem<C>> without) {
     without.sort(Comparator.comparingLong(HintedItem::end));
@@ -62,7 +62,7 @@ final class HintedPlan<C> {
     items.forEach(action);
   }
 
-  /** Where an item stands from one place until before another; -1 if it does not. */
+  /** The item's position in [{@code from}, {@code until}), or -1. */
   int find(HintedItem<C> item, int from, int until) {
     for (int at = from; at < until; at++) {
       if (items.get(at).place() == item.place()) {
@@ -72,12 +72,12 @@ final class HintedPlan<C> {
     return -1;
   }
 
-  /** Before which moment those must have begun that come before the item at a place. */
+  /** The index before which anything ordered ahead of this position must be invoked. */
   long firstEnd(int place) {
     return endsLeft[place];
   }
 
-  /** Moves an item; those between make room. Whether real time allows it is not looked at. */
+  /** Moves an item, shifting those in between. Does not check real-time order. */
   void move(int from, int to) {
     HintedItem<C> item = items.get(from);
     int step = from < to ? 1 : -1;
@@ -88,12 +88,11 @@ final class HintedPlan<C> {
     note(Math.min(from, to), Math.max(from, to));
   }
 
-  /** What stands in some places. */
   List<HintedItem<C>> copy(int from, int until) {
     return new ArrayList<>(items.subList(from, until));
   }
 
-  /** Puts back what was copied. */
+  /** Restores a range saved by {@code copy}. */
   void restore(int from, List<HintedItem<C>> copy) {
     for (int at = 0; at < copy.size(); at++) {
       items.set(from + at, copy.get(at));
@@ -108,14 +107,14 @@ final class HintedPlan<C> {
   }
 
   /**
-   * Finds operations whose hints agree with real time. Where the hints of two contradict it, it is
-   * not known which of them is wrong: one that contradicts many is, and loses its hint.
+   * Finds the operations whose hints agree with real time. If two hints contradict real time,
+   * either may be wrong; an operation that contradicts many others loses its hint.
    */
   static final class CredibleHints<C> {
-    /** One that contradicts more than so many earlier ones is wrong itself. */
+    /** A hint that contradicts more than this many earlier hints is wrong. */
     private static final int MOST_CONTRADICTED = 2;
 
-    /** One that so many later ones contradict is wrong. */
+    /** A hint that this many later hints contradict is wrong. */
     private static final int MOST_CONTRADICTING = 2;
 
     private final List<HintedItem<C>> sorted;
@@ -123,15 +122,10 @@ final class HintedPlan<C> {
     private final boolean[] wrong;
     private final int[] contradicting;
 
-    /** At each place the last beginning of those up to there that are not wrong. */
+    /** For each position, the latest invocation among the credible items up to there. */
     private final long[] begun;
 
-    /**
-     * Begins.
-     *
-     * @param sorted the items by their hints
-     * @param unhinted told of each that loses its hint
-     */
+    /** Takes the items in hint order; {@code unhinted} receives each that loses its hint. */
     CredibleHints(List<HintedItem<C>> sorted, Consumer<HintedItem<C>> unhinted) {
       this.sorted = sorted;
       this.unhinted = unhinted;
@@ -140,7 +134,7 @@ final class HintedPlan<C> {
       this.begun = new long[sorted.size()];
     }
 
-    /** The items that keep their hints, by these. */
+    /** The items that keep their hints, in hint order. */
     List<HintedItem<C>> order() {
       boolean all = true;
       for (int at = 0; at < sorted.size(); at++) {

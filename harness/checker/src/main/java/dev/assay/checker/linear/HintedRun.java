@@ -14,32 +14,32 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes along a plan as far as its operations are legal, and back. Reads without a hint are taken
- * before their place in the plan, as soon as they are legal; those of unknown outcome when the next
- * one is not legal without.
+ * Follows a plan while its operations are legal, and can backtrack. A read without a hint is taken
+ * ahead of its planned position as soon as it is legal. An indeterminate operation is taken when
+ * the next operation is illegal without it.
  */
 final class HintedRun<S, C> {
   private final Model.Walk<C> walk;
   private final HintedPlan<C> plan;
   private final UntakenOperations<S, C> helpers;
 
-  /** Those that may be taken before their place, by their beginning; and those begun of them. */
+  /** Items that may be taken early, by invocation; {@code waiting} has those invoked so far. */
   private final List<HintedItem<C>> early = new ArrayList<>();
 
   private final TreeSet<HintedItem<C>> waiting =
       new TreeSet<>(Comparator.comparingLong(HintedItem::start));
   private int nextEarly;
 
-  /** What was taken, in this order, those of unknown outcome among it. */
+  /** The items taken, in order, including indeterminate ones. */
   private final List<HintedItem<C>> trail = new ArrayList<>();
 
-  /** How long the trail was when the item at a place of the plan was the next. */
+  /** For each position of the plan, the trail's length when that position was next. */
   private final int[] marks;
 
   private int at;
   private int longest;
 
-  /** How many steps were tried so far. */
+  /** The number of steps tried so far. */
   long work;
 
   HintedRun(Model<S, C> model, HintedPlan<C> plan, List<HintedItem<C>> optional) {
@@ -55,22 +55,22 @@ final class HintedRun<S, C> {
     early.sort(waiting.comparator());
   }
 
-  /** Whether nothing says where its place is, except that it is legal there. */
+  /** Whether only legality determines the item's position: a read without a hint. */
   private static boolean early(HintedItem<?> item) {
     return item.readOnly() && !item.hinted() && !item.optional();
   }
 
-  /** The place in the plan of the item that is the next. */
+  /** The position in the plan of the next item. */
   int at() {
     return at;
   }
 
-  /** The places in the list of operations of what was taken, in this order. */
+  /** The order taken, as indexes into the list of operations. */
   int[] order() {
     return trail.stream().mapToInt(HintedItem::place).toArray();
   }
 
-  /** Goes on until it stands at a place, or the next item is not legal. */
+  /** Advances until it reaches position {@code until} or the next item is illegal. */
   void run(int until) {
     while (at < until) {
       marks[at] = trail.size();
@@ -86,7 +86,7 @@ final class HintedRun<S, C> {
     return helpers.help(this, at) && take(plan.at(at));
   }
 
-  /** Takes one that is legal before its place. */
+  /** Takes one read that is legal ahead of its planned position. */
   private boolean takeEarly(int until) {
     long firstEnd = plan.firstEnd(at);
     while (nextEarly < early.size() && early.get(nextEarly).start() < firstEnd) {
@@ -118,7 +118,7 @@ final class HintedRun<S, C> {
     return legal;
   }
 
-  /** Whether it were legal to take one, and then the other. */
+  /** Whether taking {@code first} and then {@code second} would be legal. */
   boolean legal(HintedItem<C> first, HintedItem<C> second) {
     boolean legal = step(first);
     if (legal) {
@@ -143,7 +143,7 @@ final class HintedRun<S, C> {
     }
   }
 
-  /** Goes to a place where it was before; false if that cannot be done. */
+  /** Returns to a position visited before; false if that is impossible. */
   boolean moveTo(int place) {
     if (at < place) {
       run(place);
@@ -171,24 +171,24 @@ final class HintedRun<S, C> {
     return true;
   }
 
-  /** Operations of unknown outcome that were not taken, and how they make another one legal. */
+  /** The untaken indeterminate operations, used to make another operation legal. */
   static final class UntakenOperations<S, C> {
-    /** So many may build on each other. */
+    /** The longest chain of operations that depend on each other. */
     private static final int MOST = 50;
 
-    /** So many are tried whose effect has no closed form, those that began last. */
+    /** How many operations without a closed form are tried, latest invocation first. */
     private static final int MOST_TRIED = 1000;
 
     private final Model<S, C> model;
     private final HintedPlan<C> plan;
 
-    /** By the state that they lead to. */
+    /** Operations by the state that they produce. */
     private final Map<S, NavigableSet<HintedItem<C>>> leading = new HashMap<>();
 
-    /** Those of them that lead to states which no operation requires. */
+    /** Operations that produce a state that no operation requires. */
     private final NavigableSet<HintedItem<C>> unseen = byStart();
 
-    /** Those whose effect has no closed form. */
+    /** Operations whose effect has no closed form. */
     private final NavigableSet<HintedItem<C>> opaque = byStart();
 
     private final Set<S> required = new HashSet<>();
@@ -214,7 +214,7 @@ final class HintedRun<S, C> {
       }
     }
 
-    /** One that can be taken, perhaps again. */
+    /** Makes an item available, initially or after backtracking. */
     void add(HintedItem<C> item) {
       Effect<S> effect = model.effect(item.call());
       if (effect == null) {
@@ -227,7 +227,7 @@ final class HintedRun<S, C> {
       }
     }
 
-    /** It is taken. */
+    /** Marks an item as taken. */
     void remove(HintedItem<C> item) {
       Effect<S> effect = model.effect(item.call());
       if (effect == null) {
@@ -238,7 +238,7 @@ final class HintedRun<S, C> {
       }
     }
 
-    /** Takes some that were begun in time, so that the item at a place of the plan may be legal. */
+    /** Takes operations invoked early enough to make the plan's item {@code at} legal. */
     boolean help(HintedRun<S, C> run, int at) {
       HintedItem<C> item = plan.at(at);
       Effect<S> effect = model.effect(item.call());
@@ -264,7 +264,7 @@ final class HintedRun<S, C> {
       return false;
     }
 
-    /** Takes what leads to a state; those that it needs itself first. */
+    /** Takes an operation that produces the state, after the operations that it needs. */
     private boolean bring(HintedRun<S, C> run, S state, long before, int most) {
       NavigableSet<HintedItem<C>> leadingThere = leading.get(state);
       if (leadingThere == null || leadingThere.isEmpty() || most == 0) {
@@ -283,8 +283,8 @@ final class HintedRun<S, C> {
     }
 
     /**
-     * Takes one that leads away from where it stands: to the state that is seen next, if that is
-     * what one of them leads to, else any whose value was not seen.
+     * Takes an operation that leaves the current state: one that produces the state observed next
+     * if possible, otherwise any whose value was never observed.
      */
     private boolean leave(HintedRun<S, C> run, int at, long before) {
       S next = seenNext(at);
@@ -302,7 +302,7 @@ final class HintedRun<S, C> {
       return false;
     }
 
-    /** What the next operation requires that requires anything. */
+    /** The next state that the plan requires; null if a write or opaque call comes first. */
     private @Nullable S seenNext(int at) {
       for (int next = at + 1; next < plan.size(); next++) {
         Effect<S> effect = model.effect(plan.at(next).call());

@@ -1,13 +1,13 @@
 package dev.assay.checker.linear;
 
-/** Which operations must stand in the order before which. */
+/** The ordering constraints that a legal order must respect. */
 enum Order {
-  /** Whatever was completed before another was invoked comes first: linearizability. */
+  /** Linearizability: an operation precedes all those invoked after it completed. */
   REAL_TIME,
   /**
-   * As ZooKeeper promises it: operations of one session in their order; whatever was completed
-   * before an operation that changes something was invoked comes first; but an operation that only
-   * reads may be late, behind changes that other sessions completed before.
+   * ZooKeeper's guarantee. Each session's operations keep their order, and a write follows
+   * everything that completed before its invocation. A read may be stale: it may miss writes that
+   * other sessions completed earlier.
    */
   SESSION
 }

@@ -25,23 +25,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether the operations on each key can be explained by one order that a model allows:
- * guarantee {@code linearizable} or {@code sequential}. A valid one has been replayed by an
- * independent verifier. Keys take turns with growing budgets, so that a hard one does not delay a
- * violation on another.
+ * Checks that the operations on each key have an order that the model allows (guarantee {@code
+ * linearizable} or {@code sequential}). An independent verifier replays every order found. Keys
+ * take turns with growing budgets, so a hard key does not delay a violation on another.
  */
 public final class OrderChecker<S, C> implements Checker {
-  /** Why a history is unknown in which there is nothing to explain. */
+  /** The reason for the unknown verdict on a history with no operation to order. */
   public static final String NOTHING_SAID =
       "No operation says anything: none is known to have taken effect or seen something.";
 
-  /** A detail of an invalid result: on how many keys a violation was found. */
+  /** Detail of an invalid result: the number of keys with a violation. */
   public static final String KEYS_INVALID = "keysInvalid";
 
-  /** Another, present unless it is 0 and only one key is invalid: how many keys have no verdict. */
+  /** Detail: the number of keys without a verdict; absent if 0 and only one key is invalid. */
   public static final String KEYS_UNCHECKED = "keysUnchecked";
 
-  /** The ways to decide, the special and cheap ones first. */
+  /** The deciders, specialized and cheap ones first. */
   private static final List<Decider> DECIDERS =
       List.of(
           UniqueSet::decide,
@@ -53,16 +52,13 @@ public final class OrderChecker<S, C> implements Checker {
           UniqueWrites::decide,
           Search::decide);
 
-  /**
-   * A key's first search may take this many configurations, and as many again for each of 1,000
-   * operations.
-   */
+  /** Configurations for a key's first search, plus the same again per 1,000 operations. */
   private static final long FIRST_TURN = 4_000;
 
-  /** Each search starts anew, so large steps keep the work that is repeated small. */
+  /** Each turn restarts the search, so a large factor keeps repeated work small. */
   private static final long GROWTH = 8;
 
-  /** More operations than this on one register are decoded when needed instead of held. */
+  /** A register with more operations than this has them decoded on demand, not held. */
   private static final int MOST_HELD = 100_000;
 
   private static final long EXPLAIN_MILLIS = 10_000;
@@ -80,22 +76,22 @@ public final class OrderChecker<S, C> implements Checker {
     this.witness = witness;
   }
 
-  /** One order for each key, in which what was over comes before what began later. */
+  /** Checks that each key has a legal order that respects real time. */
   public static <S, C> OrderChecker<S, C> linearizable(Model<S, C> model) {
     return new OrderChecker<>("linearizable", model, Order.REAL_TIME, false);
   }
 
   /**
-   * One order for each key, as ZooKeeper promises it: changes in real time, each session's
-   * operations in their order, but what a session reads may be late.
+   * Checks each key for ZooKeeper's guarantee: writes respect real time and each session's
+   * operations keep their order, but reads may be stale.
    */
   public static <S, C> OrderChecker<S, C> sequential(Model<S, C> model) {
     return new OrderChecker<>("sequential", model, Order.SESSION, false);
   }
 
   /**
-   * The same, but a valid result's details hold the order found: {@code witness}, a map from key to
-   * the list of operation ids; left out beyond 1,000,000 operations.
+   * A copy whose valid results include the order found as the detail {@code witness}, a map from
+   * key to a list of operation ids. It is omitted beyond 1,000,000 operations.
    */
   @Override
   public OrderChecker<S, C> withWitness() {
@@ -111,9 +107,9 @@ public final class OrderChecker<S, C> implements Checker {
   }
 
   /**
-   * The verdict alone, without the story of a violation.
+   * Returns only the verdict, without building a counterexample.
    *
-   * @throws dev.assay.checker.history.HistoryException if the history is not one of this kind
+   * @throws dev.assay.checker.history.HistoryException if the history does not fit the model
    */
   public Verdict decide(List<Entry> history, Limits limits) {
     Tally tally = tally(ReadHistory.of(history).byKey(), limits);
@@ -183,9 +179,8 @@ public final class OrderChecker<S, C> implements Checker {
   }
 
   /**
-   * The parts that may be judged alone, since each is an object of its own: what holds for each of
-   * them holds for all together (Herlihy and Wing 1990, theorem 1: linearizability is local). The
-   * order of sessions is not local.
+   * Splits the history into parts that are independent objects and can be checked separately, since
+   * linearizability is local (Herlihy and Wing 1990, theorem 1). Session order is not local.
    */
   private static <S, C> @Nullable Decision parts(Subhistory<S, C> history) {
     if (history.order() != Order.REAL_TIME) {
@@ -205,7 +200,7 @@ public final class OrderChecker<S, C> implements Checker {
     return parts.size() < 2 ? null : new Decision.Parts(parts);
   }
 
-  /** A key without an order, and why it has none. */
+  /** A key without a legal order, and the reason. */
   private record Invalid(KeyHistory key, Decision.NoOrder why) {}
 
   private static final class Tally {
@@ -257,7 +252,7 @@ public final class OrderChecker<S, C> implements Checker {
     return Guarantee.valid(name, explained(tally.keys, tally.placed), details);
   }
 
-  /** Says that there is an order. */
+  /** The reason text of a valid result. */
   public static String explained(long keys, long operations) {
     return keys == 1
         ? "One order explains all %d operations.".formatted(operations)
@@ -276,7 +271,7 @@ public final class OrderChecker<S, C> implements Checker {
     return invalid.withDetails(details);
   }
 
-  /** Minimising a counterexample has a time of its own, however long the violation took to find. */
+  /** Shrinking a counterexample has its own time limit, however long the search took. */
   private Guarantee explain(Invalid first, int invalidKeys, Limits limits) {
     long millis = Math.min(EXPLAIN_MILLIS, limits.timeoutMillis());
     Budget budget = Budget.start(new Limits(millis, limits.memoryBytes()));
@@ -302,17 +297,14 @@ public final class OrderChecker<S, C> implements Checker {
     return key == null ? "the object" : "key " + key;
   }
 
-  /**
-   * Decides objects in which a smaller one can be seen that has no order. That all of these have
-   * one says nothing.
-   */
+  /** Looks for a view without a legal order. If all views have one, nothing follows. */
   static final class BrokenView {
-    /** The search of a view gets this share of the time for searches that is left. */
+    /** The search of a view gets 1/SLICE of the remaining search time. */
     private static final int SLICE = 8;
 
     private BrokenView() {}
 
-    /** Null if there is none, or none was found in time. */
+    /** Returns null if no violating view was found in time. */
     static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
       for (Model.View<?, ?> view : history.model().views(history.operations())) {
         Decision broken = history.budget().timeIsUp() ? null : judge(view, history);

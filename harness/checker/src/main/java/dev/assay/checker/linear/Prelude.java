@@ -18,26 +18,24 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened before an impossible part of a history, where that can be told in one sentence: at
- * a moment at which nothing was open, whatever the order, the state could only be one. Then what
- * came after it has no order from that state, since the whole has none. It holds for real time, and
- * for models whose operations have no closed form as well.
+ * A one-sentence summary of the prefix of an impossible history. If only one state was possible at
+ * a quiescent moment, the rest has no legal order from that state, since the whole has none. This
+ * holds for real-time order, also for models without closed-form effects.
  *
- * @param state the only state that was possible then
- * @param before how many operations led to it
- * @param after the operations that came then, up to those that are impossible, in the order of
- *     their invocations
+ * @param state the only state possible at that moment
+ * @param before the number of operations that led to it
+ * @param after the following operations, up to the impossible ones, in invocation order
  */
 record Prelude<S>(S state, int before, List<OperationRecord> after) {
-  /** So many configurations are looked at; a history that has more keeps its beginning. */
+  /** The most configurations to explore; beyond that, the rest is not summarized. */
   private static final int MOST_CONFIGURATIONS = 20_000;
 
-  /** Of more that overlap the orders are not tried: each configuration looks at all pairs. */
+  /** Larger overlapping groups are not explored: each configuration examines all pairs. */
   private static final int MOST_AT_ONCE = 30;
 
   private record Configuration<S>(BitSet taken, S state) {}
 
-  /** Finds the latest such moment of operations that have no order; null if there is none. */
+  /** Finds the latest such moment in an impossible history; null if there is none. */
   static <S, C> @Nullable Prelude<S> of(Model<S, C> model, List<OperationRecord> impossible) {
     List<OperationRecord> sorted =
         impossible.stream()
@@ -66,7 +64,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
     return from == 0 ? null : new Prelude<>(state, from, sorted.subList(from, until));
   }
 
-  /** The first position after {@code from} before which all is over before the rest begins. */
+  /** The first position after {@code from} at which no earlier operation is still open. */
   private static int quiet(List<OperationRecord> sorted, int from) {
     long open = sorted.get(from).returnIndex();
     int at = from + 1;
@@ -77,7 +75,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
     return at;
   }
 
-  /** Goes through all orders of a few operations at a time. */
+  /** Enumerates all orders of one small group of operations at a time. */
   private static final class Walk<S, C> {
     private final Model<S, C> model;
     private int left = MOST_CONFIGURATIONS;
@@ -90,7 +88,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
       return left < 0;
     }
 
-    /** The states after them; null if there are too many ways to tell. */
+    /** The possible states after the operations; null if there are too many orders to try. */
     @Nullable Set<S> ends(Set<S> begins, List<OperationRecord> part) {
       if (part.size() > MOST_AT_ONCE) {
         left = -1;
@@ -132,7 +130,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
       return ends;
     }
 
-    /** Whether all was taken that was over by then. */
+    /** Whether every operation that completed before {@code moment} is taken. */
     private static <C> boolean complete(
         List<OperationRecord> part, List<@Nullable C> calls, BitSet taken, long moment) {
       return IntStream.range(0, part.size())
@@ -141,12 +139,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
     }
   }
 
-  /**
-   * A model that begins in a state that its operations have led to.
-   *
-   * @param model what it is meant to do
-   * @param initial the state
-   */
+  /** The given model with a different initial state. */
   record ModelFromState<S, C>(Model<S, C> model, S initial) implements Model<S, C> {
     @Override
     public @Nullable C interpret(OperationRecord operation) {

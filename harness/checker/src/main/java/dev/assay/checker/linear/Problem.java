@@ -7,20 +7,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The operations on one object as the search wants them: numbered from 0 in the order of their
- * calls, the {@link #mandatory} ones first, then the optional ones that may pay.
+ * The operations on one object, prepared for the search. They are numbered from 0 in invocation
+ * order: first the {@link #mandatory} ones, then the optional ones that may be useful.
  *
- * @param order which operations must come before which
- * @param source the operations that it was made from
- * @param place by number, the operation's place in {@code source}
- * @param kind by number, its call as {@code steps} knows it
- * @param mandatory how many are mandatory
- * @param call from which position of the history on an operation may stand in the order
- * @param ret the position of the completion; {@link Integer#MAX_VALUE} for an optional operation
- * @param before for each operation the mandatory ones of its session that come right before it;
- *     empty if the intervals say it all
- * @param groups the interchangeable optional operations, each group in the order of calls
- * @param steps the model over numbers
+ * @param place each operation's index in {@code source}
+ * @param kind each operation's call number in {@code steps}
+ * @param call the earliest history position at which each operation may take effect
+ * @param ret the position of each completion; {@link Integer#MAX_VALUE} for an optional operation
+ * @param before each operation's immediate mandatory predecessors in its session; empty if the
+ *     intervals alone define the order
+ * @param groups the interchangeable optional operations, each group in invocation order
  */
 record Problem(
     Order order,
@@ -34,11 +30,7 @@ record Problem(
     int[][] groups,
     Steps steps) {
 
-  /**
-   * Sets the problem up.
-   *
-   * @throws dev.assay.checker.history.HistoryException if the model cannot interpret an operation
-   */
+  /** Builds the problem; throws {@code HistoryException} if the model rejects an operation. */
   static <S, C> Problem of(Model<S, C> model, List<OperationRecord> operations, Order order) {
     return new ProblemBuilder<>(model, operations).build(order);
   }
@@ -48,7 +40,7 @@ record Problem(
     return Operations.view(size(), number -> source.get(place[number]));
   }
 
-  /** The places in {@link #source} of the operations of these numbers. */
+  /** Maps operation numbers to indexes in {@link #source}. */
   int[] places(int[] numbers) {
     int[] places = new int[numbers.length];
     Arrays.setAll(places, at -> place[numbers[at]]);

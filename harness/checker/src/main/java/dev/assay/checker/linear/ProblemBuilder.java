@@ -19,9 +19,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a {@link Problem}: interprets the operations, drops what cannot matter, and numbers the
- * rest. While all calls have a closed form it keeps only ints, so millions of operations fit. An
- * <em>item</em> is an operation that has a bearing, numbered in the order of the list.
+ * Builds a {@link Problem}: interprets the operations, drops those that cannot matter, and numbers
+ * the rest. While all calls have a closed form it keeps only ints, so millions of operations fit.
+ * An <em>item</em> is an operation relevant to the model, numbered in list order.
  */
 final class ProblemBuilder<S, C> {
   private static final int NEVER = Integer.MAX_VALUE;
@@ -110,7 +110,7 @@ final class ProblemBuilder<S, C> {
     return operations.get(place[item]);
   }
 
-  /** The items of known outcome, by their starts. */
+  /** The items of known outcome, sorted by start. */
   private int[] mandatory(int count) {
     int[] mandatory = new int[count];
     boolean sorted = true;
@@ -123,7 +123,7 @@ final class ProblemBuilder<S, C> {
     return sorted ? mandatory : sortedBy(mandatory, start);
   }
 
-  /** Stable; the keys are not negative. */
+  /** A stable sort; the keys must not be negative. */
   static int[] sortedBy(int[] items, int[] key) {
     long[] keyed = new long[items.length];
     Arrays.setAll(keyed, at -> (long) key[items[at]] << Integer.SIZE | at);
@@ -133,7 +133,6 @@ final class ProblemBuilder<S, C> {
     return sorted;
   }
 
-  /** The values of these items, in that order. */
   static int[] select(int[] values, int[] items) {
     int[] selected = new int[items.length];
     for (int at = 0; at < items.length; at++) {
@@ -142,7 +141,7 @@ final class ProblemBuilder<S, C> {
     return selected;
   }
 
-  /** Fills {@code kind} too. Equal calls share a kind where the model's answers are cached. */
+  /** Also fills {@code kind}. Equal calls share a kind if the model's steps are cached. */
   private Steps steps(int[] all, int[] kind) {
     if (effects != null) {
       Arrays.setAll(kind, number -> number);
@@ -161,9 +160,8 @@ final class ProblemBuilder<S, C> {
   }
 
   /**
-   * Equal optional operations, in the order of their calls. Sessions do not matter here: they
-   * change something, so that real time already puts them behind what came before them in their
-   * session.
+   * Groups equal optional operations, in invocation order. Sessions do not matter here: these
+   * operations are writes, so real time already orders them after their session's earlier ones.
    */
   private int[][] groups(int[] all, int mandatory) {
     IntFunction<Object> meaning = effects == null ? calls::get : effects::meaning;
@@ -174,7 +172,7 @@ final class ProblemBuilder<S, C> {
     return groups.values().stream().map(IntStack::toArray).toArray(int[][]::new);
   }
 
-  /** The closed forms of items, with each distinct state as a number. */
+  /** The items' closed-form effects, with each distinct state as a number. */
   private static final class Effects<S> {
     private static final int NONE = Steps.ILLEGAL;
 
@@ -205,7 +203,7 @@ final class ProblemBuilder<S, C> {
       return List.of(requires[item], excludes[item], produces[item]);
     }
 
-    /** The optional items that can pay, given the mandatory ones (rules 2 and 4 of the package). */
+    /** The optional items that can be useful to the mandatory ones (package rules 2 and 4). */
     private int[] worthTaking(IntStack optional, int[] mandatory) {
       BitSet excluded = marked(new BitSet(), excludes, mandatory);
       BitSet alwaysRequired = marked(new BitSet(), requires, mandatory);

@@ -6,10 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Searches for an order, depth first, with the rules that the package describes. Used once, by one
- * thread.
- */
+/** Depth-first search for a legal order, by the package's rules. Single-use, one thread. */
 final class Search {
   private enum Arrival {
     NEW,
@@ -21,7 +18,7 @@ final class Search {
   private static final int CLOCK_EVERY = 64;
   private static final String PAUSED = "its turn was over";
 
-  /** Beyond this a search looks how much of the heap is free. */
+  /** Beyond this many bytes, a search checks how much of the heap is free. */
   private static final long SMALL = 64 << 20;
 
   private final Budget budget;
@@ -32,7 +29,7 @@ final class Search {
   private final IntStack frames = new IntStack();
   private long allowedBytes;
 
-  /** How often it was looked at what is free. */
+  /** How many times the free heap was checked. */
   private int looks;
 
   private long arrivals;
@@ -47,7 +44,7 @@ final class Search {
     this.allowedBytes = Math.min(SMALL, budget.memoryBytes());
   }
 
-  /** Gives up where the budget for searches does not suffice; decides in all other cases. */
+  /** Always decides, unless the search budget runs out. */
   static <S, C> Decision decide(Subhistory<S, C> history) {
     Problem problem = history.problem();
     return switch (run(problem, history.searches)) {
@@ -63,7 +60,7 @@ final class Search {
     };
   }
 
-  /** Looks for an order until there is one, or none is left, or the budget is used up. */
+  /** Searches until it finds an order, exhausts all orders or runs out of budget. */
   static SearchResult run(Problem problem, Budget budget) {
     return new Search(problem, budget).run();
   }
@@ -84,7 +81,7 @@ final class Search {
     };
   }
 
-  /** A frame: the trail's length before its move, its first choice, its next choice. */
+  /** A frame holds the trail's length before its move, its first choice and its next choice. */
   private void pushFrame(int mark) {
     frames.push(mark);
     frames.push(choices.size());
@@ -145,8 +142,9 @@ final class Search {
   }
 
   /**
-   * The history itself may leave less than the limit. A quarter of the limit is allowed where it is
-   * surely free; for more, garbage is collected first, also so that it does not pile up.
+   * The history itself may leave less memory than the limit. A quarter of the limit is allowed if
+   * it is certainly free; more only after a garbage collection, which also keeps garbage from
+   * piling up.
    */
   private boolean outOfMemory(long held, long growth) {
     while (held + growth > allowedBytes && looks < 2) {
@@ -158,31 +156,23 @@ final class Search {
     return held + growth > allowedBytes;
   }
 
-  /** What a search came to. */
   sealed interface SearchResult {
-    /** An order that explains the history: numbers of operations of the problem. */
+    /** A legal order, as operation numbers of the problem. */
     record Found(int[] order, long configurations) implements SearchResult {}
 
-    /**
-     * There is none.
-     *
-     * @param most how many mandatory operations the furthest attempt explained
-     */
+    /** No legal order; the deepest attempt took {@code most} mandatory operations. */
     record Impossible(int most, long configurations) implements SearchResult {}
 
-    /** The limits were reached first. */
+    /** A limit was reached first. */
     record GaveUp(String why, int most, long configurations) implements SearchResult {}
   }
 
-  /**
-   * A set of short rows of longs, compared exactly, packed into large arrays. There is no way to
-   * take one out.
-   */
+  /** An add-only set of short rows of longs, compared exactly and packed into large arrays. */
   static final class Configurations {
     private static final int CHUNK_BITS = 14;
     private static final int CHUNK = 1 << CHUNK_BITS;
 
-    /** Minimising a counterexample takes thousands of tiny searches. */
+    /** Small, because shrinking a counterexample runs thousands of tiny searches. */
     private static final int FIRST_CHUNK = 1 << 8;
 
     /** The longest row that can be stored, in longs. */
@@ -194,7 +184,7 @@ final class Search {
     private int size;
     private long bytes;
 
-    /** Whether the first {@code length} longs of {@code row} were not in the set before. */
+    /** Adds the first {@code length} longs of {@code row}; false if already present. */
     boolean add(long[] row, int length) {
       if (length > LONGEST_ROW) {
         throw new IllegalArgumentException("a row of %d longs is too long".formatted(length));
@@ -218,12 +208,11 @@ final class Search {
       return size;
     }
 
-    /** How much memory the set holds. */
     long bytes() {
       return bytes + 4L * table.length;
     }
 
-    /** How much memory the next {@link #add} may need besides. */
+    /** The additional memory that the next {@link #add} may need. */
     long growthBytes() {
       return 4L * size >= 3L * table.length ? 8L * table.length : 0;
     }

@@ -2,10 +2,7 @@ package dev.assay.checker.linear;
 
 import dev.assay.checker.arrays.IntStack;
 
-/**
- * Where the search stands: what is taken, in which order, and the state. Moves are taken back in
- * reverse.
- */
+/** The search's position: the operations taken, in order, and the state. Undo is LIFO. */
 final class SearchPosition {
   private static final int NONE = Steps.ILLEGAL;
 
@@ -17,7 +14,7 @@ final class SearchPosition {
   private final int[] call;
   private final int[] ret;
 
-  /** The mandatory operations not yet taken, in the order of calls; {@code mandatory} ends it. */
+  /** Linked list of untaken mandatory operations by call; {@code mandatory} is its head. */
   private final int[] next;
 
   private final int[] previous;
@@ -31,13 +28,13 @@ final class SearchPosition {
   private int left;
   private int state;
 
-  /** The state before the optional operation that was taken last and has yet to pay, or NONE. */
+  /** The state before the last optional operation, until that proves useful; else NONE. */
   private int debt = NONE;
 
-  /** The earliest completion among those not taken, as of the last walk over them. */
+  /** The earliest completion among the untaken operations, as of the last scan. */
   private int horizon;
 
-  /** The first operation, not taken, behind the horizon; none behind it was ever taken. */
+  /** The first untaken operation beyond the horizon; no later one was ever taken. */
   private int walkEnd;
 
   SearchPosition(Problem problem) {
@@ -75,7 +72,7 @@ final class SearchPosition {
     return left == 0;
   }
 
-  /** How many mandatory operations are taken. */
+  /** The number of mandatory operations taken. */
   int explained() {
     return mandatory - left;
   }
@@ -92,7 +89,7 @@ final class SearchPosition {
     return steps.bytes() + 40L * kind.length;
   }
 
-  /** Takes a candidate; false if after that some operation can never be legal. */
+  /** Takes a candidate; false if some operation can then never be legal. */
   boolean take(int operation) {
     int before = state;
     push(operation);
@@ -116,7 +113,7 @@ final class SearchPosition {
     }
   }
 
-  /** Takes moves back until the trail has this length. */
+  /** Undoes moves until the trail has this length. */
   void undo(int length) {
     while (trail.size() > length) {
       int operation = trail.pop();
@@ -134,7 +131,7 @@ final class SearchPosition {
     }
   }
 
-  /** Takes every read-only candidate that is legal, until there is none (rule 1). */
+  /** Takes legal read-only candidates until none is left (rule 1). */
   void settle() {
     boolean again = true;
     while (again) {
@@ -156,7 +153,7 @@ final class SearchPosition {
     }
   }
 
-  /** Whether the operations of its session that come before it are taken. */
+  /** Whether all of the operation's session predecessors are taken. */
   private boolean follows(int operation) {
     if (problem.before().length == 0) {
       return true;
@@ -169,7 +166,7 @@ final class SearchPosition {
     return true;
   }
 
-  /** Pushes what may be taken next: the mandatory operations that end first, then the optional. */
+  /** Pushes the candidates: mandatory ones by earliest completion, then optional ones. */
   void candidates(IntStack into) {
     int first = into.size();
     int operation = next[mandatory];
@@ -212,10 +209,9 @@ final class SearchPosition {
   }
 
   /**
-   * Writes the configuration: everything that the future depends on. Mandatory operations before
-   * the first that is open are all taken; those behind the horizon are not.
-   *
-   * @return how many longs were written, or -1 if they do not fit
+   * Encodes the configuration and returns the number of longs written, or -1 if it does not fit.
+   * Mandatory operations before the first untaken one are all taken, and none beyond the horizon
+   * is.
    */
   int writeTo(long[] row) {
     int first = next[mandatory];
@@ -245,8 +241,8 @@ final class SearchPosition {
   }
 
   /**
-   * Counts, for each state of a closed form, the operations not yet taken that require it and those
-   * that produce it (rule 5 of the package). Empty for other models.
+   * Counts, for each closed-form state, the untaken operations that require it and those that
+   * produce it (package rule 5). Empty for other models.
    */
   static final class StateDemand {
     private final Steps steps;
@@ -281,12 +277,12 @@ final class SearchPosition {
       }
     }
 
-    /** Whether leaving the one state for the other leaves an operation that can never be legal. */
+    /** Whether this state change leaves an operation that can never be legal. */
     boolean hopeless(int from, int to) {
       return from != to && required.length > 0 && required[from] > 0 && producible[from] == 0;
     }
 
-    /** Whether an operation requires a state that is not there and that nothing produces. */
+    /** Whether an operation requires a state that is neither initial nor ever produced. */
     boolean hopelessAtFirst() {
       for (int state = 0; state < required.length; state++) {
         if (state != steps.initial() && required[state] > 0 && producible[state] == 0) {

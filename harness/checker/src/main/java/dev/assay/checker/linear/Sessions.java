@@ -12,9 +12,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The order within sessions, over the items of a {@link ProblemBuilder}. An operation comes after
- * those of its session that were completed when it was invoked; a session that has several open at
- * once leaves those in no order.
+ * Session order over the items of a {@link ProblemBuilder}. An operation follows those of its
+ * session that completed before its invocation; concurrent operations of a session are unordered.
  */
 final class Sessions {
   private final IntFunction<OperationRecord> operations;
@@ -30,7 +29,7 @@ final class Sessions {
     this.end = end;
   }
 
-  /** The operation's session; without one, the process stands for it. */
+  /** The operation's session, or its process if it has none. */
   static String sessionOf(OperationRecord operation) {
     String session = operation.session();
     return session != null ? "session " + session : "process " + operation.invoke().actor();
@@ -47,9 +46,9 @@ final class Sessions {
   }
 
   /**
-   * Lets the items that only observe begin as soon as the last one of their session before them
-   * could begin: they may be late, that is, stand further ahead in the order than real time says,
-   * though not ahead of their own session. Returns the items by their new starts.
+   * Moves the start of each read-only item back to the latest start among its session predecessors.
+   * A read may be stale, that is, ordered earlier than real time allows, but not before the earlier
+   * operations of its own session. Returns the items sorted by their new starts.
    */
   int[] bringForward(int[] mandatory, BitSet observes) {
     IntStack moved = new IntStack(mandatory.length + 1);
@@ -68,11 +67,7 @@ final class Sessions {
     return ProblemBuilder.sortedBy(moved.toArray(), start);
   }
 
-  /**
-   * By number, the mandatory operations of its session that come right before it.
-   *
-   * @param all the items by number
-   */
+  /** Each operation's immediate mandatory session predecessors; {@code all} is by number. */
   int[][] before(int[] all, int mandatory) {
     int[] number = new int[start.length];
     IntStream.range(0, all.length).forEach(at -> number[all[at]] = at);
@@ -86,7 +81,7 @@ final class Sessions {
         while (next < completed.length && end[completed[next]] < invoked[item]) {
           last.add(completed[next++]);
         }
-        // What ended before the latest of these began comes before one that is listed.
+        // An item that ended before the latest of these began is implied transitively.
         int covered = last.stream().mapToInt(each -> invoked[each]).max().orElse(-1);
         last.removeIf(each -> end[each] < covered);
         before[number[item]] = last.stream().mapToInt(each -> number[each]).sorted().toArray();

@@ -18,20 +18,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an impossible history small, in steps that each keep it impossible for the same cause: if
- * the smaller history has no order, neither has the larger one.
+ * Shrinks an impossible history. Each step is sound: if the smaller history has no legal order,
+ * neither has the larger one.
  *
  * <ul>
- *   <li>Cut the end off. What was open at the cut becomes optional. An order of the whole, without
- *       what came after the cut, is an order of the prefix.
- *   <li>Leave out a read-only operation. An order of the whole, without it, is an order of the
- *       rest.
- *   <li>Leave out an operation that changes the state, as {@link Removal} says.
+ * <li>Cut off the end; operations open at the cut become optional. A legal order of the whole,
+ *       minus the operations after the cut, is a legal order of the prefix.
+ * <li>Remove a read-only operation. A legal order of the whole stays legal without it.
+ * <li>Remove an operation that changes the state, if {@link Removal} allows it.
  * </ul>
  */
 record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
 
-  /** A small impossible part of these operations, which are impossible. */
+  /** Returns a small impossible subset of these operations, which must be impossible. */
   List<OperationRecord> shrink(List<OperationRecord> operations) {
     List<OperationRecord> small = meaningful(shortestPrefix(operations));
     small = withoutChunks(small, byValue(small));
@@ -43,12 +42,12 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return small;
   }
 
-  /** Whether they surely have an order. */
+  /** Whether the search finds a legal order. */
   boolean possible(List<OperationRecord> operations) {
     return search(operations) instanceof SearchResult.Found;
   }
 
-  /** Whether they surely have no order. */
+  /** Whether the search proves that there is no legal order. */
   boolean impossible(List<OperationRecord> operations) {
     return search(operations) instanceof SearchResult.Impossible;
   }
@@ -77,7 +76,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return prefix(operations, ends[impossible]);
   }
 
-  /** What an observer knew right after the line at {@code end}. */
+  /** The history as it stood right after the entry at index {@code end}. */
   private static List<OperationRecord> prefix(List<OperationRecord> operations, long end) {
     List<OperationRecord> prefix = new ArrayList<>();
     for (OperationRecord operation : operations) {
@@ -91,14 +90,14 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return prefix;
   }
 
-  /** Without those that the search drops anyway, in the order of their invocations. */
+  /** The operations that the search would not drop, in invocation order. */
   private List<OperationRecord> meaningful(List<OperationRecord> operations) {
     List<OperationRecord> kept = new ArrayList<>(Problem.of(model, operations, order).operations());
     kept.sort(Comparator.comparingLong(operation -> operation.invoke().index()));
     return kept;
   }
 
-  /** Operations that have to do with one value, or are about the same, together. */
+  /** Groups the operations by the value or subject that they concern. */
   private List<List<OperationRecord>> byValue(List<OperationRecord> operations) {
     Map<Object, List<OperationRecord>> families = new LinkedHashMap<>();
     for (OperationRecord operation : operations) {
@@ -121,7 +120,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return effect.requires() != null ? effect.requires() : operation;
   }
 
-  /** Each operation by itself, those that only observe first. */
+  /** One group per operation, read-only operations first. */
   private List<List<OperationRecord>> singles(List<OperationRecord> operations) {
     List<List<OperationRecord>> singles = new ArrayList<>();
     List<List<OperationRecord>> changing = new ArrayList<>();
@@ -133,7 +132,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return singles;
   }
 
-  /** Leaves out as many of the parts as it can, large chunks of parts first. */
+  /** Removes as many of the parts as possible, large chunks first. */
   private List<OperationRecord> withoutChunks(
       List<OperationRecord> operations, List<List<OperationRecord>> parts) {
     List<OperationRecord> kept = operations;
@@ -160,7 +159,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     return rest;
   }
 
-  /** The operations without these, or null if leaving them out proves nothing. */
+  /** The operations minus these parts, or null if removing them would be unsound. */
   private @Nullable List<OperationRecord> without(
       List<OperationRecord> operations, Collection<List<OperationRecord>> parts) {
     List<OperationRecord> removed = new ArrayList<>();
@@ -176,26 +175,21 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   }
 
   /**
-   * Says whether operations may be left out of a history so that, if the rest is impossible, the
-   * whole is.
+   * Decides whether operations can be removed soundly: if the rest is impossible, so is the whole.
    *
-   * <p>Take an order of the whole, without those left out. An operation {@code x} of the rest sees
-   * the state that the last operation before it produced. If that one is still there, nothing
-   * changed for {@code x}. So it is enough that for no {@code x} that compares the state with
-   * something, that last one can have been left out:
+   * <p>Take a legal order of the whole and drop the removed operations. A remaining operation
+   * {@code x} sees the state produced by the last write before it. If that write remains, nothing
+   * changes for {@code x}. So it suffices that no removed write can be the last one before an
+   * {@code x} that tests the state. A write that produces {@code v} cannot be if:
    *
    * <ul>
-   *   <li>one that produces {@code v} cannot have been it if {@code x} requires another state;
-   *   <li>nor can it if another operation stays that took effect, changes the state, began when the
-   *       one left out was over, and was over when {@code x} began.
+   * <li>{@code x} requires another state; or
+   * <li>a remaining mandatory write began after it completed and completed before {@code x} began.
    * </ul>
    *
-   * <p>The second way is taken only while a later operation stays that produces the same state, for
-   * the story's sake: a stale read should be told beside the write that it saw, not as a value from
-   * nowhere.
-   *
-   * <p>Operations whose effects have no closed form go where the model says so ({@link
-   * Model#separable}).
+   * <p>For readability, the second rule applies only if a later operation that produces the same
+   * state remains: a stale read should appear with the write that it saw, not as a phantom value.
+   * Operations without a closed form are removed if {@link Model#separable} allows it.
    */
   static final class Removal<S, C> {
     private final Model<S, C> model;
@@ -204,7 +198,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     private final List<@Nullable C> calls = new ArrayList<>();
     private boolean closed = true;
 
-    /** For each required state, before which position what is left out must be over. */
+    /** For each required state, the position before which a removed write must complete. */
     private final Map<S, Long> shielded = new HashMap<>();
 
     /** The same for operations that exclude a state. */
@@ -214,7 +208,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     private long[] shieldEnds = {};
     private long[] shieldStarts = {};
 
-    /** Prepares for what is to stay. */
+    /** Prepares to test removals that leave {@code rest}. */
     Removal(Model<S, C> model, Order order, List<OperationRecord> rest) {
       this.model = model;
       this.order = order;
@@ -266,9 +260,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       }
     }
 
-    /**
-     * The latest start of a change that was over when this operation began; -1 if there is none.
-     */
+    /** The latest start of a write that completed before this operation began, or -1. */
     private long shieldBefore(OperationRecord operation, C call) {
       if (order == Order.SESSION && model.readOnly(call)) {
         return -1; // It may be late, and stand before changes that were over.

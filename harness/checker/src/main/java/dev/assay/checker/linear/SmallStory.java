@@ -11,19 +11,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is told of a register that has no order.
- *
- * @param model the register, with the operations that are taken as they say
- * @param operations the operations of the story, in the order of their invocations
- */
+/** A minimized register counterexample: its model and its operations, in invocation order. */
 record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> operations) {
   /**
-   * The smallest one found.
+   * Returns the smallest counterexample found among {@code all} operations on the register.
    *
-   * @param all all operations on it
-   * @param shown those of them that show it, if they are known; believed only if what is left out
-   *     may be left out, and no order of them is found
+   * @param shown a subset claimed to show the violation; used only if removing the others is sound
+   *     and the search finds no order for it
    */
   static <S, C> SmallStory<S, C> of(
       RegisterLike<S, C> register,
@@ -80,7 +74,7 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
     return new SmallStory<>(model, new Shrinker<>(model, order, budget).shrink(operations));
   }
 
-  /** One more is taken as it says, and that makes it smaller; null if none does. */
+  /** Loosens one more operation if that shrinks the counterexample; null if none does. */
   private @Nullable SmallStory<S, C> loosened(Order order, Budget budget) {
     List<OperationRecord> latestFirst =
         operations.stream()
@@ -100,27 +94,24 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
   }
 
   /**
-   * A register in which some operations that replaced one value by another are taken as they say:
-   * the state after them is certain, what they found is not asked. What a history without an order
-   * loses by that is nothing but reasons, so that one that still has none has none for what is
-   * left; and what led to the values that are no longer asked for need not be told.
-   *
-   * @param model the register
-   * @param loose the operations that are taken as they say
+   * A register in which some compare-and-sets are <em>loose</em>: they produce their state without
+   * checking the previous one. This only removes constraints, so a history that is impossible here
+   * is impossible for the real register too. The operations that led to the unchecked values can
+   * then be left out of the counterexample.
    */
   record TrustingRegister<S, C>(RegisterLike<S, C> model, Set<OperationRecord> loose)
       implements RegisterLike<S, TrustingRegister.Call<C>> {
-    /** A call, and whether it is taken as it says. */
+    /** A call, and whether it is loose. */
     record Call<C>(C call, boolean loose) {}
 
-    /** The same with one more. */
+    /** A copy in which this operation is loose too. */
     TrustingRegister<S, C> with(OperationRecord operation) {
       Set<OperationRecord> more = new HashSet<>(loose);
       more.add(operation);
       return new TrustingRegister<>(model, more);
     }
 
-    /** Whether the operation asks for a state and leaves another, so that it can be loosened. */
+    /** Whether the operation requires a state, produces one, and is not yet loose. */
     boolean replaces(OperationRecord operation) {
       Effect<S> effect = effectOf(operation);
       return effect != null
@@ -129,7 +120,7 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
           && !loose.contains(operation);
     }
 
-    /** What the operation does without being loosened. */
+    /** The operation's effect when it is not loose. */
     @Nullable Effect<S> effectOf(OperationRecord operation) {
       C call = model.interpret(operation);
       return call == null ? null : model.effect(call);

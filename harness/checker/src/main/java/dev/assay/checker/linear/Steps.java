@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 
 /** A model's step function over numbered states and numbered calls. */
 sealed interface Steps {
-  /** What {@link #step} answers for an illegal call, and what stands for "no state". */
+  /** The result of {@link #step} for an illegal call; also stands for "no state". */
   int ILLEGAL = -1;
 
   int initial();
@@ -20,24 +20,21 @@ sealed interface Steps {
 
   boolean readOnly(int call);
 
-  /** About how many bytes the states hold. */
+  /** The approximate size of the states in bytes. */
   long bytes();
 
-  /** The only state in which the call is legal, or {@link #ILLEGAL} if that cannot be said. */
+  /** The only state in which the call is legal, or {@link #ILLEGAL} if none is known. */
   int requires(int call);
 
-  /** The state after the call, or {@link #ILLEGAL} if there is none or it cannot be said. */
+  /** The state after the call, or {@link #ILLEGAL} if it is unchanged or not known. */
   int produces(int call);
 
-  /** How many states there are; 0 if they have no closed form. */
+  /** The number of states; 0 if the model has no closed form. */
   int closedStates();
 
-  /**
-   * Steps of calls whose effects have a closed form. States that no call requires or excludes are
-   * one state, number 0 (rule 4 of the package).
-   */
+  /** Steps for closed-form effects. States that no call tests merge into state 0 (rule 4). */
   static final class EffectSteps implements Steps {
-    /** The state that stands for all that no call requires or excludes. */
+    /** The merged state for all states that no call requires or excludes. */
     static final int ANY_OTHER = 0;
 
     private final int initial;
@@ -47,9 +44,8 @@ sealed interface Steps {
     private final int[] produces;
 
     /**
-     * Takes over the effects of each call, and renumbers their states.
-     *
-     * @param states the states in the arrays are below this, or {@link #ILLEGAL} for none
+     * Takes ownership of the arrays and renumbers their states, each of which is less than {@code
+     * states}, or {@link #ILLEGAL} for none.
      */
     EffectSteps(int initial, int states, int[] requires, int[] excludes, int[] produces) {
       int[] numbers = new int[states];
@@ -119,7 +115,7 @@ sealed interface Steps {
     }
   }
 
-  /** Steps of any model: its states are numbered as they turn up, its answers remembered. */
+  /** Steps for any model: numbers states as they appear and caches the model's results. */
   static final class ModelSteps<S, C> implements Steps {
     private static final int NOT_ASKED = -2;
 

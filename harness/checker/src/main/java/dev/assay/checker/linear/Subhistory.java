@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on one object, and what a {@link Decider} may spend on them. */
+/** The operations on one object, and the budget that a {@link Decider} may spend on them. */
 final class Subhistory<S, C> {
   private final OrderChecker.KeyHistory key;
   private final Model<S, C> model;
@@ -20,12 +20,7 @@ final class Subhistory<S, C> {
   final Budget searches;
   private @Nullable Problem problem;
 
-  /**
-   * Nothing is decided yet.
-   *
-   * @param budget for all ways together
-   * @param searches for those that may take long
-   */
+  /** {@code budget} covers all deciders together; {@code searches} limits the slow ones. */
   Subhistory(
       OrderChecker.KeyHistory key, Model<S, C> model, Order order, Budget budget, Budget searches) {
     this.key = key;
@@ -35,7 +30,7 @@ final class Subhistory<S, C> {
     this.searches = searches;
   }
 
-  /** The object's name; empty where there is only one. */
+  /** The object's key; empty if the history has only one object. */
   String name() {
     return key.key() == null ? "" : key.key();
   }
@@ -56,31 +51,27 @@ final class Subhistory<S, C> {
     return budget;
   }
 
-  /** The same as the search wants it. */
+  /** The operations prepared for the search; built on first use. */
   Problem problem() {
     Problem made = problem == null ? Problem.of(model, operations(), order) : problem;
     problem = made;
     return made;
   }
 
-  /**
-   * An order of these places in the list.
-   *
-   * @throws IllegalStateException if it does not explain the operations
-   */
+  /** Verifies an order of list indexes; throws {@code IllegalStateException} if illegal. */
   Decision explained(int[] places, long configurations) {
     Replay.verify(model, order, operations(), places);
     return new Decision.Explained(places, configurations, false);
   }
 
-  /** The order that the server reported; null if it does not explain the operations. */
+  /** Verifies the order that the server reported; null if it is illegal. */
   @Nullable Decision reported(int[] places) {
     return Replay.fault(model, order, operations(), places).isEmpty()
         ? new Decision.Explained(places, 0, true)
         : null;
   }
 
-  /** The places of these very objects in the list, which must not be a view. */
+  /** The operations' indexes in the list, by identity; the list must not be a view. */
   int[] places(List<OperationRecord> ordered) {
     IdentityHashMap<OperationRecord, Integer> places = new IdentityHashMap<>();
     for (int place = 0; place < operations().size(); place++) {
@@ -92,17 +83,15 @@ final class Subhistory<S, C> {
   }
 
   /**
-   * Verifies a witness. It shares nothing with the search but the model, so that a mistake of the
-   * search cannot pass as a proof.
+   * Verifies a witness. It shares only the model with the search, so a bug in the search cannot
+   * pass as a proof.
    */
   static final class Replay {
     private Replay() {}
 
     /**
-     * Replays the order against the model and the history.
-     *
-     * @param witness places in {@code all}, in the order that is claimed
-     * @throws IllegalStateException if the order does not explain the operations
+     * Replays {@code witness}, an order of indexes into {@code all}, against the model and the
+     * history, and throws {@code IllegalStateException} if it is not a legal order.
      */
     static <S, C> void verify(
         Model<S, C> model, Order order, List<OperationRecord> all, int[] witness) {
@@ -112,7 +101,7 @@ final class Subhistory<S, C> {
       }
     }
 
-    /** What is wrong with the order; empty if it explains the operations. */
+    /** What is wrong with the order; empty if it is legal. */
     static <S, C> String fault(
         Model<S, C> model, Order order, List<OperationRecord> all, int[] witness) {
       boolean[] placed = new boolean[all.size()];
@@ -126,7 +115,7 @@ final class Subhistory<S, C> {
           return at(operation, "it is not legal there, or stands twice");
         }
         placed[place] = true;
-        // Nothing that stands before it may have been invoked after it was completed.
+        // Nothing ordered before it may have been invoked after it completed.
         long invoked = operation.invoke().index();
         long latest =
             order == Order.REAL_TIME

@@ -12,36 +12,34 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides counters to which one and the same amount is always added, in n log n. They are told
- * apart by how often it was added: a read that shows that it was added k times is at level k, and
- * the adds are to be given places 1, 2, 3 ... in the order.
+ * Decides, in O(n log n), counters whose adds all have the same amount. A read that reflects k adds
+ * is at <em>level</em> k, and the adds must be assigned to slots 1, 2, 3 ... of the order.
  *
  * <ul>
- *   <li>Place v comes after every read below level v began, and before any read at level v or above
- *       was over: a window. Windows move on with v. An empty one means that a read shows less than
- *       another one that was over when it began.
- *   <li>Every place up to the highest level that was read must be filled, and every acknowledged
- *       add must have a place whose window meets its interval; beyond the highest level there are
- *       as many places as one likes. So for each place in turn, of the adds that began before the
- *       window ends, the one that was over first is taken; those of unknown outcome come last. As
- *       the places that an add may have are neighbours, this fills as many places as can be, and an
- *       add that comes too late has no chance in any order (Glover, "Maximum matching in a convex
- *       bipartite graph", 1967). Both at once can be had: a matching that places every acknowledged
- *       add and another one that fills every place make up one that does both (Mendelsohn and
- *       Dulmage, 1958).
- *   <li>Each add takes effect at the first moment of its interval that is in the window. Sorted by
- *       these moments the adds are in windows again, and each read fits behind the add of its
+ * <li>Slot v has a <em>window</em>: after every read below level v began, and before any read at
+ *       level v or above completed. Windows advance with v. An empty window means that a read
+ *       returned less than one that completed before it began.
+ * <li>Every slot up to the highest level read must be filled, and every acknowledged add needs a
+ *       slot whose window meets its interval; above that level, slots are unlimited. Each slot in
+ *       turn takes, of the adds that began before its window ends, the one that completed first
+ *       (indeterminate adds come last). An add's feasible slots are contiguous, so this fills as
+ *       many slots as possible, and an add that comes too late fits no order (Glover, "Maximum
+ *       matching in a convex bipartite graph", 1967). A matching that places every acknowledged add
+ *       and one that fills every slot combine into one that does both (Mendelsohn and Dulmage,
+ *       1958).
+ * <li>Each add takes effect at the first moment of its interval within the window. Sorted by these
+ *       moments, the adds are still in their windows, and each read fits after the add of its
  *       level.
  * </ul>
  *
- * <p>When that fails there are two reads, or the beginning and a read, between which too few adds
- * can have happened, or too many must have (Hall); these are shown, with the adds.
+ * <p>If this fails, then between two reads, or the start and a read, too few adds can have happened
+ * or too many must have (Hall's theorem). Those reads and adds are the counterexample.
  *
- * <p>Adds of different amounts are for the search: whether some of those of unknown outcome sum up
- * to what was read is as hard as any subset sum.
+ * <p>Adds of different amounts are left to the search: whether some indeterminate adds sum to a
+ * value read is the subset-sum problem.
  */
 public final class UniqueCounter {
-  /** What was there at first: as a read of level 0 that was over before all else. */
+  /** The initial value, as a read at level 0 that completed before everything else. */
   private static final Read BEGINNING = new Read(-1, 0, -1, -1);
 
   private static final Read END = new Read(-1, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
@@ -51,31 +49,26 @@ public final class UniqueCounter {
   private final List<Read> reads = new ArrayList<>();
   private final List<Add> adds = new ArrayList<>();
 
-  /** When the adds took effect, as far as they did. */
+  /** The linearization points of the adds that took effect. */
   private final List<Effect> effects = new ArrayList<>();
 
-  /** What is always added; whatever else if nothing is. */
+  /** The amount of every add; arbitrary if there are no adds. */
   private long amount = 1;
 
   /**
-   * A read.
-   *
-   * @param place where it is in the list of operations
-   * @param level how often the amount was added when it took effect; how much was, until the amount
-   *     is known
-   * @param from when it began
-   * @param until when it was over
+   * A read, with its list index and interval. {@code level} is the number of adds that it reflects,
+   * or their total until the amount is known.
    */
   private record Read(int place, long level, long from, long until) {}
 
-  /** An add, by its place; {@code until} is {@link Long#MAX_VALUE} if it may never have been. */
+  /** An add and its list index; {@code until} is {@link Long#MAX_VALUE} if indeterminate. */
   private record Add(int place, long from, long until) {
     boolean mandatory() {
       return until != Long.MAX_VALUE;
     }
   }
 
-  /** An add, and the moment at which it took effect. */
+  /** An add's list index and linearization point. */
   private record Effect(int place, long moment) {}
 
   private UniqueCounter(CounterModel model, List<OperationRecord> operations) {
@@ -84,12 +77,11 @@ public final class UniqueCounter {
   }
 
   /**
-   * Why a counter has no order: between two of its reads, or its beginning and a read, more was
-   * added than the later one shows, or less.
+   * A counterexample: the adds between two reads do not match the difference of their values.
    *
-   * @param from the earlier read; null for the beginning
-   * @param adds what was added in between: so many that must have been, or all that can have been
-   * @param tooFew whether the later read shows too few of them, and not too many
+   * @param from the earlier read; null for the start of the history
+   * @param adds enough adds that must lie in between, or all that can
+   * @param tooFew whether the later read reflects too few adds rather than too many
    */
   public record Conflict(
       @Nullable OperationRecord from,
@@ -106,7 +98,7 @@ public final class UniqueCounter {
     }
   }
 
-  /** Null if it is for the search. */
+  /** Returns null if the history must be left to the search. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     if (!(history.model() instanceof CounterModel model)
         || model.midway()
@@ -124,7 +116,7 @@ public final class UniqueCounter {
             new CounterModel(conflict.from() != null, model.start()), conflict.all());
   }
 
-  /** Why a counter that begins with 0 has no order; null if it has one. */
+  /** The counterexample for a counter that starts at 0; null if it is linearizable. */
   public static @Nullable Conflict conflict(List<OperationRecord> operations) {
     UniqueCounter counter = new UniqueCounter(new CounterModel(), operations);
     if (!counter.collect()) {
@@ -133,7 +125,7 @@ public final class UniqueCounter {
     return counter.place();
   }
 
-  /** False if adds differ, or numbers are more than one can hold. */
+  /** Returns false if the amounts differ or are 0, or if a number could overflow. */
   private boolean collect() {
     for (int place = 0; place < operations.size(); place++) {
       OperationRecord operation = operations.get(place);
@@ -161,7 +153,7 @@ public final class UniqueCounter {
     return -most <= amount && amount <= most;
   }
 
-  /** Gives the adds places; says why if there is no way to do so. */
+  /** Assigns the adds to slots; returns the conflict if that is impossible, else null. */
   private @Nullable Conflict place() {
     for (int at = 0; at < reads.size(); at++) {
       Read read = reads.get(at);
@@ -178,7 +170,7 @@ public final class UniqueCounter {
     return highest.level() > adds.size() ? tooMany(highest) : place((int) highest.level());
   }
 
-  /** Gives the adds places, of which those up to the top must be filled. */
+  /** Assigns the adds to slots; slots 1 to {@code top} must be filled. */
   private @Nullable Conflict place(int top) {
     Read[] opening = opening(top);
     Read[] closing = closing(top);
@@ -215,7 +207,7 @@ public final class UniqueCounter {
     return null;
   }
 
-  /** For each place the read below its level that began last. */
+  /** For each slot, the last read to begin among those below its level. */
   private Read[] opening(int top) {
     Read[] opening = new Read[top + 2];
     Arrays.fill(opening, BEGINNING);
@@ -230,7 +222,7 @@ public final class UniqueCounter {
     return opening;
   }
 
-  /** For each place the read at its level or above that was over first. */
+  /** For each slot, the first read to complete among those at or above its level. */
   private Read[] closing(int top) {
     Read[] closing = new Read[top + 2];
     Arrays.fill(closing, END);
@@ -260,7 +252,7 @@ public final class UniqueCounter {
     return order;
   }
 
-  /** A read shows less than another one and the adds that must have been between. */
+  /** A read returned less than another read plus the adds that must lie between them. */
   private Conflict tooFew(Read read) {
     List<Add> over = adds.stream().filter(add -> add.until() < read.from()).toList();
     long[] begins = over.stream().mapToLong(Add::from).toArray();
@@ -279,7 +271,7 @@ public final class UniqueCounter {
     return between(best, read, over.subList(over.size() - fewest, over.size()), true);
   }
 
-  /** A read shows more than another one and all the adds that can have been between. */
+  /** A read returned more than another read plus all adds that can lie between them. */
   private Conflict tooMany(Read read) {
     List<Add> begun = adds.stream().filter(add -> add.from() <= read.until()).toList();
     long[] ends = begun.stream().mapToLong(Add::until).sorted().toArray();
@@ -297,7 +289,7 @@ public final class UniqueCounter {
         best, read, begun.stream().filter(add -> add.until() >= from).toList(), /* tooFew */ false);
   }
 
-  /** How many of these ascending indexes are smaller. */
+  /** How many of the ascending {@code indexes} are less than {@code index}. */
   private static int smaller(long[] indexes, long index) {
     int found = Arrays.binarySearch(indexes, index);
     return found < 0 ? -found - 1 : found;

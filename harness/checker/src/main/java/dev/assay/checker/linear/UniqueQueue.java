@@ -24,26 +24,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides queues whose elements are put in once each, in n log n, after the four ways in which such
- * a queue can be wrong (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs",
- * CONCUR 2013): an element comes from nowhere, comes twice, is overtaken, or the queue is found
- * empty while something was there all the time. Where none of them is there, an order is made:
+ * Decides, in O(n log n), queues whose elements are each enqueued once. Such a queue can fail in
+ * four ways (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", CONCUR
+ * 2013): an element comes from nowhere, is dequeued twice or is overtaken, or a dequeue returns
+ * empty although the queue never was. If none of these occurs, an order is built:
  *
  * <ul>
- *   <li>An element that was taken was put in before that dequeue was over, and was taken after its
- *       enqueue began: the times of each element are narrowed so.
- *   <li>Each dequeue that found nothing gets the first moment at which nothing must have been
- *       there. Elements surely put in before it were taken before it, all others are put in after.
- *   <li>In between, the next element is one whose enqueue and whose dequeue had to wait for no
- *       other. There always is one, as no element overtook another.
+ * <li>Each element's intervals are narrowed: it was enqueued before its dequeue completed, and
+ *       dequeued after its enqueue began.
+ * <li>Each empty dequeue gets the first moment at which the queue can be empty. Elements certainly
+ *       enqueued before that are dequeued before it; all others are enqueued after it.
+ * <li>In between, the next element is one whose enqueue and dequeue need not wait for any other.
+ *       One always exists, since no element overtook another.
  * </ul>
  *
- * <p>Where a dequeue may take any element none is overtaken, and each element is there for as short
- * a time as its operations allow.
+ * <p>In an unordered queue, overtaking is no anomaly, and each element stays as briefly as
+ * possible.
  *
- * <p>An enqueue of unknown outcome whose element was never taken is left out. A dequeue of unknown
- * outcome may have taken an element that is missing otherwise; they are handed out in the order in
- * which the elements must have been gone, and if that leads to no order, nothing is decided.
+ * <p>An indeterminate enqueue whose element was never dequeued is dropped. Indeterminate dequeues
+ * are assigned to missing elements, in the order in which those must have been gone; if that yields
+ * no legal order, nothing is decided.
  */
 public final class UniqueQueue {
   private static final long NEVER = Long.MAX_VALUE;
@@ -51,40 +51,38 @@ public final class UniqueQueue {
   private final List<OperationRecord> operations;
   private final BiConsumer<Anomaly, Supplier<Conflict>> conflicts;
 
-  /** Those that surely were put in. */
+  /** The elements that were certainly enqueued. */
   private final List<Element> elements = new ArrayList<>();
 
   private final List<Integer> empties = new ArrayList<>();
 
-  /** Dequeues of which it is not known what they took. */
+  /** The dequeues whose result is unknown. */
   private final List<Integer> strays = new ArrayList<>();
 
-  /** The dequeues that found nothing, as elements that were put in and taken at one moment. */
+  /** The empty dequeues, each as an element enqueued and dequeued at the same moment. */
   private final List<Element> moments = new ArrayList<>();
 
   private boolean unique = true;
 
-  /** What can be wrong with a queue, the worst first. */
+  /** Queue anomalies, most severe first. */
   public enum Anomaly {
-    /** The queue was found empty, and no dequeue can have taken the element. */
+    /** The queue was found empty, but no dequeue can have taken the element. */
     LOST,
     DUPLICATED,
 
-    /** An element was taken that cannot have been put in by then. */
+    /** An element was dequeued that cannot have been enqueued by then. */
     PHANTOM,
 
-    /** The first element was put in before the second one, and was there when that was taken. */
+    /** The first element was enqueued before the second, which was dequeued ahead of it. */
     OUT_OF_ORDER,
 
-    /** The queue was found empty while one of the elements after the other was there. */
+    /** A dequeue returned empty although one of the elements was always in the queue. */
     MISSED
   }
 
   /**
-   * Operations that have no order.
-   *
-   * @param dequeue the one that cannot be
-   * @param strays how many dequeues of unknown outcome took other elements that are missing
+   * A counterexample: {@code dequeue} is the impossible operation, and {@code strays} counts the
+   * indeterminate dequeues assigned to other missing elements.
    */
   public record Conflict(List<Stay> elements, OperationRecord dequeue, int strays) {
     private List<OperationRecord> operations() {
@@ -97,14 +95,14 @@ public final class UniqueQueue {
     }
   }
 
-  /** An element, and what put it in and took it, as far as that is known. */
+  /** An element with its enqueue and dequeue, where known. */
   public record Stay(
       Object element, @Nullable OperationRecord put, @Nullable OperationRecord take) {}
 
-  /** An operation, and the moment at which it took effect. */
+  /** An operation's list index and linearization point. */
   private record Effect(int place, long moment) {}
 
-  /** An element, with the times during which its enqueue and its dequeue took effect. */
+  /** An element, with the intervals in which its enqueue and its dequeue took effect. */
   private static final class Element {
     final Object value;
     int put = -1;
@@ -114,7 +112,7 @@ public final class UniqueQueue {
     long takeFrom = NEVER;
     long takeUntil = NEVER;
 
-    /** Whether a dequeue of unknown outcome may have taken this one. */
+    /** Whether an indeterminate dequeue may have taken this element. */
     boolean doubtful;
 
     boolean placed;
@@ -123,7 +121,7 @@ public final class UniqueQueue {
       this.value = value;
     }
 
-    /** Stands for a dequeue that found nothing. */
+    /** Represents an empty dequeue. */
     Element(int empty, long from, long until) {
       this(Nil.NIL);
       put = empty;
@@ -154,7 +152,7 @@ public final class UniqueQueue {
     this.conflicts = conflicts;
   }
 
-  /** Null if nothing can be said so. */
+  /** Returns null if this decider does not apply or cannot decide. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     if (!(history.model() instanceof QueueModel model) || history.order() != Order.REAL_TIME) {
       return null;
@@ -186,12 +184,11 @@ public final class UniqueQueue {
   }
 
   /**
-   * Finds all that is wrong with a first-in-first-out queue. Dequeues of unknown outcome are never
-   * the reason.
+   * Finds all anomalies of a FIFO queue. Indeterminate dequeues never cause one.
    *
-   * @param meaning what an operation says; a {@link Call.Dequeue} of unknown outcome may have taken
-   *     that element, and no other
-   * @param conflicts is told of each anomaly, and may ask for the operations at once
+   * @param meaning interprets an operation; an indeterminate {@link Call.Dequeue} may have taken
+   *     that element and no other
+   * @param conflicts receives each anomaly; its supplier is valid only during the call
    */
   public static void audit(
       List<OperationRecord> operations,
@@ -265,7 +262,7 @@ public final class UniqueQueue {
     }
   }
 
-  /** Those of which it is known whether and when they were taken. */
+  /** The elements for which it is known whether and when they were dequeued. */
   private List<Element> known() {
     return elements.stream().filter(element -> strays.isEmpty() || element.taken()).toList();
   }
@@ -281,7 +278,7 @@ public final class UniqueQueue {
     findMoments(known);
   }
 
-  /** Finds those that were there when another one was taken that was put in behind them. */
+  /** Finds elements that were still queued when one enqueued after them was dequeued. */
   private static void overtaken(
       List<Element> elements, List<Element> others, BiConsumer<Element, Element> found) {
     List<Element> behind = sorted(others, other -> other.putFrom);
@@ -304,8 +301,8 @@ public final class UniqueQueue {
   }
 
   /**
-   * Gives each dequeue that found nothing the first moment at which nothing must be there: when
-   * there is no gap between those that were there one after the other, their end.
+   * Gives each empty dequeue the first moment at which the queue can be empty: if elements' stays
+   * overlap without a gap, the end of that chain.
    */
   private void findMoments(List<Element> known) {
     Deque<Element> there =
@@ -342,12 +339,12 @@ public final class UniqueQueue {
     }
   }
 
-  /** An element that must be gone, and what shows that first. */
+  /** An element that must be gone, and the earliest evidence of that. */
   private record Missing(Element element, Element sign) {}
 
   /**
-   * Hands the dequeues of unknown outcome out to the elements that must be gone, because the queue
-   * was found empty, or one of these was taken, which were put in behind them.
+   * Assigns the indeterminate dequeues to the elements that must be gone, because the queue was
+   * found empty or an element of {@code taken}, enqueued after them, was dequeued.
    */
   private void handOut(List<Element> taken) {
     List<Element> signs = new ArrayList<>(taken);
@@ -374,7 +371,7 @@ public final class UniqueQueue {
     }
   }
 
-  /** Elements come in the order in which they can have been taken, one behind the other. */
+  /** Builds the order for a FIFO queue, placing elements as they can have been dequeued. */
   private int[] order() {
     List<Element> all = new ArrayList<>(elements);
     all.addAll(moments);
@@ -409,7 +406,7 @@ public final class UniqueQueue {
     return order.build().toArray();
   }
 
-  /** Where elements do not overtake each other, each is there for as short a time as can be. */
+  /** Builds the order for an unordered queue; each element stays as briefly as possible. */
   private int[] anyOrder() {
     List<Effect> effects = new ArrayList<>();
     for (Element element : elements) {

@@ -19,13 +19,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides sets whose elements are added once each, in time linear in what the reads show.
+ * Decides sets whose elements are each added once, in time linear in the size of the reads.
  *
- * <p>Elements do not go away, so the sets that reads show must contain each other, and give an
- * order: the reads of the smallest set, the adds of what the next one has besides, its reads, and
- * so on; what no read shows comes last, or never happened if its outcome is unknown. There is an
- * order that explains all if and only if no operation was over before one began that stands in an
- * earlier step: operations of one step stand in the order in which they began.
+ * <p>Elements are never removed, so the sets read must form a chain under inclusion. The chain
+ * gives a sequence of steps: the reads of the smallest set, the adds of the next set's new
+ * elements, its reads, and so on. An add that no read shows comes last, or never happened if it is
+ * indeterminate. A legal order exists if and only if no operation completed before one in an
+ * earlier step began. Within a step, operations are ordered by invocation.
  */
 record UniqueSet(
     List<SetStory.Seen> reads,
@@ -33,7 +33,7 @@ record UniqueSet(
     Set<Object> failed,
     Map<OperationRecord, Object> twice,
     List<List<OperationRecord>> steps) {
-  /** Null if it is no set, or an element is added more than once. */
+  /** Returns null unless this is a real-time check of a set with unique adds. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     if (!(history.model() instanceof SetModel model) || history.order() != Order.REAL_TIME) {
       return null;
@@ -45,7 +45,7 @@ record UniqueSet(
         : set == null ? null : history.explained(history.places(set.order()), 0);
   }
 
-  /** Null if an element is added more than once. */
+  /** Returns null if an element is added more than once. */
   private static @Nullable UniqueSet of(SetModel model, List<OperationRecord> operations) {
     UniqueSet set =
         new UniqueSet(
@@ -79,14 +79,14 @@ record UniqueSet(
     return set;
   }
 
-  /** What took effect, when nothing speaks against it. */
+  /** The legal order; valid once {@code fault} has returned null. */
   List<OperationRecord> order() {
     Comparator<OperationRecord> byBegin =
         Comparator.comparingLong(operation -> operation.invoke().index());
     return steps.stream().flatMap(step -> step.stream().sorted(byBegin)).toList();
   }
 
-  /** What speaks against an order; null if nothing does, and there are the steps of one. */
+  /** Returns the violation, or null if there is none and {@code steps} holds an order. */
   @Nullable Finding fault(String of) {
     SetStory story = new SetStory(of, reads);
     if (!twice.isEmpty()) {
@@ -142,7 +142,7 @@ record UniqueSet(
         .finding();
   }
 
-  /** Looks for an operation that was over before one began that stands in an earlier step. */
+  /** Looks for an operation that completed before one in an earlier step began. */
   private @Nullable Finding against(SetStory story) {
     OperationRecord latest = null;
     for (List<OperationRecord> step : steps) {
@@ -161,19 +161,16 @@ record UniqueSet(
   }
 
   /**
-   * Tells why the operations on a set have no order, by so few of them that they are impossible by
-   * themselves.
-   *
-   * @param of which set, in words; empty where there is only one
-   * @param reads all reads, those that show fewer elements first
+   * Explains a violation with a few operations that are impossible by themselves. {@code of} names
+   * the set (empty if there is only one); {@code reads} holds all reads, smallest first.
    */
   record SetStory(String of, List<Seen> reads) {
     private static final String MISSING = "%s must be in it, and is not";
 
-    /** A read and what it showed. */
+    /** A read and its result. */
     record Seen(OperationRecord operation, Set<Object> elements) {}
 
-    /** Of two reads neither contains the other. */
+    /** Two reads of which neither contains the other. */
     Finding apart(Seen one, Seen other) {
       Object only = missing(one, other);
       Object instead = missing(other, one);
@@ -187,12 +184,7 @@ record UniqueSet(
           .finding();
     }
 
-    /**
-     * The sets that were read put an operation before one that was over when it began.
-     *
-     * @param early it was over
-     * @param late when this one began, and yet comes first
-     */
+    /** The reads order {@code late} first, though {@code early} completed before it began. */
     Finding turned(OperationRecord early, OperationRecord late) {
       if (!isRead(late)) {
         return isRead(early) ? tooSoon(early, late) : between(early, late);
@@ -220,7 +212,7 @@ record UniqueSet(
           .finding();
     }
 
-    /** Two adds: some read shows the later one alone. */
+    /** Two adds, where some read shows only the later one. */
     private Finding between(OperationRecord early, OperationRecord late) {
       Object first = element(early);
       Object second = element(late);
@@ -255,7 +247,7 @@ record UniqueSet(
       return Objects.requireNonNull(add.invoke().value());
     }
 
-    /** An element of the one that the other lacks. */
+    /** An element of {@code one} that {@code other} lacks. */
     private static Object missing(Seen one, Seen other) {
       return one.elements().stream()
           .filter(element -> !other.elements().contains(element))

@@ -13,20 +13,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by {@link Zones} what is a register whose values are written once. Operations that only
- * say what the state was not are put in afterwards; where that fails nothing is decided.
+ * Uses {@link Zones} to decide registers whose values are each written once. Operations that only
+ * exclude a state are inserted afterwards; if that fails, nothing is decided.
  */
 final class UniqueWrites {
-  /** With more positions than this for each operation, sorting them is cheaper. */
+  /** With more history positions than this per operation, ranking them is cheaper. */
   private static final int SPARSE = 4;
 
   private final Problem problem;
   private final EffectSteps steps;
 
-  /** The operations that say what the state was not. */
+  /** The operations that only exclude a state. */
   private final IntStack others = new IntStack();
 
-  /** The number in the problem of each operation in the arrays. */
+  /** For each operation in the arrays, its number in the problem. */
   private final IntStack original;
 
   private final IntStack requires;
@@ -50,7 +50,7 @@ final class UniqueWrites {
     }
   }
 
-  /** Null if nothing can be said by zones. */
+  /** Returns null if zones do not apply or cannot decide. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     Problem problem = history.problem();
     if (problem.order() != Order.REAL_TIME || !(problem.steps() instanceof EffectSteps steps)) {
@@ -85,7 +85,7 @@ final class UniqueWrites {
   }
 
   /**
-   * Replaces positions by their ranks: zones take time for each position, and one key of many has
+   * Replaces positions by their ranks. Zones take time per position, and one key among many uses
    * few of the history's positions.
    */
   private void rankPositions() {

@@ -1,57 +1,56 @@
 /**
- * Decides whether concurrent operations can be explained by one order that a {@link
- * dev.assay.checker.model.Model} allows: the search of Wing and Gong with Lowe's memory of
- * configurations, each key by itself (Horn and Kroening, "Faster linearizability checking via
- * P-compositionality").
+ * Decides whether concurrent operations have an order that a {@link dev.assay.checker.model.Model}
+ * allows. The search is Wing and Gong's with Lowe's cache of configurations, run per key (Horn and
+ * Kroening, "Faster linearizability checking via P-compositionality"). It is the last of several
+ * {@linkplain dev.assay.checker.linear.Decider deciders} that {@link
+ * dev.assay.checker.linear.OrderChecker} tries in turn.
  *
- * <p>The search is the last of several {@linkplain dev.assay.checker.linear.Decider deciders},
- * which {@link dev.assay.checker.linear.OrderChecker} tries in turn.
+ * <p>Glossary: a <em>mandatory</em> operation has a known outcome and must be in the order. An
+ * <em>optional</em> or <em>indeterminate</em> one (outcome {@code info}, or no completion) may take
+ * effect at any time after its invocation, or never. To <em>take</em> an operation is to append it
+ * to the order. A <em>configuration</em> is the set of taken operations and the resulting state;
+ * orders that reach the same one have the same future, so it is visited once. A <em>candidate</em>
+ * is an operation that no untaken one must precede. A history without a legal order is
+ * <em>impossible</em>.
  *
- * <p>Glossary: a <em>mandatory</em> operation took effect, for it is known what became of it; an
- * <em>optional</em> one (outcome {@code info}, or no completion) may take effect at any moment
- * after its invocation, or never. To <em>take</em> an operation is to put it next in the order. A
- * <em>configuration</em> is the set of those taken and the state they lead to: two orders that lead
- * to one configuration have the same future, so it is entered once. A <em>candidate</em> may be
- * taken next: no operation that is not yet taken had to come before it.
- *
- * <p>Why the search is allowed to leave out most orders:
+ * <p>The pruning rules, and why they are sound:
  *
  * <ol>
- *   <li><b>Read-only candidates are taken at once when legal.</b> Take an order that completes the
- *       configuration and takes the read later. Move it to the front: it is a candidate, it is
- *       legal now, it changes no state, so the rest stays legal.
- *   <li><b>An optional operation must pay.</b> Among the orders that complete a configuration take
- *       one with the fewest optional operations, in which rule 1 has been applied. Let it take the
- *       optional operation {@code o} from state {@code s} to {@code t}, and {@code x} next. If
- *       {@code x} is read-only it is illegal in {@code s}, else rule 1 had taken it before {@code
- *       o}. If {@code x} changes states and is legal in {@code s} with the same result as in {@code
- *       t}, then leave {@code o} out, which no other operation waits for, and there is an order
- *       with fewer. So after {@code o} only those {@code x} are tried that are illegal in {@code s}
- *       or lead elsewhere from there; and nothing is tried when {@code o} is the last.
- *   <li><b>Equal optional operations are taken in the order of their invocations.</b> The one
- *       invoked first may stand wherever the other may, and none waits for either.
- *   <li><b>Operations whose effect has a closed form</b> look at the state only to compare it with
- *       the states that some operation requires or excludes. All others are one and the same state.
- *       From rule 2: an optional operation that produces {@code v} pays only if another requires
- *       {@code v}, or one excludes a state other than {@code v}; else it is dropped. The rule is
- *       applied until nothing changes, for with an operation its requirement goes too.
- *   <li><b>A state that is still required and can no longer be produced must not be left.</b>
+ * <li><b>A legal read-only candidate is taken at once.</b> If an order completes the configuration
+ *       and takes the read later, move the read to the front: it is a candidate, is legal now and
+ *       changes no state, so the rest stays legal.
+ * <li><b>An optional operation must be useful.</b> Among the orders that complete a configuration
+ *       and obey rule 1, pick one with the fewest optional operations. Suppose it takes the
+ *       optional {@code o} from state {@code s} to {@code t}, and then {@code x}. A read-only
+ *       {@code x} is illegal in {@code s}, or rule 1 would have taken it before {@code o}. If
+ *       {@code x} changes the state and has the same result from {@code s} as from {@code t}, then
+ *       {@code o}, which no operation waits for, can be dropped, contradicting minimality. So after
+ *       {@code o} the search tries only those {@code x} that are illegal in {@code s} or lead
+ *       elsewhere from it, and {@code o} is never last.
+ * <li><b>Equal optional operations are taken in invocation order.</b> The earlier one fits wherever
+ *       the later one does, and no operation waits for either.
+ * <li><b>Closed-form effects</b> only compare the state with those that some operation requires or
+ *       excludes, so all other states are merged. By rule 2, an optional operation that produces
+ *       {@code v} is dropped unless another requires {@code v} or excludes a state other than
+ *       {@code v}. This repeats to a fixed point, since dropping an operation drops its
+ *       requirement.
+ * <li><b>A state that is still required and can no longer be produced must not be left.</b>
  * </ol>
  *
- * <p><b>Hints.</b> Before all that the order is tried that the server reported. A <em>plan</em> is
- * an order of all mandatory operations that agrees with real time, made from their hints. It is
- * followed as long as each operation is legal; optional ones are taken where the next one is
- * illegal without. Where it stops, single operations are moved within a <em>window</em> around that
- * place, only as real time allows, and the plan is followed again from the first that moved. All
- * this is bounded. It may find an order, which is then replayed; that it finds none says nothing.
+ * <p><b>Hints.</b> The order that the server reported is tried before the search. A <em>plan</em>
+ * is an order of all mandatory operations, built from their hints, that respects real time. It is
+ * followed while each operation is legal, taking optional ones where the next is otherwise illegal.
+ * Where it gets stuck, single operations are moved within a surrounding <em>window</em>, as real
+ * time allows, and the plan resumes from the first one moved. The work is bounded. An order found
+ * this way is replayed; finding none proves nothing.
  *
- * <p>Where a model says of each call which part of the state it concerns ({@link
- * dev.assay.checker.model.Model#part}), and the reported order explains nothing, each part is
- * judged alone: a tree of znodes by the children of its root, unless the root itself was asked.
+ * <p><b>Parts.</b> If the hints fail and the model assigns each call to a {@linkplain
+ * dev.assay.checker.model.Model#part part} of the state, each part is checked separately. A znode
+ * tree splits by the children of its root, unless an operation addresses the root itself.
  *
- * <p>Where a model has {@linkplain dev.assay.checker.model.Model#views views}, they are judged
- * before a search: a node of a tree by itself is like a register. One without an order is a
- * violation, and its story is told of the view; that all have one says nothing.
+ * <p><b>Views.</b> A model's {@linkplain dev.assay.checker.model.Model#views views}, such as one
+ * znode seen as a register, are checked before the search. An impossible view is a violation and
+ * supplies the counterexample; if all views have a legal order, nothing follows.
  */
 @NullMarked
 package dev.assay.checker.linear;

@@ -2,7 +2,7 @@ package dev.assay.checker.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the latest steps of a walk need so that they can be taken back. Older ones are lost. */
+/** A bounded undo log for the latest steps of a walk; older entries are overwritten. */
 final class Backlog<T> {
   private final Object[] ring = new Object[Model.Walk.MOST_BACK];
   private int end;
@@ -14,7 +14,7 @@ final class Backlog<T> {
     size = Math.min(size + 1, ring.length);
   }
 
-  /** The latest one that is left; null if there is none. */
+  /** Removes and returns the latest entry; null if there is none. */
   @SuppressWarnings("unchecked")
   @Nullable T pop() {
     if (size == 0) {

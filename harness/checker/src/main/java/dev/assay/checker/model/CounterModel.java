@@ -8,27 +8,21 @@ import dev.assay.checker.history.OperationRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A counter with {@code add} (argument: how much, may be negative), {@code increase} (adds one) and
- * {@code read}. A read of nil found no counter, which counts as 0.
+ * A counter with {@code add} (argument: the amount, which may be negative), {@code increase} (adds
+ * one) and {@code read}. A read of nil found no counter and counts as 0.
  *
- * @param midway whether it may stand anywhere at first, for a part of a history of which what came
- *     before is left out
- * @param start where it stands at first, if not anywhere
+ * @param midway whether the initial value is unknown, for a history whose prefix is omitted
+ * @param start the initial value otherwise
  */
 public record CounterModel(boolean midway, long start) implements Model<Long, CounterModel.Call> {
-  /** It may stand anywhere. */
+  /** The state in which the value is unknown. */
   private static final long ANYWHERE = Long.MIN_VALUE;
 
   public CounterModel() {
     this(false, 0);
   }
 
-  /**
-   * What an operation means.
-   *
-   * @param read whether it is a read
-   * @param number what it found, or added
-   */
+  /** A read that returned {@code number}, or an add of {@code number}. */
   public record Call(boolean read, long number) {}
 
   @Override

@@ -29,7 +29,7 @@ public final class Dequeues {
 
   private Dequeues() {}
 
-  /** The same operations with plain dequeues only; the list itself if nothing changes. */
+  /** The operations with plain dequeues only; the same list if nothing changes. */
   public static List<OperationRecord> of(List<OperationRecord> recorded) {
     Set<Object> markers = new HashSet<>(EMPTY);
     recorded.stream()
@@ -52,7 +52,7 @@ public final class Dequeues {
     return operations;
   }
 
-  /** Whether this line completes a poll that failed because the queue was empty. */
+  /** Whether this entry completes a poll that failed because the queue was empty. */
   public static boolean isEmptyPoll(Entry entry) {
     Object why = entry.error() != null ? entry.error() : entry.value();
     return entry.type() == EntryType.FAIL && isPoll(entry) && isEmptyWord(why);
@@ -100,7 +100,7 @@ public final class Dequeues {
     operations.add(dequeue(drain, Nil.NIL));
   }
 
-  /** One that took the element in the time of this operation. */
+  /** A successful dequeue of the element, with the interval of this operation. */
   private static OperationRecord dequeue(OperationRecord operation, Object element) {
     Entry completion = operation.completion();
     return new OperationRecord(

@@ -8,21 +8,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Spoils hints of a history in a few places, from a seed, for benchmarks and tests: two are
- * exchanged, one is missing, one is any number, or an operation's outcome is lost with its hint.
- * What the operations did and saw stays as it was.
+ * Corrupts a few hints of a history, from a seed, for benchmarks and tests. It swaps two hints,
+ * drops one, randomizes one, or makes an operation indeterminate and drops its hint. Arguments and
+ * results stay unchanged.
  */
 public final class HintSpoiler {
-  /** Hints are exchanged with one of so many that come next. */
+  /** The maximum distance, in entries, between two swapped hints. */
   private static final int NEAR = 40;
 
   private HintSpoiler() {}
 
-  /**
-   * The history with so many spoiled hints.
-   *
-   * @param entries the history, whose completions have hints
-   */
+  /** A copy with {@code places} corruptions; the history's completions must have hints. */
   public static List<Entry> spoil(long seed, List<Entry> entries, int places) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Entry> spoiled = new ArrayList<>(entries);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * never put reads as the empty string.
  */
 public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
-  /** An operation by its name: the string that a get returned, or the argument of another one. */
+  /** A function name with the result of a get or the argument of a put or append. */
   public record Call(String f, String value) {}
 
   @Override
@@ -63,7 +63,7 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
     return call.f().equals("get");
   }
 
-  /** Until the next put, no get can follow a string that begins none of the values read. */
+  /** Merges all states that are a prefix of no value read: no get is legal until a put. */
   @Override
   public UnaryOperator<String> representative(List<Call> calls) {
     NavigableSet<String> read = new TreeSet<>();

@@ -8,18 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole store of strings with {@code get}, {@code put} and {@code append}, as one object. Keys do
- * not depend on each other, so that {@link KeyValueModel} for each key says the same sooner; this
- * is for comparison with checkers that do not know it.
+ * A whole store of strings with {@code get}, {@code put} and {@code append}, as one object. Keys
+ * are independent, so {@link KeyValueModel} per key gives the same verdict faster. This model
+ * exists for comparison with checkers that do not partition by key.
  */
 public record KeyValueStoreModel()
     implements Model<KeyValueStoreModel.StoreState, KeyValueStoreModel.Call> {
   private static final KeyValueModel ONE = new KeyValueModel();
 
-  /** What an operation means: a call on one key. */
+  /** A call on one key. */
   public record Call(String key, KeyValueModel.Call call) {}
 
-  /** The same lines without keys, so that they are not taken apart: the key is in the value. */
+  /** Moves the entry's key into its value, so that the history is not split by key. */
   public static Entry whole(Entry entry) {
     String key = entry.key() == null ? "" : entry.key();
     Map<String, Object> value = new HashMap<>();
@@ -74,11 +74,11 @@ public record KeyValueStoreModel()
     return ONE.describe(call.call()) + " at " + call.key();
   }
 
-  /** Strings by key, immutable; states of a search are compared and looked up millions of times. */
+  /** An immutable string map, tuned because a search compares states millions of times. */
   public static final class StoreState {
     static final StoreState EMPTY = new StoreState(new String[0], new String[0], 0);
 
-    /** In their natural order, with the value of each at the same place. */
+    /** Sorted; each key's value has the same index in {@code values}. */
     private final String[] keys;
 
     private final String[] values;
@@ -96,7 +96,7 @@ public record KeyValueStoreModel()
       return at < 0 ? "" : values[at];
     }
 
-    /** The same with this value, which is not empty. */
+    /** A copy with the key set to this value, which must not be empty. */
     StoreState with(String key, String value) {
       int found = Arrays.binarySearch(keys, key);
       if (found >= 0) {

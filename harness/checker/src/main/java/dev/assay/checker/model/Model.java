@@ -7,65 +7,61 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequential specification. Users implement it for objects of their own. All methods are pure; a
+ * A sequential specification, which users implement for their own objects. All methods are pure; a
  * checker may call them in any order, from one thread at a time.
  *
  * @param <S> the state: immutable, with {@code equals} and {@code hashCode}
- * @param <C> what an operation means, argument and result together: immutable, with {@code equals}
- *     and {@code hashCode}; equal calls are interchangeable
+ * @param <C> a call (argument and result together): likewise; equal calls are interchangeable
  */
 public interface Model<S, C> {
-  /** The state at the beginning. */
+  /** The initial state. */
   S initial();
 
   /**
-   * The operations that recorded ones stand for, such as one dequeue for each element that a drain
-   * took; called once for each object, before {@link #interpret}.
-   *
-   * @param recorded those on one object, in the order of their invocations; so is the result
+   * Expands the recorded operations on one object, for example a drain into one dequeue per
+   * element. Called once per object, before {@link #interpret}. Both lists are in invocation order.
    */
   default List<OperationRecord> expand(List<OperationRecord> recorded) {
     return recorded;
   }
 
   /**
-   * What an operation means. An operation of unknown outcome that this returns a call for may take
-   * effect at any moment after its invocation, or never; so there is no use in one that is
-   * read-only.
+   * The call for an operation. The call of an indeterminate operation may take effect at any time
+   * after the invocation, or never, so a read-only one is of no use.
    *
-   * @return null if the operation has no bearing (a failed write, a read of unknown result)
-   * @throws dev.assay.checker.history.HistoryException if the operation makes no sense here
+   * @return null if the operation is irrelevant (a failed write, a read with an unknown result)
+   * @throws dev.assay.checker.history.HistoryException if the operation does not fit this model
    */
   @Nullable C interpret(OperationRecord operation);
 
   /** The state after the call, or null if the call could not have had this result in the state. */
   @Nullable S step(S state, C call);
 
-  /** Goes through one order of calls, from the beginning. */
+  /** Applies one sequence of calls, starting from the initial state. */
   interface Walk<C> {
-    /** So many steps can be taken back, if any can. */
+    /** How many steps can be undone, if the walk supports undo. */
     int MOST_BACK = 2048;
 
-    /** Takes the call; false, and nothing is changed, if it is illegal. */
+    /** Applies the call; returns false and changes nothing if it is illegal. */
     boolean step(C call);
 
     /**
-     * Takes back the latest step that was not taken back; false, and nothing is changed, if that
-     * cannot be done. It can for the last {@link #MOST_BACK} steps, or never.
+     * Undoes the latest remaining step; returns false and changes nothing if it cannot. A walk can
+     * undo either the last {@link #MOST_BACK} steps or none.
      */
     default boolean back() {
       return false;
     }
 
-    /** About how many bytes its state holds, for the memory limit. */
+    /** The approximate size of the walk's state in bytes, for the memory limit. */
     default long bytes() {
       return 0;
     }
   }
 
   /**
-   * A walk. Models with large states override it, so that it need not make a state at every step;
-   * it must agree with {@link #step}.
+   * A new walk, which must agree with {@link #step}. Models with large states override this to
+   * avoid creating a state at every step.
    */
   default Walk<C> walk() {
     return new Walk<>() {
@@ -96,65 +92,60 @@ public interface Model<S, C> {
     };
   }
 
-  /** Whether the call never changes any state. Must not say yes wrongly; no is always safe. */
+  /** Whether the call never changes any state. True must be correct; false is always safe. */
   boolean readOnly(C call);
 
   /**
-   * The part of the state that the call alone reads and changes, by name; null if there is no such
-   * part. Calls on different parts must have nothing to do with each other, as if each were an
-   * object of its own. Where every call of a history has a part, each may be judged alone.
+   * The name of the only part of the state that the call reads or changes; null if there is none.
+   * Different parts must be independent objects. If every call in a history has a part, each part
+   * may be checked separately.
    */
   default @Nullable String part(C call) {
     return null;
   }
 
-  /**
-   * A smaller object that can be seen in this one.
-   *
-   * @param model what it is meant to do
-   * @param operations those that have to do with it, in the order of their invocations
-   */
+  /** A projection onto a smaller object: its model and operations, in invocation order. */
   record View<S, C>(Model<S, C> model, List<OperationRecord> operations) {}
 
   /**
-   * Smaller objects that can be seen in this one: whenever all operations have an order here, those
-   * of each view have one under its model, so that a view without an order is a violation. Views
-   * may miss violations. They are looked at before a search, and tell a shorter story.
+   * Projections onto smaller objects. If the operations have a legal order in this model, each view
+   * must have one in its own, so a view without one is a violation. Views may miss violations. They
+   * are checked before the search and give shorter counterexamples.
    */
   default List<View<?, ?>> views(List<OperationRecord> operations) {
     return List.of();
   }
 
-  /** What the call is about, so that calls about the same can be left out together; or null. */
+  /** What the call concerns, or null; shrinking removes calls on one subject together. */
   default @Nullable Object subject(C call) {
     return null;
   }
 
   /**
-   * Whether every legal order of the calls in both stays legal when those {@code left} out are
-   * gone. Must not say yes wrongly; no is always safe.
+   * Whether every legal order of both collections stays legal when the calls in {@code left} are
+   * removed. True must be correct; false is always safe.
    */
   default boolean separable(Collection<C> left, Collection<C> rest) {
     return false;
   }
 
   /**
-   * The call's effect in closed form, which makes a search much faster; null if it has none. Where
-   * there is one, it must agree with {@link #step} in every state.
+   * The call's effect in closed form, which makes the search much faster; null if it has none. It
+   * must agree with {@link #step} in every state.
    */
   default @Nullable Effect<S> effect(C call) {
     return null;
   }
 
   /**
-   * Maps each state to one that these calls cannot tell from it: every sequence of them must be
-   * legal from both or from neither. A search then visits such states once.
+   * Maps each state to one that these calls cannot distinguish from it: every sequence of them must
+   * be legal from both or from neither. The search then visits equivalent states once.
    */
   default UnaryOperator<S> representative(List<C> calls) {
     return state -> state;
   }
 
-  /** About how many bytes a state holds, for the memory limit. */
+  /** The approximate size of a state in bytes, for the memory limit. */
   default long stateBytes(S state) {
     return 64;
   }

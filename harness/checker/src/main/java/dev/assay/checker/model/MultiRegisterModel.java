@@ -14,20 +14,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several registers, on which an operation does a list of things at once: {@code ["r", key, value]}
- * and {@code ["w", key, value]}, or {@code read} and {@code write}.
- *
- * @param nilReads what a read of nil says
- * @param initial what the registers hold at first, by key; others are absent
+ * Several registers, with operations that atomically apply a list of {@code ["r", key, value]} and
+ * {@code ["w", key, value]} (or {@code read} and {@code write}). {@code initial} holds the initial
+ * values by key; other registers are absent.
  */
 public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     implements Model<Map<Object, Object>, List<MultiRegisterModel.Part>> {
-  /**
-   * One of the things that an operation does.
-   *
-   * @param read whether it reads; writes if not
-   * @param value what it found or wrote
-   */
+  /** One read or write within an operation, with the value read or written. */
   public record Part(boolean read, Object key, Object value) {
     private String describe() {
       String what = EntryJson.valueText(key) + " as " + EntryJson.valueText(value);

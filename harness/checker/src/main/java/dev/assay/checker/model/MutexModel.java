@@ -10,45 +10,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock with {@code acquire} and {@code release}, free at first. An acquire that failed says
- * nothing: it may have been refused for any reason.
- *
- * @param kind who may do what
+ * A lock with {@code acquire} and {@code release}, initially free. A failed acquire is ignored,
+ * since it may have been refused for any reason.
  */
 public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel.Call> {
   private static final String ANYBODY = "";
   private static final List<String> TOKEN_FIELDS = List.of("fence", "token", "fencing-token");
 
   public enum Kind {
-    /** Anybody may release what anybody holds. */
+    /** Any process may release the lock. */
     PLAIN,
-    /** Only the process that holds it may release it. */
+    /** Only the holder may release the lock. */
     OWNED,
-    /** It may also acquire it again, and must release it as often. */
+    /** The holder may also acquire the lock again, and must release it equally often. */
     REENTRANT,
     /**
-     * As {@link #OWNED}; an acquire returns a fencing token greater than all earlier ones, as a
-     * number or as a field of a map.
+     * As {@link #OWNED}; an acquire also returns a fencing token greater than all earlier ones, as
+     * a number or as a field of a map.
      */
     FENCED
   }
 
-  /**
-   * What is so at a moment.
-   *
-   * @param owner who holds it, in the model's sense; null if it is free
-   * @param times how many times it was acquired and not released
-   * @param token the greatest fencing token so far
-   */
+  /** The lock's holder (null if free), hold count and greatest fencing token so far. */
   public record Hold(@Nullable String owner, int times, long token) {}
 
-  /**
-   * What an operation means.
-   *
-   * @param acquire whether it acquires; releases if not
-   * @param who by whom
-   * @param token the token that it returned; {@link Long#MIN_VALUE} if it is not known
-   */
+  /** An acquire or a release; {@code token} is {@link Long#MIN_VALUE} if unknown. */
   public record Call(boolean acquire, String who, long token) {}
 
   @Override

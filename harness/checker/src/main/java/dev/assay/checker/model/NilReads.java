@@ -1,9 +1,9 @@
 package dev.assay.checker.model;
 
-/** What a read of {@code nil} says. */
+/** How a read of {@code nil} is interpreted. */
 public enum NilReads {
   /** The register was absent. */
   ABSENT,
-  /** Nothing: the result is not known. */
+  /** The result is unknown, so the read is ignored. */
   UNKNOWN
 }

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the nodes that operations on a tree have to do with, and the views of them. */
+/** Finds the nodes that the operations on a tree concern, and builds their views. */
 final class NodeViews {
-  /** The children of a node with more of them are not looked for in its lists: that is square. */
+  /** Beyond this many children, their views omit the parent's listings (quadratic cost). */
   private static final int MOST_CHILDREN = 100;
 
   private static final long SEVERAL = Long.MIN_VALUE;
   private static final ZnodeModel TREE = new ZnodeModel();
 
-  /** The operations on each node, and on the parents of some. */
+  /** The operations that concern each node; {@code ofParents} has listings and deletes. */
   private final Map<String, List<OperationRecord>> operations = new LinkedHashMap<>();
 
   private final Map<String, List<OperationRecord>> ofParents = new HashMap<>();
@@ -88,7 +88,7 @@ final class NodeViews {
     return contents;
   }
 
-  /** For data that were set without a word of their version: which one they were read with. */
+  /** For data set without a reported version, the version with which it was read. */
   private static Map<String, Long> seenWith(String path, List<OperationRecord> own) {
     Map<String, Long> seen = new HashMap<>();
     Map<String, Long> needed = new HashMap<>();
@@ -114,7 +114,7 @@ final class NodeViews {
     return needed;
   }
 
-  /** Whether it is no set, or one that says which version it found or left. */
+  /** False only for a set of this node, not failed, with no expected or reported version. */
   private static boolean followsOnVersion(String path, OperationRecord operation) {
     ZnodeModel.Call call = TREE.interpret(operation);
     return call == null
@@ -126,27 +126,24 @@ final class NodeViews {
   }
 
   /**
-   * One node of a tree as an object of its own. What a call says about it alone is kept, as an
-   * effect in closed form; what cannot be said so is left out. So a history that the tree explains
-   * is explained here too, and one that has no order here has none there.
+   * One node of a tree as an object of its own. It keeps what each call implies about this node, as
+   * a closed-form effect, and drops the rest. So a history that is legal for the tree is legal
+   * here, and a violation here is a violation there.
    *
-   * <p>There are two views of a node. That of its contents sees data and version together, and
-   * takes every change as one that is possible in any state: what is read must have been put there,
-   * and not been replaced. That of its versions sees them alone, but each change follows on the
-   * state that it says it found.
+   * <p>Each node has two views. The content view tracks data and version together and treats every
+   * change as a blind write: a value read must have been written and not yet replaced. The version
+   * view tracks only versions, but each change requires the version that it reports having found.
    *
-   * @param path the node
-   * @param byVersions whether this is the view of its versions
-   * @param seenWith which version its data were seen with, where the change did not say it
+   * @param seenWith the version with which data was read, where the change reported none
    */
   record NodeView(String path, boolean byVersions, Map<String, Long> seenWith)
       implements RegisterLike<NodeView.State, NodeView.Glimpse> {
     private static final long UNSAID = -1;
 
-    /** What is there, if something is. */
+    /** Whether the node exists, and its data and version if so. */
     record State(boolean there, String data, long version) {}
 
-    /** A call on the tree, and what it says about this node. */
+    /** A call on the tree, and its effect on this node. */
     record Glimpse(ZnodeModel.Call call, Effect<State> effect) {}
 
     private static final State ABSENT = new State(false, "", UNSAID);
@@ -220,7 +217,7 @@ final class NodeViews {
       };
     }
 
-    /** Where a child is created, or is there already, its parent is there too. */
+    /** Creating a child shows that the parent exists, unless it fails with {@code no-node}. */
     private static @Nullable Effect<State> ofChild(ZnodeModel.Call call) {
       if (!call.f().equals("create") || !call.known()) {
         return null;
@@ -228,7 +225,7 @@ final class NodeViews {
       return call.error().equals("no-node") ? IS_ABSENT : IS_THERE;
     }
 
-    /** A list of children says who is among them; a deleted parent had none. */
+    /** A listing shows whether this node exists; a deleted parent had no children. */
     private @Nullable Effect<State> ofParent(ZnodeModel.Call call) {
       if (!call.error().isEmpty() || !call.known()) {
         return null;

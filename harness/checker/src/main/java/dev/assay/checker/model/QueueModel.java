@@ -14,21 +14,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue with {@code enqueue} (argument: the element), {@code dequeue} (result: the element; nil
- * says that it was empty) and {@code drain} (see {@link Dequeues}), empty at first. What a dequeue
- * of unknown outcome took is not known.
- *
- * @param fifo whether a dequeue takes the oldest element; any if not
+ * An initially empty queue with {@code enqueue} (argument: the element), {@code dequeue} (result:
+ * the element, or nil if empty) and {@code drain} (see {@link Dequeues}). An indeterminate dequeue
+ * takes an unknown element. A dequeue takes the oldest element if {@code fifo}, otherwise any.
  */
 public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueModel.Call> {
   private static final State EMPTY = new State(List.of(), 0);
 
   /**
-   * What is there.
+   * The queue's contents.
    *
-   * @param elements the elements, the oldest first; sorted if any may be taken
-   * @param doubtful how many more elements, whichever, dequeues of unknown outcome may take at any
-   *     time: which they took does not matter before the queue is found empty
+   * @param elements oldest first; sorted if the queue is unordered
+   * @param doubtful how many more elements indeterminate dequeues may take at any time; which ones
+   *     does not matter until the queue is found empty
    */
   public record State(List<Object> elements, int doubtful) {
     public State {
@@ -37,16 +35,14 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
   }
 
   public sealed interface Call {
-    /** The element is in the queue. */
     record Enqueue(Object element) implements Call {}
 
-    /** This element was taken. */
     record Dequeue(Object element) implements Call {}
 
-    /** One was taken; it is not known which. */
+    /** A dequeue of an unknown element. */
     record DequeueAny() implements Call {}
 
-    /** The queue was empty. */
+    /** A dequeue that found the queue empty. */
     record Empty() implements Call {}
   }
 
@@ -140,7 +136,7 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     return fifo ? new FifoWalk() : Model.super.walk();
   }
 
-  /** Holds one queue, and changes it. */
+  /** A walk that mutates one queue in place. */
   private static final class FifoWalk implements Walk<Call> {
     private final Deque<Object> queue = new ArrayDeque<>();
     private final Backlog<Runnable> backlog = new Backlog<>();

@@ -1,16 +1,14 @@
 package dev.assay.checker.model;
 
-/** What an operation on a register means. Values are those of a history's entry. */
+/** A call on a register. Values are as in a history entry. */
 public sealed interface RegisterCall {
-  /** It returned this value. */
   record Read(Object value) implements RegisterCall {}
 
-  /** Whatever the value was, it is this one now. */
   record Write(Object value) implements RegisterCall {}
 
-  /** The value was the expected one and is the replacement now. */
+  /** A successful compare-and-set. */
   record CompareAndSet(Object expected, Object replacement) implements RegisterCall {}
 
-  /** A compare-and-set that failed: the value was another than this. */
+  /** A failed compare-and-set: the value differed from {@code expected}. */
   record Differs(Object expected) implements RegisterCall {}
 }

@@ -11,13 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register with {@code read}, {@code write} and {@code cas} (its argument is the list of the
- * expected value and the replacement). The state is the value; an absent register is {@link
- * Nil#NIL}. A read that is acknowledged without a value says nothing.
- *
- * @param failedOps what a failed compare-and-set says
- * @param nilReads what a read of nil says
- * @param initial what it holds at first
+ * A register with {@code read}, {@code write} and {@code cas} (argument: the list of the expected
+ * value and the replacement). The state is the value, or {@link Nil#NIL} if the register is absent.
+ * A read that is acknowledged without a value is ignored.
  */
 public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initial)
     implements RegisterLike<Object, RegisterCall> {
@@ -26,7 +22,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
     initial = PlainValue.of(initial);
   }
 
-  /** One that is absent at first. */
+  /** A register that is initially absent. */
   public RegisterModel(FailedOps failedOps, NilReads nilReads) {
     this(failedOps, nilReads, Nil.NIL);
   }

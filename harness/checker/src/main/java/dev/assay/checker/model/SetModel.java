@@ -14,18 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set that grows, with {@code add} and {@code read} (result: the elements), empty at first. A
- * read of nil found the empty set. A read that shows an element twice is impossible.
+ * An initially empty grow-only set with {@code add} and {@code read} (result: the elements). A read
+ * of nil found the empty set. A read that returns an element twice is always illegal.
  */
 public record SetModel() implements Model<Set<Object>, SetModel.Call> {
   public sealed interface Call {
-    /** The element is in the set. */
     record Add(Object element) implements Call {}
 
-    /** These are all. */
     record Read(Set<Object> elements) implements Call {}
 
-    /** These are all, and this one is among them twice. */
+    /** A read that returned {@code element} twice. */
     record Twice(Object element, List<Object> elements) implements Call {}
   }
 
@@ -75,7 +73,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     };
   }
 
-  /** For {@code --nil unknown}: a read of nil becomes a failed read; other lines are unchanged. */
+  /** For {@code --nil unknown}: turns a read of nil into a failed read; keeps other entries. */
   public static Entry ignoringNil(Entry entry) {
     boolean nil = entry.value() == null || entry.value() == Nil.NIL;
     return nil && entry.type() == EntryType.OK && entry.f().equals("read")
@@ -140,7 +138,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     return elements.stream().map(EntryJson::valueText).sorted().toList().toString();
   }
 
-  /** A set that changes, so that a long walk copies nothing. */
+  /** A walk that mutates one set in place, so that nothing is copied. */
   private static final class Growing implements Walk<Call> {
     private final Set<Object> elements = new HashSet<>();
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Such a history is trivially linearizable, so its verdict is {@code unknown}.
  */
 public final class UnreadSets {
-  /** The index of the first add's invocation and of the last successful read's completion. */
+  /** The indexes of the first add's invocation and the last successful read's completion. */
   private record Span(long firstAdd, long lastRead) {
     Span merge(Span other) {
       return new Span(Math.min(firstAdd, other.firstAdd), Math.max(lastRead, other.lastRead));

@@ -15,29 +15,30 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree of znodes, one object: {@code create}, {@code delete}, {@code set}, {@code get}, {@code
- * exists} and {@code children}. The value of each line is a map. It says {@code path} when invoked,
- * and where they apply {@code data} and {@code version} (the one expected; -1 or nothing for any).
- * The completion adds what was seen: {@code data} and {@code version} of a get, {@code version} of
- * a set and of an exists (-1 if there was no such node), {@code children} (names) of a children. An
- * exists of a node that was not there may as well fail with {@code no-node}. What failed with
- * {@code no-node}, {@code node-exists}, {@code not-empty} or {@code bad-version} says that it was
- * so; other failures say nothing. The root is there at first.
+ * A tree of znodes as one object, with {@code create}, {@code delete}, {@code set}, {@code get},
+ * {@code exists} and {@code children}. Initially only the root exists.
+ *
+ * <p>Each entry's value is a map. An invocation has {@code path} and, where they apply, {@code
+ * data} and the expected {@code version} (-1 or absent for any). The completion adds the result:
+ * {@code data} and {@code version} for get, {@code version} for set and exists (-1 if there was no
+ * such node), and the names in {@code children} for children. An exists of a missing node may also
+ * fail with {@code no-node}. The errors {@code no-node}, {@code node-exists}, {@code not-empty} and
+ * {@code bad-version} constrain the state; other failures are ignored.
  */
 public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, ZnodeModel.Call> {
   private static final String ROOT = "/";
   private static final Set<String> REFUSALS =
       Set.of("no-node", "node-exists", "not-empty", "bad-version");
 
-  /** A node: what it holds, and how often it was set. */
+  /** A node's data and version (the number of times it was set). */
   public record Znode(String data, long version) {}
 
   /**
-   * What an operation means.
+   * A call on the tree.
    *
-   * @param error why it failed; empty if it did not
+   * @param error the reason for the failure; empty if the call did not fail
    * @param expected the version that a set or a delete expects; -1 for any
-   * @param version what was seen; -1 if there was none
+   * @param version the version returned; -1 if there was none
    * @param known whether the result is known
    */
   public record Call(
@@ -83,7 +84,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
         answer != null);
   }
 
-  /** Asked for millions of times: a switch is faster than a set. */
+  /** Called millions of times: a switch is faster than a set. */
   private static boolean reads(String f) {
     return switch (f) {
       case "get", "exists", "children" -> true;
@@ -147,7 +148,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     return !call.error().isEmpty() || reads(call.f());
   }
 
-  /** The child of the root at or above the path: only what the root is asked sees several. */
+  /** The root's child at or above the path; only calls on the root span several parts. */
   @Override
   public @Nullable String part(Call call) {
     if (call.path().isEmpty() || call.path().equals(ROOT)) {
@@ -167,7 +168,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     return call.path();
   }
 
-  /** Whole nodes may go, if nothing that stays has to do with whether they are there. */
+  /** Whole nodes can be removed if no remaining call depends on their existence. */
   @Override
   public boolean separable(Collection<Call> left, Collection<Call> rest) {
     Set<String> gone = new HashSet<>();

@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A tree that changes, for {@link ZnodeModel}. */
+/** A mutable tree for {@link ZnodeModel}. */
 final class ZnodeTree implements Model.Walk<Call> {
-  /** About so much with its names and its data, which are short. */
+  /** An estimate that assumes short names and data. */
   static final long BYTES_PER_NODE = 150;
 
   private static final String NO_NODE = "no-node";
 
-  /** What was at a path before a step; the path is empty if the step changed nothing. */
+  /** The node at a path before a step; the path is empty if the step changed nothing. */
   private record Before(String path, @Nullable Znode node) {}
 
   private static final Before NOTHING_CHANGED = new Before("", null);
 
   private final Map<String, Znode> nodes;
 
-  /** The names of the children of each node that has had some. */
+  /** The children's names, for each node that ever had children. */
   private final Map<String, TreeSet<String>> children = new HashMap<>();
 
   private final Backlog<Before> backlog = new Backlog<>();
@@ -93,7 +93,7 @@ final class ZnodeTree implements Model.Walk<Call> {
     return before != null;
   }
 
-  /** What such a call runs into; empty if nothing. */
+  /** The error that this call would get; empty if none. */
   private String problem(Call call, @Nullable Znode node) {
     return switch (call.f()) {
       case "create" ->

@@ -8,17 +8,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The blocks of one register that may still matter, in the order of their first end, and what is
- * left of the forgotten ones.
- */
+/** A register's live blocks, ordered by first end, and a summary of the forgotten ones. */
 final class Blocks {
   private @Nullable Block head;
   private @Nullable Block tail;
   private long forgottenBegin = Long.MIN_VALUE;
   private @Nullable OperationRecord forgottenLast;
 
-  /** A block whose first end is the present moment. */
+  /** Appends a block whose first end is now. */
   void add(Block block) {
     Block last = tail;
     if (last == null) {
@@ -31,7 +28,7 @@ final class Blocks {
     tail = block;
   }
 
-  /** An operation of the block began then; it is the last one, or not. */
+  /** Records that an operation of the block began at {@code begin}, if that is the latest. */
   void begun(Block block, long begin, OperationRecord operation) {
     if (begin <= block.lastBegin) {
       return;
@@ -45,7 +42,7 @@ final class Blocks {
     }
   }
 
-  /** A block that has to come before this one and after it; null if there is none. */
+  /** A block that must both precede and follow this one; null if there is none. */
   @Nullable Block contradicting(Block block) {
     for (Block other = tail; other != null; other = other.before) {
       if (other != block && other.precedes(block) && block.precedes(other)) {
@@ -58,22 +55,19 @@ final class Blocks {
     return null;
   }
 
-  /**
-   * The operation that began last of all that was forgotten, if this block has to come before it;
-   * null if it does not.
-   */
+  /** The last forgotten operation to begin, if this block must precede it; else null. */
   @Nullable OperationRecord contradictingForgotten(Block block) {
     return block.firstEnd < forgottenBegin ? forgottenLast : null;
   }
 
-  /** Whether a block has to come after this one and was there before this moment. */
+  /** Whether a block that must follow this one had already been seen before {@code moment}. */
   boolean over(Block block, long moment) {
     Predicate<Block> replaces =
         other -> other != block && other.firstEnd < moment && block.precedes(other);
     return block.firstEnd < forgottenBegin || lastSince(block.firstEnd, replaces) != null;
   }
 
-  /** All of them, the first end first. */
+  /** All blocks, ordered by first end. */
   List<Block> all() {
     List<Block> all = new ArrayList<>();
     for (Block block = head; block != null; block = block.after) {
@@ -82,7 +76,7 @@ final class Blocks {
     return all;
   }
 
-  /** The first end of the first one; {@link Long#MAX_VALUE} if there is none. */
+  /** The earliest first end; {@link Long#MAX_VALUE} if there is no block. */
   long firstEnd() {
     return head == null ? Long.MAX_VALUE : head.firstEnd;
   }
@@ -101,10 +95,8 @@ final class Blocks {
   }
 
   /**
-   * Forgets what no operation may see any more.
-   *
-   * @param oldest the first invocation of an open operation that may see a value
-   * @param forgotten is told of each
+   * Forgets the blocks that no operation can see any more and passes each to {@code forgotten}.
+   * {@code oldest} is the earliest invocation of an open operation that may see a value.
    */
   void forget(long oldest, Consumer<Block> forgotten) {
     Block latest = null;

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A set in which whole numbers that follow one another take the place of one. */
+/** A set that stores runs of consecutive integers as ranges. */
 final class ElementSet {
   private static final long RANGE_BYTES = 100;
   private static final long OTHER_BYTES = 150;
 
-  /** From the first number of a range to its last. */
+  /** Maps the first number of each range to its last. */
   private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
   private final Set<Object> others = new HashSet<>();
@@ -36,7 +36,7 @@ final class ElementSet {
     return range != null && range.getValue() >= number;
   }
 
-  /** Adds one that is not there. */
+  /** Adds an element, which must not be present. */
   void add(Object element) {
     if (!(element instanceof Long number)) {
       others.add(element);
@@ -56,7 +56,7 @@ final class ElementSet {
     ranges.put(first, last);
   }
 
-  /** Takes one out; false if it was not there. */
+  /** Removes an element; false if it was absent. */
   boolean remove(Object element) {
     if (!contains(element)) {
       return false;
@@ -78,7 +78,7 @@ final class ElementSet {
     return true;
   }
 
-  /** One of which this holds. */
+  /** Some element that matches the condition. */
   Optional<Object> first(Predicate<Object> condition) {
     Stream<Object> whole =
         ranges.entrySet().stream()

@@ -1,12 +1,12 @@
 package dev.assay.checker.stream;
 
 /**
- * How much a streaming check remembers.
+ * The size of a streaming check's state.
  *
- * @param open operations that have no completion so far
- * @param values values or elements that may still be seen, or must be
- * @param adrift values of operations of unknown outcome that were not seen
- * @param bytes about how much memory all of it takes
+ * @param open operations not yet completed
+ * @param values values or elements that may or must still be seen
+ * @param adrift unseen values of indeterminate operations
+ * @param bytes the approximate total memory
  */
 public record OpenState(long open, long values, long adrift, long bytes) {
   OpenState plus(OpenState other) {

@@ -14,33 +14,33 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether refused compare-and-sets fit into one order of the blocks of a register.
+ * Checks whether refused compare-and-sets fit one particular order of a register's blocks.
  *
- * <p>Blocks in the order of the greater of first end and last begin agree with what has to come
- * before what. Let each operation take effect as early as this order lets it: at the last begin of
- * all operations up to it. A refusal fits if the next value is made before its end. All blocks
- * before a block begin before its first end, or they would have to come after it: so no more need
- * be known of them.
+ * <p>Sorting blocks by the greater of first end and last begin respects their precedence. Let each
+ * operation take effect as early as this order allows: at the latest begin of all operations up to
+ * it. A refusal fits if the next value is written before the refusal ends. All predecessors of a
+ * block begin before its first end, or they would have to follow it, so nothing more need be kept
+ * about them.
  *
- * <p>A value that had not been seen when it was refused may have been made after that began, if all
- * that comes later ends after that; those before it then have to wait, too.
+ * <p>A value not yet seen at the time of the refusal may have been written after the refusal began,
+ * if all later operations end after that; its predecessors then have to wait too.
  *
- * <p>Where a refusal does not fit, an operation of unknown outcome whose value was not seen may
- * have taken effect there, once, if all that comes later ends after it began. If it is then seen by
- * somebody, that was wrong; if it is acknowledged and its value is never read, it stays there. What
- * does not fit may fit into another order, and is undecided.
+ * <p>Where a refusal does not fit, an indeterminate write whose value was not seen may be inserted,
+ * once, if all later operations end after it began. If a client then sees that value, the guess was
+ * wrong; if the write is acknowledged and never read, it stays in place. A refusal that does not
+ * fit may fit another order, and counts as undecided.
  */
 final class Refusals {
   /**
-   * What is left of a block.
+   * The summary of a block.
    *
-   * @param over when it is over at the latest
-   * @param made the begin of what makes its first value
+   * @param over the latest time at which the block is over
+   * @param made the begin of the operation that writes its first value
    * @param value its last value
-   * @param refusedUntil the first end of what was refused of that
-   * @param late when the first value has to be made at the earliest, so that refusals before it was
-   *     seen fit; -1 for any time
-   * @param early or else, by when the next value has to be made
+   * @param refusedUntil the first end among the refusals of that value
+   * @param late the earliest time at which the first value may be written if the refusals from
+   *     before it was seen are to fit; -1 for any time
+   * @param early alternatively, the time by which the next value must be written
    */
   private record Remains(
       long over, long made, long firstEnd, Object value, long refusedUntil, long late, long early) {
@@ -61,26 +61,26 @@ final class Refusals {
       return Math.max(over, madeNext) <= refusedUntil;
     }
 
-    /** Its first value is made late. */
+    /** The variant in which the first value is written late. */
     Remains madeLate() {
       return new Remains(
           over, Math.max(made, late), firstEnd, value, refusedUntil, -1, Long.MAX_VALUE);
     }
 
-    /** Its first value is made at any time, and the next one soon. */
+    /** The variant in which the first value is written at any time and the next one early. */
     Remains madeEarly() {
       long until = late < 0 ? refusedUntil : Math.min(refusedUntil, early);
       return new Remains(over, made, firstEnd, value, until, -1, Long.MAX_VALUE);
     }
 
-    /** As it is to be made behind this one, where all that comes later ends after that. */
+    /** The variant to place after {@code before}, given the first end of later blocks. */
     Remains behind(@Nullable Remains before, long laterEnd) {
       Remains there = madeLate();
       boolean fits = before == null || before.fitsBefore(there.made);
       return late >= 0 && late < laterEnd && fits ? there : madeEarly();
     }
 
-    /** Whether this may have taken effect after it, unseen, before all that ends from then on. */
+    /** Whether this unseen write can go between this block and {@code laterEnd}. */
     boolean fitsBefore(RegisterValue known, long laterEnd) {
       return known instanceof Possible possible
           && !possible.used
@@ -97,7 +97,7 @@ final class Refusals {
   private @Nullable Remains last;
   private long undecided;
 
-  /** Whether the second value of a block was made before the refusals of its first one ended. */
+  /** Whether a block's second value was written before the refusals of its first ended. */
   private static boolean followedSoon(Block block) {
     if (block.stages.size() == 1 || block.droppedBegin >= 0) {
       return false;
@@ -107,7 +107,7 @@ final class Refusals {
     return Math.max(begin, stages.next().made) <= block.refusedUntil;
   }
 
-  /** The first stage of a block, which has others, will not be seen again. */
+  /** Records that the first of a block's several stages will not be seen again. */
   void dropped(Block block) {
     block.refusedFrom = followedSoon(block) ? -1 : block.refusedFrom;
     undecided += misfits(block, block.stages.stream().limit(2).toList());
@@ -115,7 +115,7 @@ final class Refusals {
     block.droppedBegin = Math.max(block.droppedBegin, block.stages.getFirst().lastBegin);
   }
 
-  /** No value of the block will be seen again. */
+  /** Records that no value of the block will be seen again. */
   void forgotten(Block block) {
     if (!isPlaced(block)) {
       undecided += misfits(block);
@@ -123,12 +123,12 @@ final class Refusals {
     }
   }
 
-  /** An operation that was put somewhere did not take effect there. */
+  /** Counts a placement that turned out wrong or impossible as undecided. */
   void undo() {
     undecided++;
   }
 
-  /** Whether it was put before others already, and nothing came of it since. */
+  /** Whether the block is a write that was already inserted and has not been used since. */
   private static boolean isPlaced(Block block) {
     Stage stage = block.stages.getFirst();
     return block.stages.size() == 1
@@ -139,7 +139,7 @@ final class Refusals {
         && block.refusedUntil == Long.MAX_VALUE;
   }
 
-  /** All blocks that are left or are still to come have their first end then, or later. */
+  /** Places waiting blocks; no live or future block ends before {@code firstEnd}. */
   void settle(long firstEnd, Collection<RegisterValue> values) {
     for (Remains next = waiting.peek();
         next != null && next.over < firstEnd;
@@ -159,7 +159,7 @@ final class Refusals {
     }
   }
 
-  /** How many stages have refusals that do not fit, if the history ends here. */
+  /** The number of stages whose refusals do not fit if the history ends here. */
   long undecided(List<Block> blocks, Collection<RegisterValue> values) {
     List<Remains> rest = new ArrayList<>(waiting);
     long misfits = undecided;
@@ -183,7 +183,7 @@ final class Refusals {
     return misfits;
   }
 
-  /** For each place, the first end of what is there or later. */
+  /** For each position, the earliest first end from there on. */
   private static long[] firstEnds(List<Remains> rest) {
     long[] ends = new long[rest.size() + 1];
     ends[rest.size()] = Long.MAX_VALUE;
@@ -214,7 +214,7 @@ final class Refusals {
         + block.stages.stream().filter(stage -> stage.used).count();
   }
 
-  /** Of stages that follow one another, how many are not over when they were refused. */
+  /** How many of these consecutive stages were not replaced before their refusals ended. */
   private static long misfits(Block block, List<Stage> stages) {
     long misfits = 0;
     long begin = Math.max(block.firstEnd, block.droppedBegin);

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One register, as far as it matters for what is still to come. */
+/** The state of one register that can still affect future operations. */
 final class RegisterStream implements StreamingObjects.ObjectStream {
-  /** About what a value costs that was seen, one that was not seen, what is open, and the rest. */
+  /** Approximate bytes per seen value, unseen value, open operation and register. */
   private static final long VALUE_BYTES = 800;
 
   private static final long POSSIBLE_BYTES = 160;
@@ -53,7 +53,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     return violation;
   }
 
-  /** How many values have refused compare-and-sets of which nothing is known. */
+  /** The number of values whose refused compare-and-sets are undecided. */
   long undecided() {
     return refusals.undecided(blocks.all(), values.values());
   }
@@ -71,11 +71,8 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   }
 
   /**
-   * An operation begins that may see a value, or make one.
-   *
-   * @param expected for a compare-and-set, the value that it sees
-   * @param made the value that it makes; null for a read
-   * @return false if the value is there already, so that the two could not be told apart
+   * Records an invocation. {@code expected} is null except for a compare-and-set, and {@code made},
+   * the value to write, is null for a read. Returns false if that value is a duplicate.
    */
   boolean begin(long index, @Nullable Object expected, @Nullable Object made) {
     if (made == null || expected != null) {
@@ -89,7 +86,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
         && !made.equals(expected);
   }
 
-  /** A read is over; {@code value} is null if it tells nothing. */
+  /** Records the end of a read; {@code value} is null if the read has no usable result. */
   void read(OperationRecord operation, @Nullable Object value) {
     seers.remove(operation.invoke().index());
     if (value != null) {
@@ -98,7 +95,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     forget();
   }
 
-  /** A write or a compare-and-set is over. */
+  /** Records the end of a write or a compare-and-set. */
   void made(OperationRecord operation, Object value) {
     long index = operation.invoke().index();
     RegisterValue known = values.get(value);
@@ -126,7 +123,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     forget();
   }
 
-  /** A compare-and-set was refused, since the value was another. It is still among the open. */
+  /** Records a compare-and-set refused for a mismatch, while it still counts as open. */
   void refused(OperationRecord operation, Object expected) {
     long begin = operation.invoke().index();
     RegisterValue known = values.get(expected);
@@ -159,7 +156,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     return blocks.lastSince(begin, block -> block.stages.stream().anyMatch(within)) != null;
   }
 
-  /** A later stage of its block that was there before this moment; null if there is none. */
+  /** A later stage of the same block that was seen before {@code moment}; null if none. */
   private static @Nullable Stage replaced(Stage stage, long moment) {
     Deque<Stage> stages = stage.block.stages;
     for (var later = stages.descendingIterator(); later.hasNext(); ) {
@@ -189,7 +186,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     }
   }
 
-  /** A value was made, and so were those that it follows; null if that cannot be. */
+  /** Marks a value and its compare-and-set predecessors as written; null on a violation. */
   private @Nullable Stage takePlace(Possible last, OperationRecord operation) {
     Deque<Possible> chain = new ArrayDeque<>();
     Set<Object> met = new HashSet<>();
@@ -248,7 +245,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     return stage;
   }
 
-  /** An operation on a value is over. */
+  /** Records that an operation on this stage completed, and checks for violations. */
   private void touch(Stage stage, OperationRecord operation) {
     long begin = operation.invoke().index();
     stage.firstEnd = Math.min(stage.firstEnd, operation.returnIndex());
@@ -305,7 +302,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   /** Explains the violations of a register; {@code of} names it, as {@link Words#of} does. */
   record RegisterStory(String of) {
 
-    /** A value was seen that is not there, or not any more. */
+    /** A value was seen that was never written or is already forgotten. */
     Violation unknown(OperationRecord operation, Object value) {
       return Story.of(
               "%s saw %s%s, which nobody could see any more, or nobody had begun to write",
@@ -318,7 +315,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
           .violation(anomaly(operation));
     }
 
-    /** A compare-and-set took place although the value that it demands was not there. */
+    /** A compare-and-set took effect although its expected value was not there. */
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
@@ -335,7 +332,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
           .violation(anomaly(operation));
     }
 
-    /** Two compare-and-sets replaced a value that was there once. */
+    /** Two compare-and-sets replaced a value that was written only once. */
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
       String value = text(stage.value);
       return Story.of(
@@ -360,7 +357,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
           .violation(anomaly(operation));
     }
 
-    /** Each of two values had to be there before the other one. */
+    /** Each of two values must precede the other. */
     Violation contradiction(OperationRecord operation, Stage stage, Block other) {
       OperationRecord first = other.first;
       OperationRecord last = other.last;
@@ -382,7 +379,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
       return story.showing(first, last, own).violation(anomaly(operation));
     }
 
-    /** As before, where the other value was forgotten. */
+    /** The same, where the other value is already forgotten. */
     Violation contradiction(OperationRecord operation, Stage stage, OperationRecord forgotten) {
       return contradicted(operation, stage)
           .then(
@@ -400,7 +397,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
           .showing(operation);
     }
 
-    /** A compare-and-set was refused while its expected value was there. */
+    /** A compare-and-set was refused while the register held its expected value. */
     Violation refused(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
       return Story.of("a compare-and-set from %s%s was refused while that was the value", value, of)
@@ -413,7 +410,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
           .violation("refused-cas");
     }
 
-    /** What was seen was not written. */
+    /** The value of a failed write was seen. */
     Violation failed(OperationRecord operation, Object value) {
       return Story.of("%s failed, and its value %s%s was seen", operation, text(value), of)
           .then("Let somebody see the value %s.", text(value))

@@ -5,17 +5,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a value of a register. */
+/** What is known about one value of a register. */
 abstract sealed class RegisterValue {
   final Object value;
 
   /** The index of the invocation that writes it; -1 for the initial value. */
   final long made;
 
-  /** The first end of the refused compare-and-sets that may find it there for good. */
+  /** The first end among the refused compare-and-sets that may have seen only this value. */
   long refusedUntil = Long.MAX_VALUE;
 
-  /** Whether it was put into the order before any client saw it, so that a refusal fits. */
+  /** Whether it was placed in the order before any client saw it, so that a refusal fits. */
   boolean used;
 
   private RegisterValue(Object value, long made) {
@@ -23,12 +23,12 @@ abstract sealed class RegisterValue {
     this.made = made;
   }
 
-  /** An operation tries to write it, and none has seen it. */
+  /** A value whose write was invoked, but that no operation has seen. */
   static final class Possible extends RegisterValue {
-    /** The value before it, for a compare-and-set. */
+    /** The expected value, for a compare-and-set. */
     final @Nullable Object expected;
 
-    /** The last begin of the compare-and-sets that were refused. */
+    /** The last begin among the refused compare-and-sets that expected this value. */
     long refusedFrom = -1;
 
     Possible(long made, Object value, @Nullable Object expected) {
@@ -37,19 +37,19 @@ abstract sealed class RegisterValue {
     }
   }
 
-  /** The register has held it. */
+  /** A value that the register has held. */
   static final class Stage extends RegisterValue {
     final Block block;
 
     /** The first completion of an operation on it; {@link Long#MAX_VALUE} if there is none. */
     long firstEnd = Long.MAX_VALUE;
 
-    /** The last invocation of one; and the same of those that were completed. */
+    /** The last invocation of an operation on it; the next field counts only completed ones. */
     long lastBegin;
 
     long lastBeginOfDone = -1;
 
-    /** The first end of the refused compare-and-sets that began after it had been seen. */
+    /** The first end among the refused compare-and-sets that began after it was seen. */
     long heldUntil = Long.MAX_VALUE;
 
     Stage(Object value, long made, Block block) {
@@ -59,29 +59,29 @@ abstract sealed class RegisterValue {
     }
   }
 
-  /** Stages that follow one another at once; blocks are linked by the order of their first end. */
+  /** Stages that directly follow each other. Blocks are linked in order of first end. */
   static final class Block {
     final Deque<Stage> stages = new ArrayDeque<>();
     final long firstEnd;
 
-    /** Whose completion that was; null for the value at the beginning. */
+    /** The operation that completed at {@code firstEnd}; null for the initial value. */
     final @Nullable OperationRecord first;
 
     long lastBegin;
     @Nullable OperationRecord last;
 
-    /** The index of the invocation that makes its first value. */
+    /** The index of the invocation that writes its first value. */
     final long made;
 
     /**
-     * What was refused of its first value before anybody had seen it: the last begin, the first
-     * end. It fits if the value was made after the last begin.
+     * The last begin and first end among the refusals of its first value before that was seen. They
+     * fit if the value was written after the last begin.
      */
     long refusedFrom = -1;
 
     long refusedUntil = Long.MAX_VALUE;
 
-    /** The last begin of an operation on one of its stages that were forgotten. */
+    /** The last begin of an operation on one of its forgotten stages. */
     long droppedBegin = -1;
 
     /** The greatest {@link #lastBegin} of all blocks before this one. */
@@ -98,7 +98,7 @@ abstract sealed class RegisterValue {
       this.last = first;
     }
 
-    /** Whether it has to come before the other one. */
+    /** Whether this block must precede the other. */
     boolean precedes(Block other) {
       return firstEnd < other.lastBegin;
     }

@@ -27,56 +27,53 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One set, as far as it matters for what is still to come. {@link StreamingLinearSet} argues why
- * what is remembered suffices.
- */
+/** The state of one set that still matters; {@link StreamingLinearSet} has the proof. */
 final class SetStream implements StreamingObjects.ObjectStream {
   private static final long ELEMENT_BYTES = 150;
   private static final long OWN_BYTES = 1000;
   private static final String PHANTOM =
       "%2$s is shown by %1$s, and no client had added it, or its add had failed";
 
-  /** Begun before everything. */
+  /** A begin that precedes everything. */
   private static final long EVER = -1;
 
   /**
-   * From when to when nothing was known of an element.
+   * The interval in which an element's presence was unknown.
    *
-   * @param begin when its add began, or {@link #EVER} if that does not matter any more
-   * @param end when it was acknowledged or first shown; or when the add was given up
+   * @param begin when its add began, or {@link #EVER} if that no longer matters
+   * @param end when it was acknowledged or first read, or when the add became indeterminate
    */
   private record Span(long begin, long end) {}
 
   private final String key;
 
-  /** The order of the sets that reads showed; null where they need none. */
+  /** The inclusion order of the sets read; null unless linearizability is checked. */
   private final @Nullable ReadChain chain;
 
-  /** Elements that every read to come has to show. */
+  /** Elements that every future read must show. */
   private final ElementSet settled = new ElementSet();
 
-  /** Those that are known, in the order of their ends: some open read may do without them. */
+  /** Known elements that some open read may still lack, ordered by end. */
   private final Map<Object, Span> recent = new LinkedHashMap<>();
 
-  /** Adds that are open and were not seen, by their index. */
+  /** Unseen elements of open adds, with the index of the invocation. */
   private final Map<Object, Long> trying = new HashMap<>();
 
-  /** Elements of adds of unknown outcome that were not seen, in the order of their ends. */
+  /** Unseen elements of indeterminate adds, ordered by end. */
   private final Map<Object, Span> givenUp = new LinkedHashMap<>();
 
-  /** Those that were given up before all reads that are open or to come. */
+  /** Unseen elements whose adds became indeterminate before all open and future reads. */
   private final ElementSet adrift = new ElementSet();
 
   private final LinkedHashSet<Long> reads = new LinkedHashSet<>();
 
-  /** Which nodes were read in the final phase. */
+  /** The nodes that were read in the final phase. */
   final Set<String> finalNodes = new TreeSet<>();
 
   long acknowledged;
   private @Nullable Violation violation;
 
-  /** Unless it is {@code linearizable}, a read may show a later element without an earlier one. */
+  /** Unless {@code linearizable}, a read may show a later element without an earlier one. */
   SetStream(String key, boolean linearizable) {
     this.key = key;
     this.chain = linearizable ? new ReadChain() : null;
@@ -101,10 +98,8 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   /**
-   * An operation begins. Says why the set cannot be judged any more, if the element was added
-   * before, so that nothing tells the two apart; else null.
-   *
-   * @throws HistoryException if it is none on a set
+   * Records an invocation. Returns null, or why the set can no longer be checked: the element was
+   * added before. Throws {@code HistoryException} if this is not a set operation.
    */
   @Nullable String begin(Entry invoke) {
     return switch (invoke.f()) {
@@ -131,7 +126,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
     return trying.putIfAbsent(element, index) == null;
   }
 
-  /** An operation has ended; {@code last} is whether it began in the final phase. */
+  /** Records the end of an operation; {@code last} is whether it began in the final phase. */
   void end(OperationRecord done, boolean last) {
     if (done.invoke().f().equals("add")) {
       added(done, SetModel.element(done.invoke()));
@@ -167,7 +162,6 @@ final class SetStream implements StreamingObjects.ObjectStream {
     settle();
   }
 
-  /** A read showed these. */
   private void read(OperationRecord read, List<?> elements, boolean last) {
     reads.remove(read.invoke().index());
     Set<Object> shown = new HashSet<>();
@@ -194,7 +188,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
     settle();
   }
 
-  /** What is known of an element that a read shows; null if it cannot be there. */
+  /** The span of an element that a read shows; null if the element cannot be in the set. */
   private @Nullable Span known(OperationRecord read, Object element) {
     Span known = recent.get(element);
     if (known != null) {
@@ -215,11 +209,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
     return span;
   }
 
-  /**
-   * Why a read cannot have shown what it did; null if it can.
-   *
-   * @param open what it shows that is not settled
-   */
+  /** The read's violation, or null; {@code open} holds the unsettled elements it shows. */
   private @Nullable Violation misplaced(
       OperationRecord read, Set<Object> shown, Map<Object, Span> open) {
     long begin = read.invoke().index();
@@ -248,9 +238,8 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   /**
-   * An element that is not shown, and was known before this moment; null if there is none.
-   *
-   * @param ofSettled how many settled ones are shown
+   * An element known before {@code moment} that is not shown, or null. {@code ofSettled} is the
+   * number of settled elements shown.
    */
   private @Nullable Object missing(Set<Object> shown, long ofSettled, long moment) {
     if (ofSettled < settled.size()) {
@@ -338,38 +327,30 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   /**
-   * The different sets that reads have shown, each of which contains those that are smaller, as far
-   * as reads to come may still differ from them. What all reads to come must show, the settled
-   * elements, is part of each and is not held here.
+   * The distinct sets read, as a chain under inclusion, as far as future reads may still differ
+   * from them. The settled elements, which every future read must show, are part of each set and
+   * are not stored here.
    */
   static final class ReadChain {
     private static final long ELEMENT_BYTES = 150;
     private static final long STEP_BYTES = 200;
 
-    /** Of an element that no read has shown. */
+    /** The step of an element that no read has shown. */
     private static final long UNSEEN = Long.MAX_VALUE;
 
-    /**
-     * A set that a read has shown.
-     *
-     * @param line the index of the completion of the first such read
-     * @param added what it shows and the next smaller one does not
-     */
+    /** A set read: the first such read's completion index, and the set's new elements. */
     private record Step(long line, Set<Object> added) {}
 
     /**
-     * Two sets of which neither contains the other.
-     *
-     * @param one it is in the first one alone
-     * @param other it is in the second one alone
-     * @param line the index of the completion of a read that showed the second one
+     * Two incomparable sets: {@code one} is only in the first and {@code other} only in the second,
+     * which was read by the completion at index {@code line}.
      */
     record Apart(Object one, Object other, long line) {}
 
-    /** By how many elements the sets have, so that the order of keys is that of inclusion. */
+    /** Keyed by set size, so that key order is inclusion order. */
     private final NavigableMap<Long, Step> steps = new TreeMap<>();
 
-    /** How many elements the smallest set has that shows an element. */
+    /** For each element, the size of the smallest set that contains it. */
     private final Map<Object, Long> stepOf = new HashMap<>();
 
     long bytes() {
@@ -377,11 +358,11 @@ final class SetStream implements StreamingObjects.ObjectStream {
     }
 
     /**
-     * Gives the set of a read its place; says why it has none if that is so.
+     * Inserts a read's set into the chain, or returns the conflict.
      *
      * @param line the index of the read's completion
-     * @param size how many elements it shows, all that are settled among them
-     * @param open those that are not settled
+     * @param size the number of elements that it shows, including all settled ones
+     * @param open the unsettled elements among them
      */
     Optional<Apart> place(long line, long size, Set<Object> open) {
       Map.Entry<Long, Step> below = steps.floorEntry(size);
@@ -412,7 +393,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
       return Optional.empty();
     }
 
-    /** How a set differs from that of a step, where each has an element that the other lacks. */
+    /** The conflict between a set and the incomparable set of a step. */
     private Apart apart(Map.Entry<Long, Step> from, Set<Object> open) {
       long step = from.getKey();
       Object one =
@@ -430,10 +411,9 @@ final class SetStream implements StreamingObjects.ObjectStream {
     }
 
     /**
-     * These are settled now. So are the elements of all smaller sets than the largest step that
-     * these come from: a read that shows one of these must contain those sets.
-     *
-     * @return what else is settled
+     * Settles these elements and those of all sets below the largest step that they come from,
+     * since a read that shows them must contain those sets. Returns the additional settled
+     * elements.
      */
     List<Object> settle(Collection<Object> elements) {
       long highest = 0;
@@ -447,7 +427,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
       return more;
     }
 
-    /** Takes an element out of its step, and says which it was. */
+    /** Removes an element from its step and returns the step's key. */
     private long take(Object element) {
       Long step = stepOf.remove(element);
       if (step == null) {

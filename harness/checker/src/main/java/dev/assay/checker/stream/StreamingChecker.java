@@ -5,33 +5,30 @@ import dev.assay.checker.verdict.Guarantee;
 import java.util.Optional;
 
 /**
- * A judge of a history that grows. It is fed by one thread, entry by entry, never blocks, and
- * remembers what may still matter. What it says at the end is what the checker of the whole history
- * says, or "unknown" where that would need what was forgotten.
+ * An online checker. One thread feeds it entry by entry; it never blocks and keeps only what can
+ * still matter. Its final verdict is that of the whole-history checker, or unknown if that would
+ * need discarded state.
  */
 public interface StreamingChecker {
   /**
-   * Takes the next entry. Once there is a violation, nothing more may be fed.
+   * Consumes the next entry. Must not be called once there is a violation.
    *
-   * @throws dev.assay.checker.history.HistoryException if the history contradicts itself; the
-   *     message names the index
+   * @throws dev.assay.checker.history.HistoryException if the history is malformed; the message
+   *     names the index
    */
   void accept(Entry entry);
 
-  /** What was found, as soon as it is certain, whatever comes later. */
+  /** The violation, as soon as it is certain regardless of later entries. */
   Optional<Guarantee> violation();
 
-  /**
-   * Why nothing can be said any more from what is remembered, though the whole history may tell;
-   * empty as long as that is not so.
-   */
+  /** Why only a check of the whole history can still decide; empty while streaming can. */
   default Optional<String> stuck() {
     return Optional.empty();
   }
 
-  /** The judgement if the history ends here; nothing can be fed afterwards. */
+  /** The verdict if the history ends here; no entries may follow. */
   Guarantee finish();
 
-  /** What is remembered now. */
+  /** The size of the current state. */
   OpenState openState();
 }

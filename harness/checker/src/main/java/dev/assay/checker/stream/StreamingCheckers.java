@@ -8,24 +8,23 @@ import dev.assay.checker.txn.Consistency;
 import java.util.List;
 import java.util.Optional;
 
-/** Which models can be judged while a history grows. */
+/** The models and workloads that have a streaming checker. */
 public final class StreamingCheckers {
   private StreamingCheckers() {}
 
-  /** The names that {@link #ofModel} knows; each is judged as the check of whole histories does. */
+  /** The names that {@link #ofModel} accepts; each is checked as in a whole-history check. */
   public static List<String> models() {
     return List.of("register", "cas-register", "set", "znodes");
   }
 
-  /** The names that {@link #ofWorkload} knows. */
+  /** The names that {@link #ofWorkload} accepts. */
   public static List<String> workloads() {
     return List.of("register", "set");
   }
 
   /**
-   * The checker of a model; empty if it cannot be streamed.
-   *
-   * @param mostBytes about how much it may remember; beyond that it says "unknown"
+   * The streaming checker for a model; empty if there is none. Its verdict is unknown if it needs
+   * more than about {@code mostBytes} of memory.
    */
   public static Optional<StreamingChecker> ofModel(
       String model, ModelSettings settings, long mostBytes) {
@@ -38,10 +37,7 @@ public final class StreamingCheckers {
     };
   }
 
-  /**
-   * The check of the data's own promise of a workload, of a set that it is durable; empty if it
-   * cannot be streamed.
-   */
+  /** The checker for a workload's data guarantee (a set's durability); empty if none. */
   public static Optional<StreamingChecker> ofWorkload(
       String workload, ModelSettings settings, long mostBytes) {
     return switch (workload) {

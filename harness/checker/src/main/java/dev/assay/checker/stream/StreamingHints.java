@@ -16,19 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code linearizable} of objects, each under its key, whose server reports the order of
- * their operations. A hint may speed up a "yes", and says nothing when it fails: then the check is
- * {@link #stuck}, and only a search of the whole history can tell. So it never finds a violation
- * itself.
- *
- * @param <S> the model's states
- * @param <C> the model's calls
+ * Checks guarantee {@code linearizable} per key, using the order that the server reported. Hints
+ * can prove a history valid, but their failure proves nothing: the check is then {@link #stuck},
+ * and only a search of the whole history can decide. So it never reports a violation.
  */
 public final class StreamingHints<S, C>
     extends StreamingObjects<StreamingHints.HintedStream<S, C>> {
   private final Model<S, C> model;
 
-  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
+  /** Keeps about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingHints(Model<S, C> model, long mostBytes) {
     super("linearizable", List.of("non-linearizable"), mostBytes);
     this.model = model;
@@ -60,7 +56,7 @@ public final class StreamingHints<S, C>
     }
   }
 
-  /** Not where memory did not suffice: the whole history would take more of it. */
+  /** Empty if memory ran out, since checking the whole history would need even more. */
   @Override
   public Optional<String> stuck() {
     return stoppedEarly();
@@ -98,47 +94,45 @@ public final class StreamingHints<S, C>
   }
 
   /**
-   * The operations on one object, put into the order of their hints as they come. The next in the
-   * order is known once everything is over that began before it was over: whatever comes later
-   * comes behind it.
+   * The operations on one object, put in hint order as they arrive. The next operation is fixed
+   * once everything that began before its completion has completed, since all later ones must
+   * follow it.
    */
   static final class HintedStream<S, C> implements StreamingObjects.ObjectStream {
-    /**
-     * So many operations of unknown outcome, or near by, are tried before one that is not legal.
-     */
+    /** How many indeterminate or nearby operations are tried before an illegal one. */
     private static final int MOST_TRIED = 500;
 
-    /** So many of them are tried in pairs. */
+    /** How many of them are tried in pairs. */
     private static final int MOST_IN_PAIRS = 40;
 
-    /** About how much memory an operation takes that waits. */
+    /** Approximate bytes per waiting operation. */
     private static final long BYTES = 400;
 
     private final Model<S, C> model;
     private final Model.Walk<C> walk;
 
-    /** Goes the same way, but never back: what is taken back wrongly does not pass as a proof. */
+    /** Replays the same steps without undo, so a faulty undo cannot pass as a proof. */
     private final Model.Walk<C> second;
 
     private final NavigableSet<Long> open = new TreeSet<>();
     private final NavigableSet<HintedItem<C>> hinted = new TreeSet<>(HintedItem::compare);
 
-    /** All that are over and have no place, by their ends, which differ. */
+    /** All completed operations not yet placed, ordered by their (distinct) ends. */
     private final NavigableSet<HintedItem<C>> ended =
         new TreeSet<>(Comparator.comparingLong(HintedItem::end));
 
     /** Those among them whose hint is missing or wrong. */
     private final NavigableSet<HintedItem<C>> loose = byStart();
 
-    /** Those of unknown outcome that were not needed so far. */
+    /** Indeterminate operations that have not been needed so far. */
     private final NavigableSet<HintedItem<C>> adrift = byStart();
 
     private long lastBegin = -1;
 
-    /** How many operations have their place. */
+    /** The number of operations placed. */
     private long placed;
 
-    /** The index of the operation that the order does not reach; -1 if there is none. */
+    /** The index of the operation at which the order got stuck; -1 if none. */
     long stuckAt = -1;
 
     HintedStream(Model<S, C> model) {
@@ -155,7 +149,7 @@ public final class StreamingHints<S, C>
       open.add(index);
     }
 
-    /** It is over, also if its outcome is not known. */
+    /** Records the end of an operation, even an indeterminate one. */
     void end(OperationRecord operation) {
       open.remove(operation.invoke().index());
       HintedItem<C> done = HintedItem.of(model, 0, operation);
@@ -183,7 +177,7 @@ public final class StreamingHints<S, C>
 
     private void advance(boolean complete) {
       while (stuckAt < 0 && (takeLoose() || takeNext(complete))) {
-        // Until nothing more is certain.
+        // Repeat until no further operation can be placed.
       }
     }
 
@@ -223,12 +217,12 @@ public final class StreamingHints<S, C>
       adrift.clear();
     }
 
-    /** Where a hint puts an operation that is not legal there, the hint is wrong. */
+    /** Discards the hint of an operation that is illegal at its hinted position. */
     private boolean loosen(HintedItem<C> next) {
       return hinted.remove(next) && loose.add(next);
     }
 
-    /** Whether real time allows it to be the next one. */
+    /** Whether real time allows this operation to come next. */
     private boolean begunInTime(HintedItem<C> one) {
       return ended.isEmpty() || one.start() < ended.first().end();
     }
@@ -241,7 +235,7 @@ public final class StreamingHints<S, C>
       return true;
     }
 
-    /** The walk has taken it. */
+    /** Commits an operation that the walk has taken. */
     private void settle(HintedItem<C> one) {
       if (one.end() < lastBegin || !second.step(one.call())) {
         throw new IllegalStateException("the order is wrong at index " + one.start());
@@ -254,7 +248,7 @@ public final class StreamingHints<S, C>
       hinted.remove(one);
     }
 
-    /** Takes one or two others before it that make it legal. */
+    /** Takes the operation after one or two others that make it legal. */
     private boolean takeWithHelp(HintedItem<C> next) {
       for (HintedItem<C> helper : helpers(next, MOST_TRIED)) {
         if (together(List.of(helper, next))) {
@@ -272,7 +266,7 @@ public final class StreamingHints<S, C>
       return false;
     }
 
-    /** Changes that may come before it: of unknown outcome, with wrong hints, or near by. */
+    /** Writes that may precede {@code next}: indeterminate, wrongly hinted or nearby ones. */
     private List<HintedItem<C>> helpers(HintedItem<C> next, int most) {
       return Stream.of(adrift.descendingSet(), loose, hinted)
           .flatMap(each -> each.stream().filter(one -> !one.readOnly()).limit(most))
@@ -298,7 +292,7 @@ public final class StreamingHints<S, C>
       return true;
     }
 
-    /** Whether real time allows one of them when those before it are taken. */
+    /** Whether real time allows the one at {@code place} once those before it are taken. */
     private boolean inTime(List<HintedItem<C>> several, int place) {
       for (HintedItem<C> first : ended) {
         if (!several.subList(0, place).contains(first)) {

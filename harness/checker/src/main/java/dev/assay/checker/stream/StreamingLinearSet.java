@@ -12,53 +12,52 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code linearizable} of sets that grow, each under its key, whose elements are added
- * once: as the checker of whole histories says it. A set of which an element is added twice is
- * "unknown". The argument is our own; those of Abdulla et al. (PLDI 2025) and Lee and Mathur
- * (OOPSLA 2025) are about sets that are asked for one element at a time.
+ * Checks guarantee {@code linearizable} per key for grow-only sets with unique elements, with the
+ * same verdict as the whole-history checker. A set to which an element is added twice is unknown.
+ * The proof is our own; those of Abdulla et al. (PLDI 2025) and Lee and Mathur (OOPSLA 2025) cover
+ * sets that are queried one element at a time.
  *
- * <p><b>The rule.</b> An element is known since its add was acknowledged, or since a read that
- * shows it was over, whichever was first. A read that shows the set S has the <em>moment</em> at
- * which the last operation began of the read itself and the adds of S. A history is linearizable if
- * and only if (1) of the sets that reads show each contains the smaller ones; (2) a read shows only
- * elements whose adds had begun when it was over, and did not fail, and each once; (3) each element
- * that was known before a read's moment is shown by it.
+ * <p><b>The rule.</b> An element is <em>known</em> once its add is acknowledged or a read that
+ * shows it completes. The <em>moment</em> of a read that shows the set S is the latest invocation
+ * among the read and the adds of S. A history is linearizable if and only if (1) the sets read form
+ * a chain under inclusion; (2) a read shows each element at most once, and only if its add began
+ * before the read completed and did not fail; (3) a read shows every element known before its
+ * moment.
  *
- * <p>Each is necessary: elements do not go away, and what (3) demands was there before an operation
- * began that comes no later than the read. Now let all three hold. Put the adds of the smallest set
- * first, then its reads, the adds of what the next set has besides, its reads, and so on, and last
- * the acknowledged adds that no read shows; among each of these by their beginnings. Each read is
- * right. Were an operation over before one began that stands in an earlier place, some set S, of a
- * read r, would lie between the two or be that of one of them: the one that began late is r or an
- * add of S, so that it began by r's moment; the one that was over early is an add of an element
- * that S lacks, or a read that shows such an element, or r itself. In the first two cases the
- * element was known before r's moment, against (3). In the third an add of S began when r was over,
- * against (2).
+ * <p>Each is necessary: elements are never removed, and an element required by (3) was present
+ * before an operation began that is ordered no later than the read. Conversely, let all three hold.
+ * Order the adds of the smallest set, its reads, the adds of the next set's new elements, its
+ * reads, and so on, and last the acknowledged adds that no read shows; sort each group by
+ * invocation. Every read is then legal. Suppose an operation x completed before an operation y
+ * began that is ordered earlier. Then the set S of some read r lies between them or belongs to one
+ * of them: y is r or an add of S, so it began by r's moment; and x is an add of an element not in
+ * S, a read that shows such an element, or r itself. In the first two cases the element was known
+ * before r's moment, contradicting (3). In the third, an add of S began after r completed,
+ * contradicting (2).
  *
- * <p><b>While it grows.</b> When a read is over, its moment has passed, what it shows has been
- * begun and is known, and what becomes known later cannot offend against (3). So the rule is
- * decided of each read, and of each two, when the later of them is over, but for adds that fail
- * although their elements were shown: a violation is found at the very completion that makes the
- * history impossible. An add of unknown outcome stays open for ever.
+ * <p><b>Streaming.</b> When a read completes, its moment has passed, its elements' adds have begun
+ * and the elements are known, and nothing that becomes known later can violate (3). So the rule is
+ * decided for each read when it completes, and for each pair when the later one does, except for
+ * adds that fail after their element was read. A violation is thus found at the very completion
+ * that makes the history impossible. An indeterminate add stays open forever.
  *
- * <p><b>What is forgotten.</b> Let o be the first invocation of a read that is open, or now if none
- * is. All reads to come must show what was known before o, and, as (1) holds, each set that a read
- * showed which lacks such an element. These are the <em>settled</em> elements: of them it is enough
- * to know that they must be there. When their adds began does not matter: what was known before the
- * add of a settled element began is settled as well. For such an element was known before o; or it
- * is in a set that lacks one that was known before o, and the read of that set had, by (3), to show
- * what was known before its moment. Likewise it does not matter when an add of unknown outcome
- * began, if that was before o. Sets all of whose elements are settled are contained in all that is
- * to come. What stays are the elements that became known since o, each with the smallest set that
- * shows it ({@link ReadChain}), and those that were not seen so far.
+ * <p><b>What is forgotten.</b> Let o be the earliest invocation of an open read, or now if there is
+ * none. All future reads must show the elements known before o and, by (1), every set read that
+ * lacks such an element. These elements are <em>settled</em>: it suffices to know that they must be
+ * present. When their adds began does not matter, because anything known before the add of a
+ * settled element began is settled too: that element either was known before o, or is in a set that
+ * lacks one known before o, whose read by (3) showed everything known before its moment. Likewise,
+ * the start of an indeterminate add does not matter if it was before o. A set of only settled
+ * elements is contained in all future sets. What remains are the elements that became known since
+ * o, each with the smallest set that shows it ({@link ReadChain}), and the unseen ones.
  */
 public final class StreamingLinearSet extends StreamingObjects<SetStream> {
-  /** How many operations surely took effect, or saw something. */
+  /** The number of successful operations. */
   private long known;
 
   private final UnreadSets unread = new UnreadSets();
 
-  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
+  /** Keeps about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingLinearSet(long mostBytes) {
     super("linearizable", List.of("non-linearizable"), mostBytes);
   }

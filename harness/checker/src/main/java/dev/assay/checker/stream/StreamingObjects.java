@@ -20,22 +20,19 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each object of a growing history by itself, under its key, and remembers no more than it
- * may. An object whose operations cannot be told apart is not judged, which makes the answer
- * "unknown" unless another one breaks the promise.
- *
- * @param <T> what is remembered of an object
+ * Checks each key of a growing history separately, within a memory limit; {@code T} is the state
+ * kept per object. An object with duplicate values is not checked, which makes the verdict unknown
+ * unless another object has a violation.
  */
 abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     implements StreamingChecker {
-  /** One object, as far as it matters for what is still to come. */
+  /** The state of one object that can still affect future operations. */
   interface ObjectStream {
-    /** What was found; null for nothing. */
+    /** The violation found; null if none. */
     default @Nullable Violation violation() {
       return null;
     }
 
-    /** What is remembered of it. */
     OpenState openState();
   }
 
@@ -45,7 +42,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   private final OpenOperations operations = new OpenOperations();
   private final Map<String, T> objects = new LinkedHashMap<>();
 
-  /** The keys of objects that cannot be judged. */
+  /** The keys of the objects that cannot be checked. */
   private final Set<String> ambiguous = new HashSet<>();
 
   private @Nullable String doubt;
@@ -57,10 +54,8 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   UnaryOperator<Entry> hide = UnaryOperator.identity();
 
   /**
-   * Begins.
-   *
-   * @param anomalies the classes of violations, the worst first; others count as the last one
-   * @param mostBytes about how much may be remembered; beyond that the answer is "unknown"
+   * {@code anomalies} lists the violation classes, most severe first; others count as the last. The
+   * verdict is unknown once the state exceeds about {@code mostBytes}.
    */
   StreamingObjects(String guarantee, List<String> anomalies, long mostBytes) {
     this.anomalies = anomalies;
@@ -68,27 +63,27 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     this.mostBytes = mostBytes;
   }
 
-  /** An object of which nothing is known yet. */
+  /** Creates the state for a new key. */
   abstract T object(String key);
 
-  /** An operation begins. Says why the object cannot be judged any more; null if it can. */
+  /** Records an invocation; returns why the object can no longer be checked, or null. */
   abstract @Nullable String begin(T object, String key, Entry invoke);
 
-  /** An operation is over. */
+  /** Records the end of an operation. */
   abstract void end(T object, OperationRecord operation);
 
-  /** Something happened that is no operation. */
+  /** Receives an entry that is an event rather than an operation. */
   void event(Entry event) {}
 
-  /** Why nothing can be said of what was judged; empty if the promise was kept. */
+  /** Why the verdict is unknown although no violation was found; empty if it is valid. */
   abstract Optional<String> gap();
 
-  /** The sentence that says that the promise was kept. */
+  /** The reason text of a valid verdict. */
   abstract String kept();
 
   abstract Map<String, Object> details();
 
-  /** All objects that are judged. */
+  /** All objects being checked. */
   final Collection<T> objects() {
     return objects.values();
   }
@@ -165,13 +160,13 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     }
   }
 
-  /** Nothing more can be said, for this reason. */
+  /** Stops checking; the verdict becomes unknown, for this reason. */
   final void stop(String why) {
     stopped = why;
     objects.clear();
   }
 
-  /** Operations that are open at the end are over now, with unknown outcomes. */
+  /** Ends the operations that are still open as indeterminate. */
   final void endOpenOperations() {
     for (Entry open : operations.left()) {
       T object = objects.get(key(open));
@@ -181,7 +176,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     }
   }
 
-  /** Why it was stopped, unless it was for lack of memory. */
+  /** Why the check stopped, unless it ran out of memory. */
   final Optional<String> stoppedEarly() {
     return full ? Optional.empty() : Optional.ofNullable(stopped);
   }
@@ -204,22 +199,18 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
         .reduce(new OpenState(operations.open.size(), 0, 0, 0), OpenState::plus);
   }
 
-  /** Puts clients' invocations and completions together, and remembers what is open. */
+  /** Pairs clients' invocations with their completions and tracks the open ones. */
   static final class OpenOperations {
     private final Map<Object, Entry> open = new HashMap<>();
     private long lastIndex = -1;
     private long invoked;
 
-    /** Those that are open. */
+    /** The open invocations. */
     List<Entry> left() {
       return List.copyOf(open.values());
     }
 
-    /**
-     * The operation that this entry completes; null for another entry.
-     *
-     * @throws HistoryException if the history contradicts itself
-     */
+    /** The operation that this entry completes, or null. Throws if the history is malformed. */
     @Nullable OperationRecord accept(Entry entry) {
       if (entry.index() <= lastIndex) {
         throw HistoryException.at(entry, "it comes after index %d", lastIndex);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code linearizable} of registers, each under its key, whose written values are unique
- * among those that may still be seen. Values that are not make their register "unknown".
+ * Checks guarantee {@code linearizable} per key for registers whose written values are unique among
+ * those that can still be seen. A duplicate value makes its register unknown.
  */
 public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   private static final List<String> ANOMALIES =
@@ -32,10 +32,10 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
 
   private final RegisterModel model;
 
-  /** Whether some operation took effect for certain, or saw something. */
+  /** Whether some operation is known to have taken effect or observed a value. */
   private boolean said;
 
-  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
+  /** Keeps about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingRegister(FailedOps failedOps, NilReads nilReads, long mostBytes) {
     super("linearizable", ANOMALIES, mostBytes);
     this.model = new RegisterModel(failedOps, nilReads);
@@ -58,7 +58,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
                 EntryJson.valueText(made == null ? Nil.NIL : made), Words.of(key), invoke.index());
   }
 
-  /** What an operation is to do; null for a read. */
+  /** The call that an invocation requests; null for a read. */
   private @Nullable RegisterCall asked(Entry invoke) {
     return model.interpret(new OperationRecord(invoke, null));
   }

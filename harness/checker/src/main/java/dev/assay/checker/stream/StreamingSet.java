@@ -13,16 +13,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code durable} of sets, each under its key, whose elements are added once: as the
- * checker of whole histories says it, but that a missing element is told when it is missed, before
- * anybody knows whether it comes back. An element that is added twice makes the answer "unknown".
+ * Checks guarantee {@code durable} per key for sets with unique elements. Unlike the whole-history
+ * checker, it reports a missing element at once, without waiting to see whether it reappears. An
+ * element that is added twice makes the verdict unknown.
  */
 public final class StreamingSet extends StreamingObjects<SetStream> {
   private final Set<String> nodes = new TreeSet<>();
   private long finalPhaseIndex = Long.MAX_VALUE;
   private long reads;
 
-  /** Remembers about {@code mostBytes} at most; beyond that the verdict is unknown. */
+  /** Keeps about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingSet(long mostBytes) {
     super("durable", List.of("missing", "resurrected", "phantom", "duplicated"), mostBytes);
   }

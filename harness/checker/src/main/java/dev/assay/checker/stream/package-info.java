@@ -1,40 +1,38 @@
 /**
- * Judges a history while it grows, with memory for what is open and not for what is over.
+ * Checks a history while it grows, keeping state for what is open rather than for the past.
  *
- * <p><b>Registers whose written values are unique</b> (after Gibbons and Korach 1997, and Golab, Li
- * and Shah 2011). A <em>stage</em> is a value with the operation that made it and those that saw
- * it. A compare-and-set from a to b makes the stage of b follow that of a at once; stages that so
- * hang together are a <em>block</em>, and no other value can come between. Let f be the first
- * completion of an operation of a block, and s the last invocation of one. Block A has to come
- * before block B if and only if f(A) &lt; s(B). The register is linearizable if and only if no two
- * blocks have to come before each other, and within no block an operation on a later stage was over
- * before one on an earlier stage began: a longer cycle of blocks contains one of two, since the
- * block with the smallest f of the cycle has to come before the one that precedes it.
+ * <p><b>Registers with unique written values</b> (after Gibbons and Korach 1997, and Golab, Li and
+ * Shah 2011). A <em>stage</em> is a value with the operation that wrote it and those that saw it. A
+ * compare-and-set from a to b puts b's stage directly after a's; stages linked this way form a
+ * <em>block</em>, which no other value can interrupt. Let f (<em>first end</em>) be the earliest
+ * completion in a block and s (<em>last begin</em>) the latest invocation. Block A must precede
+ * block B if and only if f(A) &lt; s(B). The register is linearizable if and only if no two blocks
+ * must precede each other, and within a block no operation on a later stage completed before one on
+ * an earlier stage began. A longer cycle of blocks contains one of two, since its block with the
+ * smallest f must precede its own predecessor.
  *
- * <p>Entries come in order, so that f is settled when it is first known, and s grows only by
- * operations that are open or still to come. Let o be the first invocation of an operation that is
- * still open and may see a value. If f(A) &lt; s(B) and f(B) &lt; o for some B, an operation that
- * sees a value of A from now on contradicts B. So A is <em>forgotten</em>, and a value that is not
- * known is a violation. Of what was forgotten one number stays, the greatest s: a block whose f
- * lies before it has to come before something forgotten, which has to come before all that is open.
- * Stages at the beginning of a block go likewise. A write of unknown outcome stays as its value
- * alone until an operation sees it; then it took place, else it may be left out.
+ * <p>Entries arrive in order, so f is final once known, and s grows only through open or future
+ * operations. Let o be the earliest invocation of an open operation that may see a value. If f(A)
+ * &lt; s(B) and f(B) &lt; o for some B, any further operation that sees a value of A contradicts B.
+ * So A is <em>forgotten</em>, and seeing an unknown value is a violation. Only the greatest s of
+ * the forgotten blocks is kept: a block with a smaller f must precede a forgotten one, which must
+ * precede everything open. A block's leading stages are forgotten likewise. An indeterminate write
+ * is kept as just its value; it took effect if an operation sees it, and can otherwise be ignored.
  *
- * <p>A refused compare-and-set says that the value was another at some moment. That is so if its
- * expected value was made later than it was asked for, or was over by then, or if an operation on
- * another value lies within it. Else it has to fit into one certain order of all blocks ({@link
- * dev.assay.checker.stream.Refusals}); if it does not, "valid" becomes "unknown".
+ * <p>A refused compare-and-set means that the value differed at some moment. That holds if the
+ * expected value was written after the invocation or already replaced by then, or if an operation
+ * on another value lies within it. Otherwise it must fit one particular order of all blocks ({@link
+ * dev.assay.checker.stream.Refusals}), or a valid verdict becomes unknown.
  *
- * <p><b>Sets of unique elements.</b> An element that was acknowledged, or shown by a read that is
- * over, has to be in each read that begins later, which makes a set durable. It is linearizable if
- * the element is also in each read of an element whose add began later, and the sets that reads
- * show contain each other ({@link dev.assay.checker.stream.StreamingLinearSet}). Elements that are
- * whole numbers are kept as ranges.
+ * <p><b>Sets with unique elements.</b> A set is durable if an element that was acknowledged, or
+ * shown by a completed read, is in every read that begins later. It is linearizable if that element
+ * is also in every read that shows an element whose add began later, and the sets read form a chain
+ * ({@link dev.assay.checker.stream.StreamingLinearSet}). Integers are stored as ranges.
  *
- * <p><b>Trees with hints.</b> An operation of hint h has its place once everything is over that
- * began before it was over, since what is open then comes behind it in real time. Up to there the
- * order is replayed and forgotten. A hint that does not fit is disregarded, and its operation
- * stands as late as real time allows; where nothing near by helps, the check is stuck.
+ * <p><b>Trees with hints.</b> A hinted operation is placed once everything that began before its
+ * completion has completed, since whatever is then open follows it in real time. The order up to
+ * there is replayed and forgotten. A hint that does not fit is ignored, and its operation is placed
+ * as late as real time allows; if no nearby operation helps, the check is stuck.
  */
 @NullMarked
 package dev.assay.checker.stream;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The anomalies found so far: all are counted, a few of each kind are told. */
+/** The anomalies found so far: all are counted, and a few of each kind are reported. */
 final class Anomalies {
   private static final int TOLD = 3;
 
   private final Map<AnomalyKind, List<Anomaly>> told = new EnumMap<>(AnomalyKind.class);
   final Map<AnomalyKind, Long> counts = new EnumMap<>(AnomalyKind.class);
 
-  /** Empty if all that each anomaly breaks is broken. */
+  /** If not empty, overrides the broken models derived from the anomaly kinds. */
   private List<Consistency> broken = List.of();
 
   void add(AnomalyKind kind, Supplier<Anomaly> anomaly) {
@@ -26,7 +26,7 @@ final class Anomalies {
     }
   }
 
-  /** Adds one that needs no explanation beyond its sentence. */
+  /** Adds an anomaly that needs no explanation beyond its sentence. */
   void add(AnomalyKind kind, String sentence, Integer... transactions) {
     add(kind, () -> new Anomaly(kind, sentence, List.of(), List.of(transactions)));
   }
@@ -35,20 +35,20 @@ final class Anomalies {
     return counts.keySet();
   }
 
-  /** The models that they break. */
+  /** The consistency models that the anomalies violate. */
   List<Consistency> broken() {
     return broken.isEmpty() ? Consistency.broken(kinds()) : broken;
   }
 
-  /** Adds one of which there are several forms; not more is certain than that it breaks these. */
+  /** Adds an anomaly that varies with the version order; only these models surely fail. */
   void addOneOfMany(Anomaly anomaly, List<Consistency> certainlyBroken) {
     add(anomaly.kind(), () -> anomaly);
     broken = List.copyOf(certainlyBroken);
   }
 
   /**
-   * The one to tell first, of some kinds that occur: one that single reads show, else the cycle of
-   * the fewest transactions; of several the gravest.
+   * The anomaly to report first among these kinds, which must occur: one without a cycle, else the
+   * shortest cycle; ties go to the most severe.
    */
   Anomaly first(List<AnomalyKind> kinds) {
     return kinds.stream()

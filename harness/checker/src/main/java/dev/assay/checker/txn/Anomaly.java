@@ -4,13 +4,11 @@ import dev.assay.checker.verdict.FailureGraph;
 import java.util.List;
 
 /**
- * One anomaly that was found.
+ * An anomaly and the transactions that show it.
  *
- * @param kind its class
- * @param sentence what it is, without full stop
- * @param story how it comes about, one sentence an element
- * @param transactions those that show it
- * @param graph the story as a graph, if it is one
+ * @param sentence a summary, without a final period
+ * @param story the explanation, one sentence per element
+ * @param graph the explanation as a graph, if it is a cycle
  */
 record Anomaly(
     AnomalyKind kind,
@@ -23,7 +21,7 @@ record Anomaly(
     transactions = List.copyOf(transactions);
   }
 
-  /** One without a graph. */
+  /** An anomaly without a graph. */
   Anomaly(AnomalyKind kind, String sentence, List<String> story, List<Integer> transactions) {
     this(kind, sentence, story, transactions, FailureGraph.NONE);
   }

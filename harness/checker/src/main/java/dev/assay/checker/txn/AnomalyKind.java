@@ -3,33 +3,30 @@ package dev.assay.checker.txn;
 import java.util.List;
 
 /**
- * What can be wrong with transactions: the phenomena of Adya ("Weak consistency", 1999) as Elle
- * (Kingsbury and Alvaro, VLDB 2020) tells them from histories. {@code -process} and {@code
- * -realtime} mark cycles that take the order within a process or real time to be one.
+ * Transaction anomalies: Adya's phenomena ("Weak consistency", 1999) as Elle (Kingsbury and Alvaro,
+ * VLDB 2020) infers them from histories. The suffixes {@code -process} and {@code -realtime} mark
+ * cycles that need process-order or real-time edges.
  */
 enum AnomalyKind {
   /** A read shows an element that was never written. */
   PHANTOM_READ("phantom-read"),
   /** A read shows an element twice. */
   DUPLICATE_ELEMENTS("duplicate-elements"),
-  /**
-   * Neither of two reads of a list is a prefix of the other, or a read shows what a transaction
-   * appended in another order.
-   */
+  /** Two reads of a list diverge, or a read shows a transaction's appends out of order. */
   INCOMPATIBLE_ORDER("incompatible-order"),
   /** A read shows what a failed transaction wrote. */
   G1A("G1a"),
-  /** A read shows a version that its transaction overwrote itself. */
+  /** A read shows an intermediate version, which its own writer overwrote. */
   G1B("G1b"),
-  /** A transaction read what it wrote itself only later. */
+  /** A transaction read a value that it wrote only later. */
   FUTURE_READ("future-read"),
-  /** A transaction disagrees with what it did or saw before. */
+  /** A read contradicts its own transaction's earlier reads or writes. */
   INTERNAL("internal"),
   /** Two transactions read one version and both replaced it. */
   LOST_UPDATE("lost-update"),
   G0("G0"),
   G1C("G1c"),
-  /** A transaction saw one write of another one, and missed a second. */
+  /** A transaction saw one write of another transaction and missed a second. */
   FRACTURED_READ("fractured-read"),
   G_SINGLE("G-single"),
   G_NONADJACENT("G-nonadjacent"),
@@ -45,7 +42,7 @@ enum AnomalyKind {
   G_NONADJACENT_REALTIME("G-nonadjacent-realtime"),
   G2_ITEM_REALTIME("G2-item-realtime");
 
-  /** The classes of cycles, the gravest first. */
+  /** The classes of cycles, most severe first. */
   static final List<AnomalyKind> CYCLES =
       List.of(G0, G1C, FRACTURED_READ, G_SINGLE, G_NONADJACENT, G2_ITEM);
 
@@ -60,14 +57,14 @@ enum AnomalyKind {
     return word;
   }
 
-  /** How strong an order a cycle needs. */
+  /** The ordering edges that a cycle needs besides data dependencies. */
   enum Level {
     PLAIN,
     PROCESS,
     REALTIME
   }
 
-  /** G1c for G0, at the same level; itself for others. */
+  /** Maps G0 to G1c at the same level, and other kinds to themselves. */
   AnomalyKind ofReadWrites() {
     return switch (this) {
       case G0 -> G1C;
@@ -77,12 +74,12 @@ enum AnomalyKind {
     };
   }
 
-  /** Whether there is a kind of this, of those without a suffix, at a level. */
+  /** Whether this unsuffixed kind has a variant at the level. */
   boolean has(Level level) {
     return this != FRACTURED_READ || level == Level.PLAIN;
   }
 
-  /** The kind of a cycle, of those without a suffix, at a level. */
+  /** The variant of this unsuffixed kind at the level. */
   AnomalyKind at(Level level) {
     return switch (level) {
       case PLAIN -> this;

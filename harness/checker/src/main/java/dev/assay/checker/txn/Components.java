@@ -37,7 +37,7 @@ final class Components {
     this.stack = new int[nodes];
   }
 
-  /** Those of the graph with only the edges whose type is in the mask. */
+  /** The components of the graph restricted to the edge types in the mask. */
   static Components of(DependencyGraph graph, int mask) {
     Components components = new Components(graph, mask);
     components.run();
@@ -73,9 +73,9 @@ final class Components {
   }
 
   /**
-   * While a node is on the path, {@code low} is the earliest number that it reaches; numbers are
-   * given in the order of the first visit. The number of a node itself is not kept: it roots a
-   * component if its {@code low} was never lowered, which the sign bit of {@code nextEdge} tells.
+   * While a node is on the path, {@code low} is the lowest preorder number that it reaches. The
+   * node's own number is not stored: it is a component's root if its {@code low} was never lowered,
+   * which the sign bit of {@code nextEdge} records.
    */
   private void visit(int root, IntStack path) {
     open(root, path);

@@ -134,10 +134,7 @@ public enum Consistency {
     return Stream.of(values()).map(Consistency::word).toList();
   }
 
-  /**
-   * What the check covers, if the model's definition prohibits anomalies that are not detected;
-   * otherwise empty.
-   */
+  /** What the check covers if the model prohibits undetected anomalies; otherwise empty. */
   Optional<String> checkedFor() {
     return Optional.ofNullable(
         switch (this) {
@@ -156,19 +153,19 @@ public enum Consistency {
     return forbidden.contains(kind);
   }
 
-  /** Whether whatever model rules out the second rules out the first, too. */
+  /** Whether every model that prohibits {@code other} also prohibits {@code found}. */
   static boolean implies(AnomalyKind found, AnomalyKind other) {
     return Stream.of(values()).allMatch(model -> !model.forbids(other) || model.forbids(found));
   }
 
-  /** The strongest order that a cycle may count. */
+  /** The strongest level of ordering edges that counts in this model's cycles. */
   AnomalyKind.Level level() {
     return reaches(AnomalyKind.Level.REALTIME)
         ? AnomalyKind.Level.REALTIME
         : reaches(AnomalyKind.Level.PROCESS) ? AnomalyKind.Level.PROCESS : AnomalyKind.Level.PLAIN;
   }
 
-  /** The types of edges that lead from what was before to what came later in every order. */
+  /** The edge types that every version order must respect under this model. */
   int certain() {
     return DependencyGraph.WW
         | (forbids(G1C) ? DependencyGraph.WR : 0)
@@ -178,7 +175,7 @@ public enum Consistency {
         | DependencyGraph.REALTIME;
   }
 
-  /** Whether a cycle may count the order of this level. */
+  /** Whether this level's ordering edges count in this model's cycles. */
   boolean reaches(AnomalyKind.Level level) {
     return switch (level) {
       case PLAIN -> true;
@@ -187,7 +184,7 @@ public enum Consistency {
     };
   }
 
-  /** Whether every model of this strength is one in which transactions have an order. */
+  /** Whether this model requires a total order of transactions: serializable or stronger. */
   boolean ordered() {
     return forbidden.contains(G2_ITEM) && forbidden.contains(INTERNAL);
   }
@@ -196,14 +193,14 @@ public enum Consistency {
     return this == other || weaker.stream().anyMatch(each -> each.includes(other));
   }
 
-  /** The weakest of these models: none of them includes another. */
+  /** The weakest of these models: those that include none of the others. */
   static List<Consistency> weakest(List<Consistency> models) {
     return models.stream()
         .filter(each -> models.stream().noneMatch(other -> other != each && each.includes(other)))
         .toList();
   }
 
-  /** All models that one of these anomalies breaks. */
+  /** All models that one of these anomalies violates. */
   static List<Consistency> broken(Collection<AnomalyKind> anomalies) {
     return Stream.of(values()).filter(each -> anomalies.stream().anyMatch(each::forbids)).toList();
   }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Tells a cycle as Elle does: "Let … Then: T1 &lt; T2, because …; however T2 &lt; T1, because …: a
- * contradiction".
+ * Explains a cycle as Elle does: "Let … Then: T1 &lt; T2, because …; however T2 &lt; T1, because …:
+ * a contradiction".
  */
 record CycleStory(TxnHistory history, boolean lists) {
   private static final int MOST_OPERATIONS = 8;
 
-  /** One that is there in one order of the versions; in each other order there is another one. */
+  /** Explains the cycle of one version order when every other order has a cycle too. */
   Anomaly tellOneOfMany(Cycles.Cycle cycle) {
     Anomaly anomaly = tell(cycle);
     List<String> story = new ArrayList<>();
@@ -95,7 +95,7 @@ record CycleStory(TxnHistory history, boolean lists) {
     };
   }
 
-  /** "the transaction of process 3 from line 4 to 9: append 1 to x, read x as [1]". */
+  /** E.g. "the transaction of process 3 from line 4 to 9: append 1 to x, read x as [1]". */
   private String describe(int txn) {
     return "the transaction%s: %s".formatted(whoAndWhen(txn), String.join(", ", operations(txn)));
   }
@@ -135,14 +135,10 @@ record CycleStory(TxnHistory history, boolean lists) {
     };
   }
 
-  /** Says why one transaction of a cycle is before the next, and by which key. */
+  /** Explains why one transaction of a cycle precedes the next, and on which key. */
   record CycleReasons(TxnHistory history, boolean lists) {
 
-    /**
-     * A reason.
-     *
-     * @param key what both have to do with; empty if it is not by a key, or could be by several
-     */
+    /** A reason and its key; the key is empty if no key or several could be the cause. */
     record Reason(String words, String key) {}
 
     Reason of(int from, int fromName, int to, int toName, int type) {
@@ -198,8 +194,8 @@ record CycleStory(TxnHistory history, boolean lists) {
     }
 
     /**
-     * Whether a write came after an element of the same key: on lists, if a read shows them in that
-     * order, or the element alone; on registers, if its transaction had read the element.
+     * Whether a write came after an element of the same key. For lists, a read shows them in that
+     * order or shows only the element; for registers, the write's transaction read the element.
      */
     private boolean replaces(int element, int txn, int write) {
       if (!lists) {
@@ -223,7 +219,7 @@ record CycleStory(TxnHistory history, boolean lists) {
       return shownAlone;
     }
 
-    /** Whether the transaction read the register with that content. */
+    /** Whether the transaction read this element from the register. */
     private boolean reads(int txn, int key, int element) {
       for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
         if (history.opKind[op] == TxnHistory.READ
@@ -276,7 +272,7 @@ record CycleStory(TxnHistory history, boolean lists) {
       return new Reason("T%d did not see what T%d wrote".formatted(fromName, toName), "");
     }
 
-    /** Whether the read was of an older version: of a register, nil or what the write replaced. */
+    /** Whether the read predates the write; for a register, it saw nil or the replaced value. */
     private boolean missed(int read, int txn, int write) {
       if (lists) {
         return place(read, history.opElement[write]) < 0;
@@ -285,7 +281,7 @@ record CycleStory(TxnHistory history, boolean lists) {
       return shown == TxnHistory.NONE || reads(txn, history.opKey[write], shown);
     }
 
-    /** Where a read shows an element; negative if it does not. */
+    /** The element's index in the read's result; negative if absent. */
     private int place(int read, int element) {
       for (int at = 0; at < history.opLength[read]; at++) {
         if (history.pool[history.opElement[read] + at] == element) {

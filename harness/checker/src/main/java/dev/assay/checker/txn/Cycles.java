@@ -18,17 +18,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for the shortest cycle of each class in a graph that has cycles, at the weakest level at
- * which there is one.
+ * Finds the shortest cycle of each class in a cyclic graph, at the weakest level that has one.
  *
- * <ul>
- *   <li>G0 is of ww edges alone, G1c has wr edges too, G-single has one rw edge, G-nonadjacent has
- *       several of which no two follow each other, G2-item has two that do.
- *   <li>A fractured read is a cycle of ww and wr edges, of which some ww is only certain because
- *       else a read would be fractured; G-single may have such ones instead of its rw edge, and
- *       those that are certain because else a read would be stale in real time: either way there is
- *       a cycle of its class.
- * </ul>
+ * <p>G0 has only ww edges, G1c also has wr edges, G-single has one rw edge, G-nonadjacent has
+ * several of which no two are adjacent, and G2-item has two adjacent ones.
+ *
+ * <p>A fractured read is a cycle of ww and wr edges in which some ww is inferred only because a
+ * read would otherwise be fractured. In place of its rw edge, G-single may have such a ww, or one
+ * inferred because a read would otherwise be stale in real time; either way a cycle of its class
+ * exists.
  */
 final class Cycles {
   private final DependencyGraph graph;
@@ -36,7 +34,7 @@ final class Cycles {
   private final Meter meter;
   private final List<Cycle> found = new ArrayList<>();
 
-  /** The shortest at the strongest level, of classes that occur at a weaker one. */
+  /** The shortest cycles at the strongest level, for classes that also occur at a weaker one. */
   private final List<Cycle> strongest = new ArrayList<>();
 
   private Cycles(DependencyGraph graph, Consistency consistency, Meter meter) {
@@ -46,16 +44,14 @@ final class Cycles {
   }
 
   /**
-   * A cycle; what lies between its transactions is left out.
-   *
-   * @param kind its class
-   * @param transactions its nodes, in its order, the first not repeated
-   * @param types the type of the edge from each to the next
+   * A cycle's transactions in order, without auxiliary nodes and without repeating the first, and
+   * the type of the edge from each to the next.
    */
   record Cycle(AnomalyKind kind, int[] transactions, int[] types) {
     /**
-     * The cycle with the class that is certain: writes in a circle are G0 only if they all were
-     * committed; that some one was is known only as its writes were read, which else is G1a.
+     * The cycle with the class that is certain. A write cycle is G0 only if all its transactions
+     * committed; if one is known to have committed only because its writes were read (which would
+     * otherwise be G1a), it is G1c.
      */
     Cycle certain(TxnHistory history) {
       boolean committed =
@@ -70,7 +66,7 @@ final class Cycles {
     }
   }
 
-  /** Those that occur, among the classes that the model counts: of fewest transactions first. */
+  /** The cycles of the classes that the model counts, shortest first. */
   static List<Cycle> find(DependencyGraph whole, Consistency consistency, Meter meter) {
     DependencyGraph.Part part = whole.cyclicPart(Components.of(whole, DependencyGraph.ALL));
     Cycles cycles = new Cycles(part.graph(), consistency, meter);
@@ -90,8 +86,8 @@ final class Cycles {
   }
 
   /**
-   * Looks at the strongest level first: where there is none, there is none at a weaker one. There
-   * real time often makes two transactions a cycle, and the verdict is soon certain.
+   * Searches the strongest level first: if it has no cycle, no weaker level does. There, real time
+   * often gives a cycle of two transactions, so the verdict is certain early.
    */
   private void find(AnomalyKind kind) {
     boolean leveled = kind.has(consistency.level());
@@ -126,7 +122,7 @@ final class Cycles {
         .orElse(null);
   }
 
-  /** One of each class, and one of a stronger level if none that the model rules out is shorter. */
+  /** One cycle per class, plus a stronger-level one if it is the shortest prohibited cycle. */
   private List<Cycle> told() {
     Cycle first = fewest(found);
     Cycle shortest = fewest(strongest);

@@ -9,24 +9,24 @@ import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * What depends on what, in arrays: node n has the edges {@code first[n]} to {@code first[n + 1]}.
- * Nodes below {@link #transactions} are transactions, the others moments of real time, which stand
- * between what was over and what began later so that there are few edges.
+ * A dependency graph in arrays: node n has the edges from {@code first[n]} to {@code first[n + 1]}.
+ * Nodes below {@link #transactions} are transactions. The others are auxiliary, such as points in
+ * real time between completions and later invocations, and keep the number of edges small.
  */
 final class DependencyGraph {
-  /** The second wrote the version that comes after one that the first wrote. */
+  /** The target wrote the version after one that the source wrote. */
   static final int WW = 1;
 
-  /** The second read a version that the first wrote. */
+  /** The target read a version that the source wrote. */
   static final int WR = 2;
 
-  /** The second wrote the version after one that the first read. */
+  /** The target wrote the version after one that the source read. */
   static final int RW = 4;
 
-  /** The first was over when the same process began the second. */
+  /** The source completed before the same process began the target. */
   static final int PROCESS = 8;
 
-  /** The first was over when the second began. */
+  /** The source completed before the target began. */
   static final int REALTIME = 16;
 
   /** As {@link #WW}, if writes of one register take effect in real time. */
@@ -35,7 +35,7 @@ final class DependencyGraph {
   /** As {@link #RW}, under the same condition. */
   static final int RW_REALTIME = 64;
 
-  /** The first wrote a version that comes before one of the second, or else a read is fractured. */
+  /** The source's version precedes the target's, or else some read is fractured. */
   static final int WW_FRACTURED = 128;
 
   static final int ANY_RW = RW | RW_REALTIME;
@@ -46,7 +46,7 @@ final class DependencyGraph {
   final int[] target;
   private final byte[] type;
 
-  /** Whether no edge was left out; if one was, that there is no cycle says nothing. */
+  /** Whether no edge was omitted; otherwise the absence of cycles proves nothing. */
   final boolean complete;
 
   private DependencyGraph(
@@ -62,17 +62,13 @@ final class DependencyGraph {
     return first.length - 1;
   }
 
-  /** The type of an edge. */
   int type(int edge) {
     return type[edge] & ALL;
   }
 
   /**
-   * The place of each node in an order that keeps some edges; those on or behind a cycle of such
-   * edges all stand last.
-   *
-   * @param kept 1 for a node and one of its edges if the order has to keep it, else 0
-   * @param first says which is the next of those that may be
+   * Each node's position in a topological order of the edges for which {@code kept} returns 1
+   * (given node and edge; else 0). {@code first} breaks ties. Nodes on or after a cycle come last.
    */
   int[] places(IntBinaryOperator kept, Comparator<Integer> first) {
     int[] before = new int[nodes()];
@@ -97,12 +93,7 @@ final class DependencyGraph {
     return places;
   }
 
-  /**
-   * A part of a graph.
-   *
-   * @param graph its nodes numbered anew
-   * @param original what number each of them had
-   */
+  /** A renumbered subgraph, with the original number of each node. */
   record Part(DependencyGraph graph, int[] original) {}
 
   /** The nodes that lie on cycles, and the edges between them. */
@@ -131,7 +122,7 @@ final class DependencyGraph {
     return new Part(part.build(), kept.toArray());
   }
 
-  /** Collects edges. Those from a node to itself are left out. */
+  /** Collects edges, ignoring self-loops. */
   static final class Builder {
     private final int transactions;
     private int nodes;
@@ -148,7 +139,7 @@ final class DependencyGraph {
       this.types = new byte[Math.max(1, expectedEdges)];
     }
 
-    /** Some edges were left out, since there are too many. */
+    /** Records that edges were omitted because there are too many. */
     void leaveOut() {
       complete = false;
     }

@@ -8,12 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What transactions on lists depend on, given the order of versions. An element that was appended
- * for certain and that no read shows comes after all that any read shows, for elements do not go
- * away.
+ * The dependencies of list-append transactions, given the version order. Elements are never
+ * removed, so one that was certainly appended but never read follows all that were read.
  */
 final class ListEdges implements TxnAnalysis.Data {
-  /** More edges to unread elements than this for each transaction are not added. */
+  /** The limit, per transaction, on edges to unread elements. */
   private static final int UNREAD_EDGES = 8;
 
   private final TxnHistory history;
@@ -44,13 +43,13 @@ final class ListEdges implements TxnAnalysis.Data {
     }
   }
 
-  /** Not only of neighbouring versions. */
+  /** Adds the edges between all versions, not only adjacent ones. */
   @Override
   public void addPairsTo(DependencyGraph.Builder graph, boolean[] among) {
     new ListPairs(among).addTo(graph);
   }
 
-  /** Who appended to each key what no read shows. */
+  /** For each key, the versions whose elements no read shows. */
   @Override
   public List<List<Version>> open() {
     return unread.stream()
@@ -127,7 +126,7 @@ final class ListEdges implements TxnAnalysis.Data {
       }
     }
 
-    /** A read depends on the version that was there before the transaction itself appended. */
+    /** A read depends on the version before its own transaction's appends. */
     private void read(int txn, int op) {
       int key = history.opKey[op];
       int seen = history.seen(txn, op, true);
@@ -146,18 +145,17 @@ final class ListEdges implements TxnAnalysis.Data {
   }
 
   /**
-   * All pairs of transactions that the order of a list's versions puts one before the other, and
-   * not only those of neighbours in it, as {@link ListEdges} has them: a transaction that appended
-   * earlier is before those that appended later, before those that read what it appended, and after
-   * those that did not. So a cycle is told without those that only connect others.
+   * Adds edges for all pairs that a list's version order relates, not only the adjacent ones of
+   * {@link ListEdges}. An appender precedes later appenders and readers of its element, and follows
+   * readers that missed it. A reported cycle then needs no merely connecting transactions.
    */
   private final class ListPairs {
     private final boolean[] among;
 
-    /** By key: of each read how many elements it shows, and its transaction, in one number. */
+    /** By key: each read's length and transaction, packed into one long. */
     private final List<List<Long>> reads = new ArrayList<>();
 
-    /** The pairs among some transactions. */
+    /** Considers only the transactions marked in {@code among}. */
     ListPairs(boolean[] among) {
       this.among = among;
       for (int key = 0; key < history.keyCount(); key++) {
@@ -180,7 +178,7 @@ final class ListEdges implements TxnAnalysis.Data {
       }
     }
 
-    /** The pairs that one list makes. */
+    /** The pairs of one list. */
     private final class OfKey {
       private final Chain writes;
       private final Chain writesAndReads;
@@ -210,7 +208,7 @@ final class ListEdges implements TxnAnalysis.Data {
         Arrays.stream(unread.get(key).toArray()).filter(txn -> among[txn]).forEach(this::write);
       }
 
-      /** One that wrote the next version itself is before later ones by that. */
+      /** A reader that wrote the next version already precedes later writers through ww. */
       private void read(int reader, int next) {
         writesAndReads.follow(reader);
         if (reader != next) {

@@ -7,22 +7,22 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The order of the versions of each list: that of its longest read, of which every other read must
- * be a prefix. Finds on the way what is wrong without any cycle.
+ * The version order of each list: that of its longest read, of which every other read must be a
+ * prefix. Also finds the anomalies that involve no cycle.
  */
 final class ListVersions {
   private final TxnHistory history;
   private final Anomalies anomalies;
 
-  /** Where the longest read of each key begins in the pool, and how long it is. */
+  /** The pool offset and length of each key's longest read. */
   final int[] start;
 
   final int[] length;
 
-  /** Which transaction read it. */
+  /** The transaction of that read. */
   private final int[] reader;
 
-  /** The place of each element in the order of its key; {@link TxnHistory#NONE} if unread. */
+  /** Each element's position in its key's order; {@link TxnHistory#NONE} if never read. */
   final int[] position;
 
   private ListVersions(TxnHistory history, Anomalies anomalies) {
@@ -50,7 +50,7 @@ final class ListVersions {
     return versions;
   }
 
-  /** The element at a place of a key's order. */
+  /** The element at a position in a key's order. */
   int element(int key, int place) {
     return history.pool[start[key] + place];
   }
@@ -101,7 +101,7 @@ final class ListVersions {
     }
   }
 
-  /** What a transaction appended to a list before must stand in the list before. */
+  /** Checks that a transaction's appends to one list appear in their original order. */
   private void checkAppends(int txn) {
     for (int op = history.opStart[txn] + 1; op < history.opStart[txn + 1]; op++) {
       int before = op - 1;
@@ -147,7 +147,7 @@ final class ListVersions {
     }
   }
 
-  /** Whether the read is one. */
+  /** Returns whether the read is a prefix of the longest read. */
   private boolean checkPrefix(int txn, int op) {
     int key = history.opKey[op];
     int from = history.opElement[op];
@@ -225,7 +225,7 @@ final class ListVersions {
         .anyMatch(shown -> shown == element);
   }
 
-  /** What the transaction did with the key before must still be there. */
+  /** Checks the read against its transaction's earlier operations on the key. */
   private void checkInternal(int txn, int op) {
     int key = history.opKey[op];
     if (!history.touchedBefore(txn, op)) {

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the order within processes and the order of real time to a graph. */
+/** Adds process-order and real-time edges to a graph. */
 final class OrderEdges {
   private OrderEdges() {}
 
   /**
-   * From each transaction to those that its process began later, if it was over before. After one
-   * of unknown outcome nothing is known of the order.
+   * Adds edges from each transaction to those that its process began after it completed. An
+   * indeterminate transaction gets no outgoing edge.
    */
   static void process(TxnHistory history, boolean[] part, DependencyGraph.Builder graph) {
     Map<Integer, OfProcess> processes = new HashMap<>();
@@ -24,7 +24,7 @@ final class OrderEdges {
     }
   }
 
-  /** What a process did so far. */
+  /** The order of one process's transactions so far. */
   private static final class OfProcess {
     private @Nullable Chain chain;
     private int end = -1;
@@ -41,7 +41,7 @@ final class OrderEdges {
     }
   }
 
-  /** From what is over to all that begins later. */
+  /** Adds edges from each completed transaction to all that begin later. */
   static void realTime(TxnHistory history, boolean[] part, DependencyGraph.Builder graph) {
     Chain chain = new Chain(graph, DependencyGraph.REALTIME);
     for (int event : events(history, part)) {
@@ -56,7 +56,7 @@ final class OrderEdges {
     }
   }
 
-  /** By position in the history: twice the transaction that begins there, plus one if it ends. */
+  /** By history position: 2 × txn for an invocation, 2 × txn + 1 for a completion. */
   private static int[] events(TxnHistory history, boolean[] part) {
     int positions = 0;
     for (int txn = 0; txn < history.size(); txn++) {
@@ -77,9 +77,8 @@ final class OrderEdges {
   }
 
   /**
-   * An order among transactions, as edges of one type: each that joins is before every one that
-   * follows later. There are only a few edges for each transaction, since they go by way of nodes
-   * between them.
+   * An order of transactions as edges of one type: each that joins precedes all that follow later.
+   * Auxiliary nodes keep the number of edges per transaction small.
    */
   static final class Chain {
     private final DependencyGraph.Builder graph;
@@ -92,7 +91,7 @@ final class OrderEdges {
       this.type = type;
     }
 
-    /** It is before all that follow from now on. */
+    /** Orders the transaction before all that follow from now on. */
     void join(int txn) {
       if (!joining) {
         int next = graph.newNode();
@@ -105,7 +104,7 @@ final class OrderEdges {
       graph.add(txn, link, type);
     }
 
-    /** It comes after all that joined so far. */
+    /** Orders the transaction after all that have joined so far. */
     void follow(int txn) {
       joining = false;
       if (link != TxnHistory.NONE) {

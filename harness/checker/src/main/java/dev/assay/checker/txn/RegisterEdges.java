@@ -10,12 +10,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What transactions on registers depend on. The order of versions is known only in part: nil comes
- * first; what a transaction wrote comes after what it read there, or else reads go in a circle; if
- * it read one write of another transaction, then what that one wrote elsewhere is not newer than
- * what it read there, or else the read is fractured; and where real time counts, a version that was
- * there before another one was seen for the last time comes before it (the zones of Gibbons and
- * Korach, "Testing shared memories", 1997).
+ * The dependencies of transactions on registers. The version order is only partly known. Nil comes
+ * first. A transaction's write follows what it read from that key, or reads would be circular. If
+ * it read one write of another transaction, that one's other writes are no newer than what it read
+ * from those keys, or the read would be fractured. Where real time counts, a version precedes
+ * another if it existed before the other was last seen (the zones of Gibbons and Korach, "Testing
+ * shared memories", 1997).
  */
 final class RegisterEdges implements TxnAnalysis.Data {
   private final TxnHistory history;
@@ -34,7 +34,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
     findVersions();
   }
 
-  /** The versions of each key besides nil. */
+  /** The versions of each key other than nil. */
   @Override
   public List<List<Version>> open() {
     return versions.stream().map(ofKey -> ofKey.subList(1, ofKey.size())).toList();
@@ -55,7 +55,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
     return seen == 0 || RegisterReads.replaced(history, read, write);
   }
 
-  /** The final versions of each key; the first of each is nil. */
+  /** Collects each key's versions, omitting intermediate writes; nil comes first. */
   private void findVersions() {
     for (int key = 0; key < history.keyCount(); key++) {
       versions.add(new ArrayList<>(List.of(new Version(TxnHistory.NONE))));
@@ -82,7 +82,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
     }
   }
 
-  /** The version that a read shows, if that is one, and the first thing done with its key. */
+  /** The version read, if this is its transaction's first access to the key; else null. */
   private @Nullable Version seen(int txn, int op) {
     if (history.seen(txn, op, false) == TxnHistory.NONE) {
       return null;
@@ -131,7 +131,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
       }
     }
 
-    /** One that read a write of another transaction saw the others, or what came after them. */
+    /** A reader of one of a transaction's writes must see its other writes, or later ones. */
     private void wholly(int writer, int txn) {
       for (int write = history.opStart[writer]; write < history.opStart[writer + 1]; write++) {
         Version version =
@@ -167,7 +167,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
       }
     }
 
-    /** The frontier is in the order in which its versions were there for certain. */
+    /** The frontier is ordered by when its versions certainly existed. */
     private void inRealTime(List<Version> ofKey) {
       ArrayDeque<Version> frontier = new ArrayDeque<>();
       for (Bound bound : bounds(ofKey)) {
@@ -193,7 +193,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
     }
   }
 
-  /** One end of a version's zone: by {@code first}, or from {@code last} on, it was there. */
+  /** A zone bound: the version existed by its {@code first} bound, or at or after its last. */
   private record Bound(int position, Version version, boolean first) {}
 
   private static List<Bound> bounds(List<Version> ofKey) {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Puts transactions on registers into an order by a simple rule: of those that may come next, the
- * one that was over first. A transaction may come next if it reads what is there, overwrites
- * nothing that others have yet to read, and follows what its process did before, or what was over,
- * if that counts. Finds an order for most histories that have one; what it finds must be verified.
+ * Orders register transactions greedily, taking the eligible one that completed first. A
+ * transaction is eligible if it reads the current values, overwrites nothing that others have yet
+ * to read, and respects process or real-time order where that counts. This finds an order for most
+ * histories that have one; the result must be verified.
  */
 final class RegisterOrder {
   private final TxnHistory history;
@@ -18,20 +18,20 @@ final class RegisterOrder {
   private final AnomalyKind.Level level;
   private final Meter meter;
 
-  /** What each register holds. */
+  /** The current value of each register. */
   private final int[] content;
 
-  /** How many have yet to read each element; those of nil stand behind, by key. */
+  /** The number of pending readers of each element, followed by those of each key's nil. */
   private final int[] unread;
 
   private final boolean[] placed;
 
-  /** The transaction of the same process that must come before each. */
+  /** Each transaction's predecessor in its process. */
   private final int[] before;
 
   /**
-   * Who waits for a change, as lists: of an element, of nil of a key, and of a transaction, that it
-   * be placed. Each transaction waits for one thing at a time.
+   * Linked lists of the transactions that wait for an element, for a key's nil, or for another
+   * transaction to be placed. Each transaction waits for one thing at a time.
    */
   private final int[] firstWaiting;
 
@@ -63,7 +63,7 @@ final class RegisterOrder {
     return Integer.compare(history.completed[txn], history.completed[other]);
   }
 
-  /** An order of all that took part, as far as the rule leads. */
+  /** An order of the transactions in {@code part}; only a prefix if the rule gets stuck. */
   static int[] find(TxnHistory history, boolean[] part, AnomalyKind.Level level, Meter meter) {
     RegisterOrder order = new RegisterOrder(history, part, level, meter);
     if (level == AnomalyKind.Level.PROCESS) {
@@ -108,9 +108,7 @@ final class RegisterOrder {
     return order;
   }
 
-  /**
-   * Lets those come that may: if real time counts, the ones that began before an open one ended.
-   */
+  /** Admits transactions; with real time, only those that began before any open one ended. */
   private int open(PriorityQueue<Integer> open, int from) {
     boolean strict = level == AnomalyKind.Level.REALTIME;
     while (!open.isEmpty() && placed[open.element()]) {
@@ -143,7 +141,7 @@ final class RegisterOrder {
     return TxnHistory.NONE;
   }
 
-  /** Among those that may come next, or among those that wait for what keeps it from that. */
+  /** Marks the transaction ready, or adds it to the waiting list of its obstacle. */
   private void queue(int txn) {
     meter.look();
     int obstacle = obstacle(txn);
@@ -177,7 +175,7 @@ final class RegisterOrder {
     }
   }
 
-  /** What must change before the transaction may come next; none if it may. */
+  /** The slot that must change before the transaction is eligible; NONE if it is eligible. */
   private int obstacle(int txn) {
     if (before[txn] != TxnHistory.NONE && !placed[before[txn]]) {
       return unread.length + before[txn];

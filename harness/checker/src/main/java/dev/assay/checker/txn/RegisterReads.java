@@ -1,18 +1,18 @@
 package dev.assay.checker.txn;
 
-/** Finds what is wrong with single reads of registers, without any cycle. */
+/** Finds the anomalies of individual register reads, which involve no cycle. */
 record RegisterReads(TxnHistory history, Anomalies anomalies) {
 
   static void check(TxnHistory history, Anomalies anomalies) {
     history.forEachCommittedRead(new RegisterReads(history, anomalies)::check);
   }
 
-  /** What a read shows; {@link TxnHistory#NONE} for nil. */
+  /** The element that a read returned; {@link TxnHistory#NONE} for nil. */
   static int shown(TxnHistory history, int op) {
     return history.opLength[op] == 0 ? TxnHistory.NONE : history.pool[history.opElement[op]];
   }
 
-  /** Whether the transaction of a write read there what another read shows. */
+  /** Whether the write's transaction first read the same value as {@code read}. */
   static boolean replaced(TxnHistory history, int read, int write) {
     int txn = history.writer[history.opElement[write]];
     for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {

@@ -14,19 +14,18 @@ import org.jgrapht.graph.MaskSubgraph;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for the cycle of one class that has the fewest transactions: from each transaction back to
- * itself, over pairs of a node and the state of the way. What lies between transactions (see {@link
- * Chain}) counts for nothing. A small graph is searched by JGraphT, a large one breadth first over
- * its arrays.
+ * Finds the cycle of one class with the fewest transactions, searching from each transaction back
+ * to itself over pairs of a node and a path state. Auxiliary nodes (see {@link Chain}) add no
+ * length. JGraphT searches small graphs; large ones are searched breadth first in their arrays.
  */
 final class ShortestCycle {
-  /** What need not be found is looked for until so many edges were passed. */
+  /** After this many edges, a search stops if it has a cycle or none is needed. */
   private static final long EDGES = 20_000_000;
 
-  /** A graph of at most so many edges is small. */
+  /** The maximum number of edges of a small graph. */
   private static final int SMALL = 500;
 
-  /** The state of a way: it has had no rw edge besides the one that it began with. */
+  /** Path state: no rw edge other than the first edge. */
   private static final int NO_OTHER = 0;
 
   /** The last edge was rw. */
@@ -35,7 +34,7 @@ final class ShortestCycle {
   /** There was another rw edge. */
   private static final int OTHER = 2;
 
-  /** The way has not yet come to a second transaction. */
+  /** The path has not yet reached a second transaction. */
   private static final int BEGUN = 4;
 
   private static final int STATES = 5;
@@ -67,28 +66,19 @@ final class ShortestCycle {
     this.cameFrom = new int[STATES * graph.nodes()];
   }
 
-  /** What is asked of the rw edges of a cycle that begins with one. */
+  /** The constraint on the rw edges of a cycle that begins with one. */
   enum Rule {
     NONE,
-    /** There is another one, and no two follow each other. */
+    /** There is another rw edge, and no two are adjacent. */
     APART,
-    /** Another one follows at once. */
+    /** Another rw edge follows immediately. */
     TOGETHER
   }
 
-  /**
-   * What to look for.
-   *
-   * @param first the types that the first edge may have
-   * @param others those of the others
-   */
+  /** The cycle to look for: the allowed types of the first edge and of the others. */
   record Shape(int first, int others, Rule rule) {}
 
-  /**
-   * The shortest; null if there is none.
-   *
-   * @param needed whether it must be found if there is one, however long it takes
-   */
+  /** The shortest cycle, or null. Unless {@code needed}, the search may give up early. */
   Cycles.@Nullable Cycle find(AnomalyKind kind, boolean needed) {
     boolean[] starts = CycleStarts.of(graph, shape);
     boolean[] againstTime = AgainstTime.of(graph, shape.first());
@@ -115,7 +105,7 @@ final class ShortestCycle {
     return best;
   }
 
-  /** The shortest from a transaction back to itself, if it has fewer than so many. */
+  /** The shortest cycle through {@code start} that is shorter than {@code fewerThan}. */
   private Cycles.@Nullable Cycle inSmall(int start, AnomalyKind kind, int fewerThan) {
     int first = STATES * start + BEGUN;
     int last = STATES * start + lastState();
@@ -140,7 +130,7 @@ final class ShortestCycle {
     return trace(kind, cameFrom[last], cameBy[last]);
   }
 
-  /** An edge of the graph, taken from a pair. */
+  /** An edge of the graph, taken from a (node, state) pair. */
   private record Hop(int from, int edge) {}
 
   private void addWaysFrom(int first) {
@@ -165,7 +155,7 @@ final class ShortestCycle {
     }
   }
 
-  /** The same, without an object for each edge. */
+  /** As {@code inSmall}, without allocating an object per edge. */
   private Cycles.@Nullable Cycle inLarge(
       int start, AnomalyKind kind, Components components, int fewerThan) {
     round++;
@@ -196,7 +186,7 @@ final class ShortestCycle {
     return null;
   }
 
-  /** The state of a way after one more edge; negative if it may not take it. */
+  /** The path state after one more edge; negative if the edge is not allowed. */
   private int step(int state, int edge) {
     int type = graph.type(edge);
     boolean begun = state == BEGUN;
@@ -214,7 +204,7 @@ final class ShortestCycle {
     };
   }
 
-  /** The state in which a way may end that is back where it began. */
+  /** The state in which a path may close the cycle. */
   private int lastState() {
     return shape.rule() == Rule.NONE ? NO_OTHER : OTHER;
   }
@@ -227,8 +217,8 @@ final class ShortestCycle {
   }
 
   /**
-   * Null if the way passes a transaction twice: then it is no cycle of this class by itself, and
-   * there is a shorter one of this class or a graver one.
+   * Returns null if the path visits a transaction twice. It is then not itself a cycle of this
+   * class, and a shorter one of this or a more severe class exists.
    */
   private Cycles.@Nullable Cycle trace(AnomalyKind kind, int last, int closing) {
     IntStack nodes = new IntStack();
@@ -252,18 +242,13 @@ final class ShortestCycle {
     return array;
   }
 
-  /**
-   * Finds edges that lead against real time. A transaction with such an edge is on a cycle of two,
-   * the shortest that there can be.
-   */
+  /** Finds edges against real time. Each lies on a cycle of two, the shortest possible. */
   static final class AgainstTime {
     private AgainstTime() {}
 
     /**
-     * Which transactions have an edge of some types to one that was over when they began.
-     *
-     * <p>The nodes between transactions are numbered in the order of their {@link Chain}, so that
-     * of two moments of real time the lower one was first.
+     * Marks the transactions with an edge of these types to one that completed before they began.
+     * Auxiliary nodes are numbered in {@link Chain} order, so a lower real-time node is earlier.
      */
     static boolean[] of(DependencyGraph graph, int types) {
       int[] over = new int[graph.nodes()];
@@ -290,7 +275,7 @@ final class ShortestCycle {
       return against;
     }
 
-    /** Of what lies between transactions: when the first was over of those to which it leads. */
+    /** For each auxiliary node, the earliest completion among the transactions it leads to. */
     private static void soonest(DependencyGraph graph, int[] over) {
       for (int node = graph.nodes() - 1; node >= graph.transactions; node--) {
         for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
@@ -303,12 +288,12 @@ final class ShortestCycle {
   }
 
   /**
-   * Rules out, in a large graph, most transactions from which no cycle of a shape can begin, so
-   * that no way back is looked for that does not exist.
+   * Rules out most transactions that cannot start a cycle of a shape, to avoid futile searches in a
+   * large graph.
    */
   record CycleStarts(DependencyGraph graph, Shape shape) {
 
-    /** From which transactions a cycle of this shape may begin. */
+    /** Marks the transactions at which a cycle of this shape may start. */
     static boolean[] of(DependencyGraph graph, Shape shape) {
       Components components = Components.of(graph, shape.first() | shape.others());
       boolean[] starts = new boolean[graph.transactions];
@@ -336,9 +321,9 @@ final class ShortestCycle {
     }
 
     /**
-     * An order that keeps all edges but those that only come first in a cycle: no way back leads
-     * from a later place to an earlier one. Those on or behind cycles of such edges all stand last.
-     * Transactions stand as they began if they may, so that few edges lead back.
+     * A topological order of all edges except those allowed only first in a cycle, so no return
+     * path goes from a later position to an earlier one. Nodes on or after cycles of these edges
+     * come last. Ties go by invocation, so that few edges point backward.
      */
     private int[] places() {
       return graph.places(
@@ -353,7 +338,7 @@ final class ShortestCycle {
       return (graph.type(edge) & shape.others()) != 0;
     }
 
-    /** The first place to which a transaction, or what lies between, leads by a first edge. */
+    /** The earliest position that a first edge reaches through each node. */
     private int[] earliest(int[] places) {
       int[] earliest = places.clone();
       for (int node = graph.nodes() - 1; node >= graph.transactions; node--) {
@@ -366,8 +351,8 @@ final class ShortestCycle {
     }
 
     /**
-     * Pairs of a node and whether it was entered by rw, which no second rw may follow: node n is
-     * 2n, or 2n + 1 if it was. A closed walk in which no two rw edges follow each other is a cycle
+     * The graph of pairs of a node and whether it was entered by rw, which no second rw may follow:
+     * node n becomes 2n, or 2n + 1 after rw. A closed walk without adjacent rw edges is a cycle
      * here, which decides snapshot isolation (Cerone, Bernardi and Gotsman, CONCUR 2015).
      */
     private DependencyGraph pairs(Components components) {

@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that is to be said of a history of transactions.
+ * The result of analyzing a transaction history.
  *
- * @param anomalies what was found
- * @param order an order that explains all, if the model asks for one and nothing speaks against it
- * @param unknown why it is not known, if nothing was found; else empty
+ * @param order a serial order, if the model requires one and it was found
+ * @param unknown why the verdict is unknown if no anomaly was found; otherwise empty
  */
 record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   private static final int[] NO_ORDER = {};
@@ -54,27 +53,24 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     return "";
   }
 
-  /** What is known of the order of versions. */
+  /** What is known about the version order. */
   interface Data {
-    /** Adds what depends on what. */
+    /** Adds the dependency edges. */
     void addTo(DependencyGraph.Builder graph);
 
-    /** The same among some of them, and besides what only follows from it. */
+    /** Adds the dependencies among some transactions, including implied ones. */
     void addPairsTo(DependencyGraph.Builder graph, boolean[] among);
 
-    /** The versions of each key whose order is not known, or only in part. */
+    /** The versions of each key whose order is partly or wholly unknown. */
     List<List<Version>> open();
 
     /**
-     * Whether a read is for certain of an older version than a write of its key made.
-     *
-     * @param read an operation that shows what others left
-     * @param seen how many elements of its result others wrote
+     * Whether a read certainly saw an older version than the one a write to its key created. The
+     * read shows other transactions' writes, and {@code seen} counts those elements.
      */
     boolean missed(int read, int seen, int write);
   }
 
-  /** One analysis. */
   private record Analyst(
       TxnHistory history,
       boolean lists,
@@ -123,8 +119,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     }
 
     /**
-     * Which transactions took effect for certain: those that are committed and, unless reads of
-     * what was never committed are allowed, those of which a committed one read something.
+     * Marks the transactions that certainly took effect: committed ones and, unless the model
+     * allows aborted reads, indeterminate ones whose writes a committed one read.
      */
     private boolean[] part() {
       boolean[] part = new boolean[history.size()];
@@ -154,10 +150,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       return graph;
     }
 
-    /**
-     * What depends on what among the transactions that are on cycles: all pairs, so that no cycle
-     * is told by more transactions than it needs.
-     */
+    /** All-pairs dependencies among transactions on cycles, so reported cycles are minimal. */
     private DependencyGraph.Builder pairs(Data data, Components components, boolean[] part) {
       int[] sizes = components.sizes();
       boolean[] cyclic = new boolean[part.length];
@@ -195,7 +188,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       return graph.complete ? search(data, part, graph) : unknown(none);
     }
 
-    /** Looks at orders of the versions of which reads tell none. */
+    /** Searches the version orders that the reads leave open. */
     private TxnAnalysis search(Data data, boolean[] part, DependencyGraph graph) {
       VersionTrial trial =
           new VersionTrial(
@@ -223,8 +216,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     }
 
     /**
-     * The places in an order that keeps the edges of some types, and all that lie on no cycle: of
-     * those that may come next, the one that was over first comes first.
+     * Positions in a topological order of the edges of these types and of all edges on no cycle.
+     * Ties go to the transaction that completed first.
      */
     private int[] earliestFirst(DependencyGraph graph, int mask) {
       Components components = Components.of(graph, DependencyGraph.ALL);
@@ -309,9 +302,9 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   }
 
   /**
-   * Finds transactions that saw half of another one: they read one version that it wrote, and of
-   * another key a version that is older than what it wrote there (Bailis et al., "Scalable atomic
-   * visibility with RAMP transactions", SIGMOD 2014).
+   * Finds transactions that saw part of another: they read one of its versions, and on another key
+   * a version older than its write (Bailis et al., "Scalable atomic visibility with RAMP
+   * transactions", SIGMOD 2014).
    */
   record FracturedReads(TxnHistory history, boolean lists, Data versions, Anomalies anomalies) {
 
@@ -357,9 +350,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       return false;
     }
 
-    /**
-     * Whether the version read is one of the writer's: if so, it is no half of it that is missed.
-     */
+    /** Whether the version read is the writer's own, in which case the read is not fractured. */
     private boolean shows(int read, int seen, int writer) {
       return seen > 0 && history.writer[history.pool[history.opElement[read] + seen - 1]] == writer;
     }
@@ -372,21 +363,20 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   }
 
   /**
-   * Verifies an order of transactions: every one that took effect stands in it once, none stands
-   * before one that was over when it began (where real time counts, or for one process), and every
-   * read shows what the transactions before it, and its own earlier operations, left. Shares
-   * nothing with the search but the history.
+   * Verifies an order of transactions: each committed one appears once, real-time or process order
+   * is respected where it counts, and every read returns what the preceding transactions and its
+   * own earlier operations left. It shares only the history with the search.
    */
   static final class TxnReplay {
     private final TxnHistory history;
     private final boolean lists;
 
-    /** What each key holds: so many elements of the array. */
+    /** Each key holds the first {@code length[key]} elements of its array. */
     private final int[][] content;
 
     private final int[] length;
 
-    /** When the latest of those that stood so far began, of all and of each process. */
+    /** The latest invocation among the transactions replayed so far, overall and per process. */
     private int lastInvoked = -1;
 
     private final Map<Integer, Integer> lastOfProcess = new HashMap<>();
@@ -398,13 +388,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       this.length = new int[history.keyCount()];
     }
 
-    /**
-     * Replays the order.
-     *
-     * @param lists whether the objects are lists; registers if not
-     * @param level whether real time counts, or the order within processes, or neither
-     * @return what is wrong with it; empty if nothing is
-     */
+    /** Replays the order on lists or registers; returns what is wrong, or an empty string. */
     static String fault(TxnHistory history, int[] order, boolean lists, AnomalyKind.Level level) {
       return new TxnReplay(history, lists).fault(order, level);
     }
@@ -433,7 +417,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       return "";
     }
 
-    /** Whether one that must come after it stood before it. */
+    /** Whether a transaction that must follow this one was already replayed. */
     private boolean tooLate(int txn, AnomalyKind.Level level) {
       if (level == AnomalyKind.Level.REALTIME) {
         boolean late = history.completed[txn] < lastInvoked;

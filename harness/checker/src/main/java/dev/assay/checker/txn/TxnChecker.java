@@ -27,34 +27,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges transactions on lists ({@code append} and {@code r}) or on registers ({@code w} and {@code
- * r}) against a consistency model, which is the guarantee's name. The value of an operation is the
- * list of what it did: {@code [["append", "x", 1], ["r", "x", [1]]]}. What is written to a key is
- * written once.
+ * Checks transactions on lists ({@code append} and {@code r}) or registers ({@code w} and {@code
+ * r}) against a {@link Consistency} model, which names the guarantee. An operation's value lists
+ * its micro-operations: {@code [["append", "x", 1], ["r", "x", [1]]]}. Values are unique per key.
  *
- * <p>The anomalies are those of {@link Consistency}. A history is valid if some order of the
- * versions of each key shows none that the model rules out; for serializable and stronger models an
- * order of all transactions was found and replayed. It is invalid if every order shows one, and the
- * answer is "unknown" if there are too many orders to try.
+ * <p>A history is valid if some version order of each key shows no anomaly that the model
+ * prohibits; for serializable and stronger models, a serial order is also found and replayed. It is
+ * invalid if every version order shows one, and unknown if there are too many orders to try.
  */
 public record TxnChecker(boolean lists, Consistency consistency, boolean witness)
     implements Checker {
   private static final int LONGEST_WITNESS = 1_000_000;
 
-  /**
-   * The same, but a valid result's details hold the order of all transactions, where one is due.
-   */
+  /** A copy whose valid results include the serial order, if the model requires one. */
   @Override
   public TxnChecker withWitness() {
     return new TxnChecker(lists, consistency, true);
   }
 
-  /** Of transactions on lists. */
+  /** A checker for list-append transactions. */
   public static TxnChecker ofLists(Consistency consistency) {
     return new TxnChecker(true, consistency, false);
   }
 
-  /** Of transactions on registers that hold nothing at first. */
+  /** A checker for transactions on initially empty registers. */
   public static TxnChecker ofRegisters(Consistency consistency) {
     return new TxnChecker(false, consistency, false);
   }
@@ -82,20 +78,12 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return Operations.view(kept.size(), at -> all.get(kept.at(at)));
   }
 
-  /**
-   * The transactions of a history in arrays, for {@link #verdict}.
-   *
-   * @throws dev.assay.checker.history.HistoryException if the history is not one of this kind
-   */
+  /** Converts a history for {@link #verdict}; throws {@code HistoryException} if malformed. */
   public TxnHistory read(List<Entry> entries) {
     return TxnReader.read(transactions(entries), lists);
   }
 
-  /**
-   * Judges a history that is in arrays already.
-   *
-   * @return "valid", or the classes of what was found, or "unknown: " and why
-   */
+  /** Returns "valid", the counts of the anomalies found, or "unknown: " and the reason. */
   public String verdict(TxnHistory history, Limits limits) {
     Guarantee guarantee = conclude(history, judge(history, limits), List.of());
     return switch (guarantee.verdict()) {
@@ -197,7 +185,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         List.of());
   }
 
-  /** That of the first cycle; an anomaly without a cycle has none. */
+  /** The graph of the first anomaly that is a cycle, if any. */
   private static FailureGraph graph(
       TxnAnalysis analysis, Anomaly first, List<AnomalyKind> against) {
     Stream<Anomaly> others =
@@ -229,9 +217,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
   }
 
   /**
-   * Makes a {@link TxnHistory} of operations whose value is a list of {@code [f, key, value]}:
-   * {@code append} and {@code r} (of lists), or {@code w} and {@code r} (of registers). The order
-   * of transactions is that of the operations.
+   * Builds a {@link TxnHistory} from operations whose value is a list of {@code [f, key, value]}:
+   * {@code append} and {@code r} for lists, or {@code w} and {@code r} for registers. Transactions
+   * keep the order of the operations.
    */
   static final class TxnReader {
     private static final int[] NO_ELEMENTS = {};
@@ -243,12 +231,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       this.lists = lists;
     }
 
-    /**
-     * Reads them.
-     *
-     * @param lists whether the objects are lists; registers if not
-     * @throws HistoryException if an operation is no such transaction; the message names its index
-     */
+    /** Throws {@code HistoryException}, naming the index, if a transaction is malformed. */
     static TxnHistory read(List<OperationRecord> operations, boolean lists) {
       TxnReader reader = new TxnReader(lists);
       operations.forEach(reader::accept);
@@ -276,7 +259,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       }
     }
 
-    /** A completion without a value says that it happened, and nothing of what was read. */
+    /** A completion without a value confirms the commit but gives no read results. */
     private static boolean says(@Nullable Object value) {
       return value != null && value != Nil.NIL;
     }

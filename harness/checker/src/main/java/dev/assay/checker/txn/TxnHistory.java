@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Transactions in arrays, numbered from 0 in the order of their invocations, so that a million of
- * them fit in little memory. What a transaction writes is an <em>element</em>: a key and a value,
- * numbered from 0. Made by {@link TxnHistoryBuilder}; the arrays must not be changed.
+ * Transactions in arrays, numbered from 0 in invocation order, so that a million fit in little
+ * memory. An <em>element</em> is a pair of key and value, also numbered from 0. Built by {@link
+ * TxnHistoryBuilder}; the arrays must not be modified.
  */
 public final class TxnHistory {
   static final byte OK = 0;
@@ -33,13 +33,13 @@ public final class TxnHistory {
   final byte[] outcome;
   final int[] process;
 
-  /** Positions of lines in the history. */
+  /** Positions of entries in the history. */
   final int[] invoked;
 
-  /** {@link #NEVER} where it is not known when, or whether, it took effect. */
+  /** {@link #NEVER} for an indeterminate transaction. */
   final int[] completed;
 
-  /** Where the operations of each transaction begin; one longer than there are transactions. */
+  /** The index of each transaction's first operation, plus a final end index. */
   final int[] opStart;
 
   final byte[] opKind;
@@ -51,10 +51,10 @@ public final class TxnHistory {
   private final Object[] elementValue;
   private final List<String> keys;
 
-  /** The transaction that wrote each element, {@link #NONE} if none did; failed ones come last. */
+  /** Each element's writer, or {@link #NONE}; a failed one only if there is no other. */
   final int[] writer;
 
-  /** The operation by which it did. */
+  /** The operation that wrote each element. */
   final int[] writerOp;
 
   private TxnHistory(TxnHistoryBuilder built) {
@@ -92,12 +92,12 @@ public final class TxnHistory {
     }
   }
 
-  /** How many transactions there are. */
+  /** The number of transactions. */
   public int size() {
     return outcome.length;
   }
 
-  /** How many of them are committed for certain. */
+  /** The number of transactions known to have committed. */
   int committed() {
     int committed = 0;
     for (byte how : outcome) {
@@ -106,7 +106,7 @@ public final class TxnHistory {
     return committed;
   }
 
-  /** How many reads and writes they hold. */
+  /** The total number of reads and writes. */
   public int operations() {
     return opKind.length;
   }
@@ -123,7 +123,6 @@ public final class TxnHistory {
     return element == NONE ? "nil" : EntryJson.valueText(elementValue[element]);
   }
 
-  /** Takes an operation and its transaction. */
   interface OperationVisitor {
     void visit(int txn, int op);
   }
@@ -139,7 +138,7 @@ public final class TxnHistory {
     }
   }
 
-  /** Whether the operation is the last write to its key in its transaction. */
+  /** Whether no later operation of the transaction writes this operation's key. */
   boolean lastWriteOfKey(int txn, int op) {
     for (int later = op + 1; later < opStart[txn + 1]; later++) {
       if (opKind[later] == WRITE && opKey[later] == opKey[op]) {
@@ -160,8 +159,8 @@ public final class TxnHistory {
   }
 
   /**
-   * How many elements a read shows without those that its own transaction appended last; {@link
-   * #NONE} if the read is not the first of its key, or none.
+   * The number of elements that a read shows, excluding its own transaction's trailing appends.
+   * {@link #NONE} unless this is the first read of its key (for registers, the first access).
    */
   int seen(int txn, int op, boolean lists) {
     if (opKind[op] != READ) {
@@ -179,7 +178,7 @@ public final class TxnHistory {
     return seen;
   }
 
-  /** The read's result in words: {@code [1, 2]}; with only its last elements if it is long. */
+  /** A read's result as text, such as {@code [1 2]}; only the last elements if it is long. */
   String listText(int start, int length) {
     StringBuilder text = new StringBuilder("[");
     int shown = Math.min(length, 8);
@@ -192,7 +191,7 @@ public final class TxnHistory {
     return text.append(']').toString();
   }
 
-  /** Puts a {@link TxnHistory} together, one transaction after the other. Used by one thread. */
+  /** Builds a {@link TxnHistory}, one transaction at a time. Not thread-safe. */
   public static final class TxnHistoryBuilder {
     private final IntColumn outcome = new IntColumn();
     private final IntColumn process = new IntColumn();
@@ -219,24 +218,24 @@ public final class TxnHistory {
       private int room;
     }
 
-    /** A transaction begins, at this position of the history. */
+    /** Begins a transaction at this position of the history. */
     public void begin(int ofProcess, int position) {
       opStart.add(opKind.size());
       process.add(ofProcess);
       invoked.add(position);
     }
 
-    /** The transaction begun last is committed, at this position. */
+    /** Ends the current transaction as committed, at this position. */
     public void committed(int position) {
       end(TxnHistory.OK, position);
     }
 
-    /** It did not happen. */
+    /** Ends the current transaction as failed. */
     public void failed(int position) {
       end(TxnHistory.FAIL, position);
     }
 
-    /** Its outcome is unknown. */
+    /** Ends the current transaction as indeterminate. */
     public void unknown() {
       end(TxnHistory.INFO, TxnHistory.NEVER);
     }
@@ -258,12 +257,12 @@ public final class TxnHistory {
           });
     }
 
-    /** The number of an element: the same for the same key and value. */
+    /** The number of an element; equal for the same key and value. */
     public int element(int key, Object value) {
       return elements.get(key).computeIfAbsent(value, _ -> newElement(key, value));
     }
 
-    /** The number of an element that surely is a new one. */
+    /** Numbers an element that the caller knows to be new. */
     public int newElement(int key, Object value) {
       int number = elementKey.size();
       if (number == elementValue.length) {
@@ -278,7 +277,7 @@ public final class TxnHistory {
       operation(TxnHistory.WRITE, key, element, 0);
     }
 
-    /** A read that showed these elements, in this order. */
+    /** Adds a read that returned these elements, in this order. */
     public void read(int key, int[] shown, int from, int length) {
       Longest longest = longestReads.get(key);
       int shared = 0;
@@ -319,7 +318,7 @@ public final class TxnHistory {
       return shown;
     }
 
-    /** A read of unknown result. */
+    /** Adds a read with an unknown result. */
     public void unread(int key) {
       operation(TxnHistory.UNREAD, key, TxnHistory.NONE, 0);
     }

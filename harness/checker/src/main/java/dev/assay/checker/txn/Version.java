@@ -2,17 +2,17 @@ package dev.assay.checker.txn;
 
 import dev.assay.checker.arrays.IntStack;
 
-/** A value that a key had, and who had to do with it. */
+/** A value that a key held, with its writer and readers. */
 final class Version {
-  /** {@link TxnHistory#NONE} of what was there at first. */
+  /** {@link TxnHistory#NONE} for the initial version. */
   final int writer;
 
   final IntStack readers = new IntStack(2);
 
-  /** When the last of them began. */
+  /** The latest invocation among the writer and the readers. */
   int lastBegin = -1;
 
-  /** When the first of them was over. */
+  /** The earliest completion among them. */
   int firstEnd = TxnHistory.NEVER;
 
   Version(int writer) {

@@ -13,15 +13,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an order of the versions of each key that nothing speaks against, where reads do not
- * tell it. Chooses one version after the other; whatever is wrong with a beginning is wrong with
- * all that follows from it.
+ * Searches for an acceptable version order of each key where the reads leave it open. It picks one
+ * version at a time and prunes, since a prefix's anomalies persist in all its extensions.
  */
 final class VersionSearch {
   /** With more versions than this only one order is tried. */
   private static final int MOST_VERSIONS = 200;
 
-  /** How much is looked at: transactions, times orders. */
+  /** The work limit: transactions times orders tried. */
   private static final int WORK = 8_000_000;
 
   private final List<List<Version>> keys;
@@ -38,11 +37,11 @@ final class VersionSearch {
   enum Answer {
     FOUND,
     NONE,
-    /** Not all were tried. */
+    /** Not all orders were tried. */
     GAVE_UP
   }
 
-  /** The edges that follow from an order, each as source, target and type. */
+  /** The edges that an order implies, as triples of source, target and type. */
   record Chosen(IntStack edges) {
     void addTo(DependencyGraph.Builder graph) {
       for (int at = 0; at < edges.size(); at += 3) {
@@ -65,11 +64,11 @@ final class VersionSearch {
   }
 
   /**
-   * Looks for one, the likely one first.
+   * Searches for an order, trying the likely one first.
    *
-   * @param versions the versions of each key whose order is not known
-   * @param places by transaction, where it stands in an order that is likely
-   * @param tolerable whether nothing speaks against what was chosen so far
+   * @param versions the versions of each key whose order is unknown
+   * @param places each transaction's position in the likely order
+   * @param tolerable whether the choices so far are free of prohibited anomalies
    */
   static Answer find(List<List<Version>> versions, int[] places, Predicate<Chosen> tolerable) {
     List<List<Version>> keys = new ArrayList<>();
@@ -95,9 +94,7 @@ final class VersionSearch {
         : search.looksLeft > 0 ? Answer.NONE : Answer.GAVE_UP;
   }
 
-  /**
-   * With all pairs, so that what is against it is told by few transactions, or neighbours alone.
-   */
+  /** Tries the likely order; {@code pairs} adds all pairs, for shorter counterexamples. */
   private boolean likely(boolean pairs) {
     for (List<Version> ofKey : keys) {
       for (int at = 1; at < ofKey.size(); at++) {
@@ -113,7 +110,7 @@ final class VersionSearch {
     return found;
   }
 
-  /** Chooses an order of what is left of one key, and then those of the keys from this one on. */
+  /** Orders the remaining versions of one key, then those of the keys from {@code key} on. */
   private boolean choose(int key, List<Version> left) {
     if (left.size() < 2) {
       return key == keys.size() || choose(key + 1, keys.get(key));
@@ -135,7 +132,7 @@ final class VersionSearch {
     return false;
   }
 
-  /** Says of orders of versions, one after the other, whether something is against them. */
+  /** Tests successive version orders for prohibited cycles. */
   static final class VersionTrial implements Predicate<Chosen> {
     private final Consistency consistency;
     private final Set<AnomalyKind> known;
@@ -147,14 +144,9 @@ final class VersionSearch {
     private Cycles.@Nullable Cycle first;
     private @Nullable DependencyGraph last;
 
-    /** What depends on what, given an order. */
+    /** Builds the dependency graph for a version order. */
     interface Graphs {
-      /**
-       * Makes such a graph.
-       *
-       * @param cyclic null for all transactions; else only those on these cycles count, with all
-       *     their pairs
-       */
+      /** Covers all transactions if {@code cyclic} is null, else all pairs on its cycles. */
       DependencyGraph of(Chosen chosen, @Nullable Components cyclic);
     }
 
@@ -202,19 +194,19 @@ final class VersionSearch {
       return false;
     }
 
-    /** What is against the first order that something is against, if so much is certain of all. */
+    /** The first rejected order's cycle; empty unless every rejection had a prohibited one. */
     Optional<Anomaly> violation(CycleStory story) {
       return first == null || unclassed
           ? Optional.empty()
           : Optional.of(story.tellOneOfMany(first));
     }
 
-    /** The models that every order breaks of which something was said. */
+    /** The models that every rejected order violates. */
     List<Consistency> broken() {
       return broken;
     }
 
-    /** What depends on what in the order that was tried last. */
+    /** The dependency graph of the last order tried. */
     DependencyGraph last() {
       return Objects.requireNonNull(last, "no order was tried");
     }

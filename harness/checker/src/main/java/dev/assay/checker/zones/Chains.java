@@ -6,14 +6,14 @@ import static dev.assay.checker.zones.RegisterHistory.NONE;
 import dev.assay.checker.arrays.IntStack;
 import java.util.Arrays;
 
-/** The clusters and chains of a history, with what each knows of its zone. */
+/** The clusters and chains of a history, with each cluster's zone bounds. */
 final class Chains {
   private final RegisterHistory history;
 
   /** By value: the operation that wrote it. */
   final int[] writer;
 
-  /** By value: the first end, and the last beginning, among those that wrote or required it. */
+  /** By value: the first end and last start among the operations that wrote or required it. */
   final int[] firstEnd;
 
   final int[] lastStart;
@@ -21,13 +21,13 @@ final class Chains {
   /** By value: the value that replaced it by compare-and-set. */
   final int[] next;
 
-  /** By value: whether it was there for certain. */
+  /** By value: whether the register certainly held it. */
   private final boolean[] live;
 
   private int[] conflict = {};
   private String why = "";
 
-  /** Whether every value was written once, and the initial one never. */
+  /** Whether no value was written twice, and the initial value never. */
   boolean unique = true;
 
   private Chains(RegisterHistory history) {
@@ -45,7 +45,7 @@ final class Chains {
     return array;
   }
 
-  /** Finds them; looks for what contradicts rule 1. */
+  /** Builds the chains and checks rule 1. */
   static Chains of(RegisterHistory history) {
     Chains chains = new Chains(history);
     chains.findWriters();
@@ -56,12 +56,12 @@ final class Chains {
     return chains;
   }
 
-  /** Why there is no order; empty if there may be one. */
+  /** Why there is no legal order; empty if no violation has been found. */
   String why() {
     return why;
   }
 
-  /** The operations that show it. */
+  /** The operations that show the violation. */
   int[] conflict() {
     return conflict;
   }
@@ -70,7 +70,7 @@ final class Chains {
     return live[value];
   }
 
-  /** Whether no compare-and-set led to the value. */
+  /** Whether the value starts a chain: no compare-and-set wrote it. */
   boolean root(int value) {
     return writer[value] == NONE || history.requires()[writer[value]] == NONE;
   }

@@ -1,17 +1,14 @@
 package dev.assay.checker.zones;
 
 /**
- * Operations on one register, in arrays, by number in the order of their invocations, as far as
- * those are concerned that may not have an unknown outcome. Positions are those of lines in a
- * history, each used once.
+ * The operations on one register, in arrays; those of known outcome are numbered in invocation
+ * order. Positions are distinct indexes into a history.
  *
- * @param start where each operation was invoked
- * @param end where it was completed; {@link #NEVER} if it is not known whether it took effect
- * @param requires the value that it found; {@link #NONE} if it did not look
- * @param produces the value that it wrote; {@link #NONE} if it wrote none
- * @param values how many values there are, numbered from 0
- * @param initial the value at first
- * @param positions above all positions
+ * @param end the position of each completion; {@link #NEVER} if the outcome is unknown
+ * @param requires the value that each operation observed; {@link #NONE} if none
+ * @param produces the value that each operation wrote; {@link #NONE} if none
+ * @param values the number of values, which are numbered from 0
+ * @param positions an exclusive upper bound on all positions
  */
 public record RegisterHistory(
     int[] start,

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an order of a history that has one, with the moment at which each operation took effect;
- * operations that say only which value was not there are put into it by {@link Fitting}.
+ * Builds the order and linearization points of a linearizable history. {@link Fitting} then inserts
+ * the operations that only exclude a value.
  */
 public final class ZoneOrder {
   private final RegisterHistory history;
@@ -31,11 +31,11 @@ public final class ZoneOrder {
   }
 
   /**
-   * The operations that took effect, in an order that explains them.
+   * A legal order of the operations that took effect.
    *
-   * @param others operations that only say that a value was not there, as triples of start, end and
-   *     value; they are numbered from {@code history.size()} on
-   * @return null if the others do not fit in; there may be another order in which they do
+   * @param others operations that only exclude a value, as triples of start, end and value; they
+   *     are numbered from {@code history.size()} on
+   * @return null if the others do not fit this order, though they may fit another
    */
   public static int @Nullable [] find(Zones zones, int[] others) {
     ZoneOrder order = new ZoneOrder(zones);
@@ -69,7 +69,7 @@ public final class ZoneOrder {
     return moment;
   }
 
-  /** Those that only required a value, in the order of their beginnings. */
+  /** By value: the operations that only read it, in invocation order. */
   private int[][] byValue() {
     int[] counts = new int[history.values()];
     for (int operation = 0; operation < history.size(); operation++) {
@@ -95,7 +95,7 @@ public final class ZoneOrder {
         && !history.optional(operation);
   }
 
-  /** The chains in the order of time: the moment, plus one, and the first value. */
+  /** The chains in time order, each packed as its moment plus one and its first value. */
   private long[] blocks() {
     int[] until = new int[history.positions() + 1];
     int count = 0;
@@ -126,41 +126,40 @@ public final class ZoneOrder {
   }
 
   /**
-   * Puts operations into an order that say only which value was not there. Most fit in where they
-   * began, or after the next change of the value. Where the value was there until they were over,
-   * either the next change comes earlier than it was placed, or a write of unknown outcome whose
-   * value was not seen comes in between. Used once, by one thread.
+   * Inserts the operations that only exclude a value into an order. Most fit at their invocation or
+   * after the next change of value. If the value stays until they complete, either the next change
+   * is moved earlier or an unseen indeterminate write is inserted. Single-use, one thread.
    */
   static final class Fitting {
     private final RegisterHistory history;
 
-    /** The order, when each operation took effect, and which value was there after it. */
+    /** The order, each operation's linearization point, and the value after it. */
     private final IntStack order;
 
     private final IntStack moments;
     private final IntStack held;
 
-    /** As triples of start, end and the value that was not there. */
+    /** Triples of start, end and excluded value. */
     private final int[] others;
 
     private final int[] nextChange;
 
-    /** Those that fit in as the order is: the place before which, and the number. */
+    /** The others that fit the order as it is, packed as insertion position and number. */
     private long[] placed = {};
 
-    /** By the place of the change that comes too late for them: those that do not. */
+    /** The others that do not fit, by the position of the change that is too late for them. */
     private final Map<Integer, IntStack> late = new TreeMap<>();
 
-    /** By the same place: what is put in there. */
+    /** By the same position: the operation inserted there. */
     private final Map<Integer, Between> between = new HashMap<>();
 
     /**
-     * By the value that they replace, or {@code NONE} if any: changes of unknown outcome that was
-     * not seen, as start and number, the earliest first.
+     * Unseen indeterminate writes, packed as start and number, earliest first. The key is the value
+     * that they require, or {@code NONE} for any.
      */
     private final Map<Integer, PriorityQueue<Long>> spares = new HashMap<>();
 
-    /** An operation that ends the time of a value, at a moment before the next change as placed. */
+    /** An operation that replaces a value at a moment before the next change as placed. */
     private record Between(int operation, int moment) {}
 
     Fitting(
@@ -210,11 +209,7 @@ public final class ZoneOrder {
       return place == 0 ? history.initial() : held.at(place - 1);
     }
 
-    /**
-     * The whole order, in which the others are numbered from {@code history.size()} on.
-     *
-     * @return null if they do not fit in; there may be another order in which they do
-     */
+    /** The whole order, or null if the others do not fit; see {@code ZoneOrder.find}. */
     int @Nullable [] fit() {
       long[] places = new long[others.length / 3];
       int count = 0;
@@ -236,9 +231,7 @@ public final class ZoneOrder {
       return merged();
     }
 
-    /**
-     * Before which place, so that the value is not there; else the place of its change, inverted.
-     */
+    /** The insertion position where the value differs; else the complement of its change's. */
     private int placeFor(int other) {
       int low = 0;
       int high = order.size();
@@ -257,7 +250,7 @@ public final class ZoneOrder {
       return change < order.size() && moments.at(change) <= end(other) ? change + 1 : ~change;
     }
 
-    /** Ends the time of a value before the first of those is over that are late for its change. */
+    /** Replaces a value before any of the late operations completes; false if it cannot. */
     private boolean divide(int change, IntStack ofChange) {
       int moment = Integer.MAX_VALUE;
       for (int at = 0; at < ofChange.size(); at++) {
@@ -300,7 +293,7 @@ public final class ZoneOrder {
       return found;
     }
 
-    /** Whether none of those that fit in before a change, after a moment, denies a value. */
+    /** Whether the value is excluded by nothing placed between the moment and the change. */
     private boolean nobodyDenies(int change, int moment, int value) {
       int from = Arrays.binarySearch(placed, (long) change << Integer.SIZE);
       for (int at = from < 0 ? ~from : from;
@@ -335,7 +328,7 @@ public final class ZoneOrder {
       return all.toArray();
     }
 
-    /** Those that come after what was put in: each at its beginning, or at once. */
+    /** Appends the others that follow the inserted operation, each as early as it can be. */
     private int afterwards(int change, int moment, int from, IntStack all) {
       int next = from;
       IntStack ofChange = late.getOrDefault(change, new IntStack());

@@ -5,12 +5,12 @@ import static dev.assay.checker.zones.RegisterHistory.NONE;
 
 import dev.assay.checker.arrays.IntStack;
 
-/** Decides by zones, as the package says. Used once, by one thread. */
+/** Decides linearizability by zones; see the package comment. Single-use, one thread. */
 public final class Zones {
   final RegisterHistory history;
   final Chains chains;
 
-  /** By the first value of a chain: the first end, and the last beginning, in all the chain. */
+  /** By a chain's first value: the first end and last start in the whole chain. */
   final int[] zoneEnd;
 
   final int[] zoneStart;
@@ -23,18 +23,13 @@ public final class Zones {
   }
 
   public sealed interface Answer {
-    /** There is an order, which {@link ZoneOrder} builds from the zones. */
+    /** A legal order exists, which {@link ZoneOrder} builds from the zones. */
     record Possible(Zones zones) implements Answer {}
 
-    /**
-     * There is none.
-     *
-     * @param why which rule says so
-     * @param operations operations that alone have none
-     */
+    /** No legal order exists: the rule violated, and operations that alone violate it. */
     record Impossible(String why, int[] operations) implements Answer {}
 
-    /** A value is written twice, so that zones say nothing. */
+    /** A value is written twice, so zones do not apply. */
     record NotUnique() implements Answer {}
   }
 
@@ -55,10 +50,7 @@ public final class Zones {
         : new Answer.Impossible(chains.why(), justified(history, chains));
   }
 
-  /**
-   * The operations that show why there is no order, and for each of unknown outcome those by which
-   * one knows that it took effect.
-   */
+  /** The conflicting operations, plus proof that each indeterminate one took effect. */
   private static int[] justified(RegisterHistory history, Chains chains) {
     IntStack shown = new IntStack();
     for (int operation : chains.conflict()) {
@@ -89,7 +81,7 @@ public final class Zones {
     return zoneEnd[value] < zoneStart[value];
   }
 
-  /** Adds the chains up, and looks for what contradicts rule 2. */
+  /** Computes each chain's zone and checks rule 2. */
   private void measure() {
     int inChains = 0;
     int living = 0;
@@ -120,7 +112,7 @@ public final class Zones {
     return length;
   }
 
-  /** An operation on a value was over before one on an earlier value of the chain began. */
+  /** Reports an operation that completed before one on an earlier value of its chain began. */
   private void late(int root, int value) {
     IntStack shown = new IntStack();
     for (int at = root; ; at = chains.next[at]) {
@@ -154,7 +146,7 @@ public final class Zones {
     }
   }
 
-  /** The writer of a value, and those of its cluster that end first and begin last. */
+  /** Adds a value's writer and the operations of its cluster that end first and start last. */
   private void bounds(int value, IntStack into) {
     int writer = chains.writer[value];
     if (writer != NONE) {
@@ -176,7 +168,7 @@ public final class Zones {
     }
   }
 
-  /** Goes over the zones in the order of time, and looks for what contradicts rule 3. */
+  /** Sweeps the zones in time order and checks rule 3. */
   private void sweep() {
     int[] at = new int[history.positions() + 1];
     for (int value = 0; value < history.values(); value++) {
