@@ -5,23 +5,23 @@ import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 
 /**
- * A judge of one or more promises. It sees a history and nothing else, so that every check can be
- * done again on a file that someone else recorded. It keeps no state between calls, ends within the
- * limits, and throws only for a bug of its own.
+ * Checks one or more guarantees. A checker sees only the history, so any check can be repeated on a
+ * recorded file. It keeps no state between calls, finishes within the limits, and throws only if it
+ * has a bug.
  */
 public interface Checker {
-  /** Judges a whole history, in its order. One result for each promise that it looks at. */
+  /** Checks a complete, ordered history and returns one result per guarantee. */
   List<Guarantee> check(List<Entry> history, Limits limits);
 
   /**
-   * The same, but the details of a valid result hold the order that explains all, where the promise
-   * is that there is one: {@link #WITNESS}, a map from key (empty for a history without keys) to
-   * the ids of the operations in that order. It was verified before.
+   * Returns a checker that adds the verified order to the details of a valid result, if the
+   * guarantee is that such an order exists. {@link #WITNESS} maps each key (empty for a history
+   * without keys) to the ids of its operations in that order.
    */
   default Checker withWitness() {
     return this;
   }
 
-  /** See {@link #withWitness}. */
+  /** The field of the details that {@link #withWitness} adds. */
   String WITNESS = "witness";
 }

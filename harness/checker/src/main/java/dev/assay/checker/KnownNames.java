@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The message for a name that is not known: which names there are, and the most similar one. */
+/** Builds the message for an unknown name, with the known names and the closest match. */
 public final class KnownNames {
-  /** Longer ones are like nothing. */
+  /** Longer names get no suggestion. */
   private static final int LONGEST = 100;
 
-  /** So many letters say already which name was meant that begins with them. */
+  /** The shortest prefix that counts as a match. */
   private static final int BEGINNING = 3;
 
-  /** One letter in so many may be wrong, and one in any case. */
+  /** One typo is allowed per this many letters, and always at least one. */
   private static final int LETTERS_FOR_MISTAKE = 3;
 
   private KnownNames() {}
@@ -24,7 +24,7 @@ public final class KnownNames {
         .formatted(what, name, guess(name, known), String.join(", ", known));
   }
 
-  /** {@code (did you mean register?)} behind a blank; nothing when no known name is like it. */
+  /** {@code (did you mean register?)} after a space; empty if no known name is similar. */
   public static String guess(String name, Collection<String> known) {
     return likest(name, known).map(" (did you mean %s?)"::formatted).orElse("");
   }
@@ -47,7 +47,7 @@ public final class KnownNames {
     return begun ? Math.min(1, distance) : distance;
   }
 
-  /** How many letters are missing, too many, wrong, or changed places with the next one. */
+  /** Edit distance: insertions, deletions, substitutions and swaps of adjacent letters. */
   private static int distance(String from, String to) {
     int[][] steps = new int[from.length() + 1][to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {

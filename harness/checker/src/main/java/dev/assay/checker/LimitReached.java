@@ -1,6 +1,6 @@
 package dev.assay.checker;
 
-/** A check has used up its {@link Limits}; the message says which one, and how far it came. */
+/** A check exhausted its {@link Limits}; the message gives the limit and the progress made. */
 public final class LimitReached extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ public final class LimitReached extends RuntimeException {
     super(message);
   }
 
-  /** The reason of the verdict unknown. */
+  /** The reason to give with the unknown verdict. */
   public String undecided() {
     return "Not decided: %s.".formatted(getMessage());
   }

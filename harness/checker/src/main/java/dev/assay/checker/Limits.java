@@ -1,11 +1,11 @@
 package dev.assay.checker;
 
 /**
- * What a check may spend before it must answer "unknown".
+ * The resources that a check may use before it must return "unknown".
  *
- * @param timeoutMillis wall clock time, in milliseconds
- * @param memoryBytes about how much memory the search may hold
- * @param allKeys whether the other keys are checked too once one has a violation
+ * @param timeoutMillis wall-clock time
+ * @param memoryBytes the approximate memory that the search may hold
+ * @param allKeys whether to check the remaining keys once one has a violation
  * @param explains whether a history without a valid order is reduced to a counterexample
  */
 public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys, boolean explains) {

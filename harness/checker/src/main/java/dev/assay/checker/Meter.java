@@ -3,12 +3,11 @@ package dev.assay.checker;
 import java.util.function.LongSupplier;
 
 /**
- * Holds a check to its {@link Limits}, for checks that go through a history step by step. A check
- * counts its steps, and estimates what it keeps; the estimate is rough, and meant to be on the high
- * side.
+ * Enforces {@link Limits} on a check that walks a history step by step. The check counts its steps
+ * and estimates the memory it holds, erring on the high side.
  */
 public final class Meter {
-  /** The clock is asked once in so many steps. */
+  /** The clock is read once per this many steps. */
   private static final int STEPS_PER_LOOK = 256;
 
   private final LongSupplier nanos;
@@ -28,10 +27,8 @@ public final class Meter {
   }
 
   /**
-   * A check begins; it never holds more than half the heap.
-   *
-   * @param total how many steps it will take
-   * @param unit what a step is, in the plural, for the message: {@code reads}
+   * Starts metering a check of {@code total} steps, with at most half the heap. {@code unit} is the
+   * plural name of a step in messages, such as {@code reads}.
    */
   public static Meter start(Limits limits, long total, String unit) {
     long heap = Runtime.getRuntime().maxMemory() / 2;
@@ -49,14 +46,14 @@ public final class Meter {
     }
   }
 
-  /** Asks the clock, for steps that take long. */
+  /** Checks the deadline now; for slow steps. */
   public void look() {
     if (nanos.getAsLong() - endNanos >= 0) {
       throw reached("the time was up");
     }
   }
 
-  /** The check keeps so many bytes more; fewer, when negative. */
+  /** Accounts for more memory, or releases it if {@code bytes} is negative. */
   public void hold(long bytes) {
     heldBytes += bytes;
     if (heldBytes > memoryBytes) {

@@ -1,10 +1,10 @@
 package dev.assay.checker;
 
-/** The real clock, for limits alone: no verdict depends on it but "unknown". */
+/** The real clock, used only for limits: "unknown" is the only verdict that depends on it. */
 public final class MonotonicClock {
   private MonotonicClock() {}
 
-  /** Nanoseconds since some moment; never goes back. */
+  /** Nanoseconds since an arbitrary origin; never decreases. */
   public static long nanos() {
     return System.nanoTime();
   }

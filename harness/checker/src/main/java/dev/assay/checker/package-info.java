@@ -1,6 +1,6 @@
 /**
- * Decides from a recorded history whether a system kept its promises. Usable alone: all that it
- * needs of Assay is the module of histories.
+ * Decides from a recorded history whether a system kept its guarantees. Usable on its own: the only
+ * Assay module that it depends on is the history module.
  */
 @NullMarked
 package dev.assay.checker;

@@ -24,33 +24,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code access}, of nodes that belong to one user each, whose name their key ends with
- * after a slash. The owner does {@code enter}, {@code write} and {@code leave}, others {@code pry};
- * the result is a map with {@code user}, who asks, and {@code found}: {@code done}, {@code refused}
- * or {@code nothing}. Who did {@code listen} is told of each change by an event {@code watch}. The
- * anomalies:
+ * Checks the {@code access} guarantee on nodes that each belong to one user, named after the slash
+ * in the key. The owner invokes {@code enter}, {@code write} and {@code leave}; other users invoke
+ * {@code pry}. Each result is a map with {@code user} (the caller) and {@code found} ({@code done},
+ * {@code refused} or {@code nothing}). After {@code listen}, a process is notified of each change
+ * by a {@code watch} event. Anomalies:
  *
  * <ul>
- *   <li>{@code trespass}: who pries gets at the node;
- *   <li>{@code overheard}: a process is told of a node that is not its own;
- *   <li>{@code locked-out}: a user is refused its own node;
- *   <li>{@code vanished}: a node is not there any more, and its owner has not left;
- *   <li>{@code missed}: who listens changes its node, and is not told of that before the answer;
- *   <li>{@code twice}: a process is told of a change of its own node that it has not made, or was
- *       told of already.
+ * <li>{@code trespass}: a {@code pry} gains access to the node;
+ * <li>{@code overheard}: a process is notified about another user's node;
+ * <li>{@code locked-out}: a user is denied access to its own node;
+ * <li>{@code vanished}: a node is gone although its owner has not left;
+ * <li>{@code missed}: a listening process changes its node and is not notified before the response,
+ *       unless it lost its connection during the change;
+ * <li>{@code twice}: a process is notified of a change to its own node that it did not make, or was
+ *       already notified of.
  * </ul>
  *
- * <p>A worked example, time going down:
- *
- * <pre>
- *   process 1   listen, enter c0/p1        told: created
- *   process 2   pry c0/p1 -> refused       fine
- *   process 1   write c0/p1 -> done        missed: not told
- * </pre>
- *
- * <p>Each process is one user and does one thing after the other, so that what it has and what it
- * must be told follows from its own lines. A loss of the connection during a change excuses that it
- * was not told. It takes time and memory in proportion to the history; the limits have no bearing.
+ * <p>Each process is one sequential user, so its own entries determine its nodes and the
+ * notifications it must receive. Time and memory are linear; the limits are ignored.
  */
 public final class AccessChecker implements Checker {
   static final String NAME = "access";
@@ -61,7 +53,7 @@ public final class AccessChecker implements Checker {
   static final String MISSED = "missed";
   static final String TWICE = "twice";
 
-  /** What the owner is told of each of its changes. */
+  /** The notification that the owner receives for each kind of change. */
   private static final Map<String, String> TOLD =
       Map.of("enter", "created", "write", "data-changed", "leave", "deleted");
 
@@ -94,26 +86,26 @@ public final class AccessChecker implements Checker {
     return key.substring(key.indexOf('/') + 1);
   }
 
-  /** One process: what it was told, and what it has. */
+  /** The events that one process received and the nodes that it owns. */
   private static final class Client {
     private final TreeMap<Long, Entry> events = new TreeMap<>();
     private final Set<Entry> explained = new HashSet<>();
     private final Map<String, OperationRecord> inside = new HashMap<>();
     private @Nullable OperationRecord listen;
 
-    /** The events between the lines of an operation. */
+    /** The events between an operation's invocation and completion. */
     private Collection<Entry> during(OperationRecord operation) {
       return events.subMap(operation.invoke().index(), operation.returnIndex()).values();
     }
   }
 
-  /** Looks at one operation after the other. */
+  /** Checks operations in order. */
   private record AccessAudit(Tally tally, Map<Integer, Client> clients) {
     private Client of(int process) {
       return clients.computeIfAbsent(process, _ -> new Client());
     }
 
-    /** Whether somebody was refused the node of another. */
+    /** Checks an operation and returns whether it was a refused {@code pry}. */
     private boolean did(OperationRecord operation) {
       if (!(operation.invoke().actor() instanceof Actor.Client(int process))) {
         return false;
@@ -168,7 +160,7 @@ public final class AccessChecker implements Checker {
       }
     }
 
-    /** What processes were told, and should not have been. */
+    /** Reports notifications that should not have been delivered. */
     private void unexplained() {
       clients.forEach((process, client) -> {
         for (Entry event : client.events.values()) {

@@ -1,8 +1,8 @@
 /**
- * Judges who gets at what: nodes that belong to one user, and what others find out about them.
+ * Checks access control on nodes that each belong to one user.
  *
- * <p>Glossary: a node's <em>owner</em> is the user whose name its key ends with; each process of
- * the history is one user. To <em>pry</em> is to try the node of somebody else.
+ * <p>A node's <em>owner</em> is the user whose name ends its key; each process in the history is
+ * one user. To <em>pry</em> is to try to access another user's node.
  */
 @NullMarked
 package dev.assay.checker.access;

@@ -25,41 +25,29 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code append}, of lists with {@code append} (value: an element that is appended once)
- * and {@code read} (result: the list). Lists under different keys are judged one by one. The
- * anomalies:
+ * Checks the {@code append} guarantee on lists with {@code append} (value: a unique element) and
+ * {@code read} (result: the list). Keys are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code lost}: an acknowledged element is in no later read, or not before an element that
- *       was begun to be appended afterwards;
- *   <li>{@code incompatible-order}: neither of two reads is a prefix of the other;
- *   <li>{@code duplicated}: an element comes twice in a read;
- *   <li>{@code phantom}: a read shows an element whose append had not begun, or whose append had
- *       failed;
- *   <li>{@code out-of-order}: an element comes before another one whose append was over before its
- *       own began;
- *   <li>{@code stale}: a read does not show what was acknowledged, or what another read had shown,
- *       before it began, and others do show it.
+ * <li>{@code lost}: an acknowledged element is in no later read, or does not precede an element
+ *       whose append began after the acknowledgement;
+ * <li>{@code incompatible-order}: neither of two reads is a prefix of the other;
+ * <li>{@code duplicated}: an element appears twice in a read;
+ * <li>{@code phantom}: a read returns an element whose append had not begun, or failed;
+ * <li>{@code out-of-order}: an element precedes one whose append completed before its own began;
+ * <li>{@code stale}: a read misses an element that was acknowledged or read before it began, and
+ *       that other reads return.
  * </ul>
  *
- * A worked example, time going down:
+ * <p>An append of unknown outcome may take effect once at any time after its invocation, or never.
+ * Concurrent operations may take effect in either order.
  *
- * <pre>
- *   process 1   append a, acknowledged
- *   process 2   append b, unknown
- *   process 3   read -> a b
- *   process 3   read -> a               stale: b was there before
- * </pre>
- *
- * <p>An append of unknown outcome may take effect at any time from its invocation on, once, or
- * never. Operations that overlap may have happened in either order.
- *
- * <p>The check is exact: reads that are prefixes of the longest one say which element is the v-th.
- * It was appended after its append was begun, and after every read began that does not show it; and
- * before its append was over, and before any read was over that does show it. There is an order
- * that explains all if and only if such moments can be chosen one after the other, so that what
- * holds an element back holds back all after it. It takes n log n time and memory for what is
- * shown; the limits have no bearing on it.
+ * <p>The check is exact. If all reads are prefixes of the longest, they fix each element's
+ * position. An element took effect after the invocation of its append and of every read that misses
+ * it, and before the completion of its append and of any read that returns it. A linearization
+ * exists if and only if such points can be chosen in list order, so a lower bound on one element
+ * applies to all later ones. Time and memory are O(n log n) in the size of the reads; the limits
+ * are ignored.
  */
 public final class AppendChecker implements Checker {
   static final String NAME = "append";
@@ -97,9 +85,9 @@ public final class AppendChecker implements Checker {
             .formatted(reads, acknowledged));
   }
 
-  /** Looks at each read of a list by itself, and next to the longest one. */
+  /** Checks each read of a list on its own and against the longest read. */
   record ReadAudit(Appended list, Tally tally) {
-    /** Whether all reads are prefixes of the longest one, without what cannot be explained. */
+    /** Whether all reads are prefixes of the longest and have no duplicate or phantom. */
     boolean audit() {
       @Nullable Read longest = list.longest();
       boolean fine = true;
@@ -178,17 +166,11 @@ public final class AppendChecker implements Checker {
     }
   }
 
-  /**
-   * Goes along a list whose reads are all prefixes of the longest one, and asks of each element
-   * whether there is a moment at which it can have been appended.
-   */
+  /** Checks that each element has a possible append time. Reads must be prefixes of the longest. */
   record OrderAudit(Appended list, Tally tally) {
     /**
-     * Something that bounds the moment of an element.
-     *
-     * @param index the moment is after (or before) that of this index
-     * @param operation an append, or a read
-     * @param element what is appended, or the one that the read does not show (or does)
+     * A lower or upper bound, as a history index, on when an element took effect. It comes from the
+     * append of {@code element}, or from a read that misses or returns it.
      */
     private record Bound(long index, OperationRecord operation, @Nullable Object element) {
       boolean ofRead() {
@@ -311,12 +293,7 @@ public final class AppendChecker implements Checker {
     }
   }
 
-  /**
-   * What a history says of one list.
-   *
-   * @param appends by element
-   * @param reads the acknowledged ones
-   */
+  /** One list's appends, by element, and its acknowledged reads. */
   record Appended(String key, Map<Object, OperationRecord> appends, List<Read> reads) {
 
     static Appended of(String key, List<OperationRecord> operations) {
@@ -345,7 +322,7 @@ public final class AppendChecker implements Checker {
       return appends.values().stream().filter(each -> each.outcome() == EntryType.OK).toList();
     }
 
-    /** Of the reads that show most the first one; null when there is none. */
+    /** The first of the longest reads; null if there is no read. */
     @Nullable Read longest() {
       return reads.stream().max(Comparator.comparingInt(read -> read.shown.size())).orElse(null);
     }

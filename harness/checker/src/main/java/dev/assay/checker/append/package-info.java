@@ -1,10 +1,10 @@
 /**
- * Judges lists that only grow at their end: what a read shows is what was appended, in one order
- * that all reads agree on. After the list-append workload of Elle (Kingsbury and Alvaro, VLDB
- * 2020), for transactions of one operation.
+ * Checks append-only lists: reads return the appended elements, and all reads agree on their order.
+ * Based on Elle's list-append workload (Kingsbury and Alvaro, VLDB 2020), restricted to
+ * single-operation transactions.
  *
- * <p>Glossary: the <em>longest</em> read of a list gives the order of its elements; every other
- * read must be a <em>prefix</em> of it. An element has a <em>place</em> in that order, from 1 on.
+ * <p>The <em>longest</em> read of a list defines the order; every other read must be a
+ * <em>prefix</em> of it. An element's <em>place</em> is its 1-based position in that order.
  */
 @NullMarked
 package dev.assay.checker.append;

@@ -2,7 +2,7 @@ package dev.assay.checker.arrays;
 
 import java.util.Arrays;
 
-/** A stack of ints that grows as needed. Not safe for use by several threads. */
+/** A growable stack of ints. Not thread-safe. */
 public final class IntStack {
   private int[] elements;
   private int size;
@@ -11,7 +11,6 @@ public final class IntStack {
     this(64);
   }
 
-  /** One that has room for so many before it grows. */
   public IntStack(int capacity) {
     elements = new int[Math.max(1, capacity)];
   }

@@ -1,4 +1,4 @@
-/** Growing arrays of numbers, for checks that hold millions of operations. */
+/** Growable arrays of primitives, for checks that hold millions of operations. */
 @NullMarked
 package dev.assay.checker.arrays;
 

@@ -13,17 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a successful read: a map from account to balance, a list of [account, balance]
- * pairs, or a list of balances whose positions are the accounts. Nil shows no account.
+ * pairs, or a list of balances indexed by account. A nil result has no accounts.
  *
- * @param amounts the balances by account
  * @param nil describes a nil account or balance in the result; null if there is none
  */
 record Balances(Map<String, Long> amounts, @Nullable String nil) {
-  /**
-   * Parses a read.
-   *
-   * @throws HistoryException if its value has another shape
-   */
+  /** Parses a read; throws {@code HistoryException} if its value has another shape. */
   static Balances of(OperationRecord read) {
     Entry done = Values.completion(read);
     Map<String, Long> amounts = new TreeMap<>();

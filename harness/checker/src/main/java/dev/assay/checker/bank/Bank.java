@@ -28,11 +28,7 @@ import org.jspecify.annotations.Nullable;
  * session is bound only by what that session has seen.
  */
 final class Bank {
-  /**
-   * What no transfer changes.
-   *
-   * @param since the operation that establishes it
-   */
+  /** The invariant of a bank; {@code since} is the operation that establishes it. */
   record Terms(Set<String> accounts, long total, OperationRecord since) {}
 
   final String key;

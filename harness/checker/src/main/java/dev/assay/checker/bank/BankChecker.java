@@ -19,34 +19,25 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Guarantee {@code atomic}, of banks with {@code open} (value: a map with the list {@code accounts}
- * and the number {@code balance}), {@code transfer} (value: a map, with {@code doomed} true for one
- * that must be refused), and {@code read}, which returns all accounts at one moment (see {@link
- * Balances}). Banks under different keys are checked separately. The anomalies:
+ * Checks the {@code atomic} guarantee on banks with {@code open} (value: a map with the list {@code
+ * accounts} and the number {@code balance}), {@code transfer} (value: a map, with {@code doomed}
+ * true if it must be refused) and {@code read}, which returns a snapshot of all accounts (see
+ * {@link Balances}). Keys are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code wrong-total}: the balances of a read do not add up to the total, or a read shows no
+ * <li>{@code wrong-total}: the balances of a read do not add up to the total, or a read shows no
  *       account although the bank is known to be open;
- *   <li>{@code torn}: a read shows an account that does not exist, or omits accounts and their
- *       money (an account with no money may be left out);
- *   <li>{@code nil-balance}: a read shows nil as a balance or as an account;
- *   <li>{@code negative-balance}: an account is overdrawn, unless that is allowed;
- *   <li>{@code not-refused}: a transfer with a condition that cannot be fulfilled was acknowledged.
+ * <li>{@code torn}: a read shows an account that does not exist, or omits accounts and their money
+ *       (an empty account may be omitted);
+ * <li>{@code nil-balance}: a read shows nil as a balance or as an account;
+ * <li>{@code negative-balance}: an account is overdrawn, unless that is allowed;
+ * <li>{@code not-refused}: a transfer with an unsatisfiable condition was acknowledged.
  * </ul>
  *
- * A worked example, time going down:
- *
- * <pre>
- *   open a, b with 100 each
- *   transfer 5 from a to b, refused     (its second half was; the first was left in place)
- *   read -> a: 95, b: 100               wrong-total: 195, not 200
- * </pre>
- *
  * <p>Every transfer preserves the total whether it happened or not, so transfers of unknown outcome
- * cannot cause an alarm. Reads may overlap anything and may be stale, but each must be a snapshot.
- * {@link Bank} explains where the total comes from and when a bank is known to be open.
- *
- * <p>Time and memory are linear in the history; the limits are not consulted.
+ * cannot cause a false alarm. Reads may overlap anything and may be stale, but each must be a
+ * snapshot. {@link Bank} explains where the total comes from and when a bank is known to be open.
+ * Time and memory are linear; the limits are ignored.
  *
  * @param total the total of a bank that has no {@code open} operation
  * @param negativeBalances whether accounts may be overdrawn

@@ -23,32 +23,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code barrier}, of rounds with {@code enter}, {@code pass}, {@code leave} and {@code
- * exit} (value of each: a map with the number of the {@code party}, and how many {@code parties}
- * there are). Passing and exiting are tried until they succeed. The anomalies:
+ * Checks the {@code barrier} guarantee on rounds with {@code enter}, {@code pass}, {@code leave}
+ * and {@code exit} (value: a map with the {@code party} number and the count of {@code parties}).
+ * Clients retry {@code pass} and {@code exit} until they succeed. Anomalies:
  *
  * <ul>
- *   <li>{@code entered-early}: a party passed before all parties had begun to enter;
- *   <li>{@code left-early}: a party exited before another one had begun to leave, whose node was
- *       surely there: its {@code enter} was acknowledged before the exit began, and after the exit
- *       its node was taken away by its own {@code leave}, or its session was alive, since an
- *       operation of the same session that was invoked then was acknowledged.
+ * <li>{@code entered-early}: a party passed before all parties had begun to enter;
+ * <li>{@code left-early}: a party exited before another had begun to leave, and the other's node
+ *       provably existed: its {@code enter} was acknowledged before the exit began, and after the
+ *       exit either its own {@code leave} deleted the node or its session invoked an operation that
+ *       was acknowledged.
  * </ul>
  *
- * A worked example of two parties, time going down:
+ * <p>A party that loses its session loses its node, and the others may then exit, so one of these
+ * two proofs is required. A party that has not definitely entered may always be absent; one whose
+ * {@code enter} has an unknown outcome may be present.
  *
- * <pre>
- *   session a   enter 0, pass 0, leave 0
- *   session a   exit 0, acknowledged
- *   session b   leave 1, acknowledged      left-early: node 1 had been there all the time
- * </pre>
- *
- * <p>When the session of a party is lost its node goes, and others may exit: that says nothing
- * about them, so nothing is concluded without one of the two proofs. A party that has not entered
- * for certain may always be absent; and one whose {@code enter} is of unknown outcome may be there.
- *
- * <p>It takes time for each round that grows with the square of its parties; the limits have no
- * bearing on it.
+ * <p>The time per round is quadratic in its parties; the limits are ignored.
  */
 public final class BarrierChecker implements Checker {
   static final String NAME = "barrier";
@@ -137,7 +128,7 @@ public final class BarrierChecker implements Checker {
       }
     }
 
-    /** An operation that shows that the node was there when the exit was over. */
+    /** An operation that proves the node still existed when the exit completed, or null. */
     private @Nullable OperationRecord proof(
         OperationRecord enter, @Nullable OperationRecord leave, long exited) {
       if (leave != null && leave.outcome() == EntryType.OK) {
@@ -169,14 +160,7 @@ public final class BarrierChecker implements Checker {
     }
   }
 
-  /**
-   * What a history says of one round.
-   *
-   * @param size how many parties there are
-   * @param byNumber those that did something
-   * @param passes the acknowledged ones
-   * @param exits the acknowledged ones
-   */
+  /** One round of {@code size} parties: those that acted, and acknowledged passes and exits. */
   record Round(
       String key,
       long size,
@@ -214,22 +198,15 @@ public final class BarrierChecker implements Checker {
       }
     }
 
-    /**
-     * What one party did in a round, in order.
-     *
-     * @param enters its attempts to enter that did not fail
-     * @param leaves its attempts to leave that did not fail
-     */
+    /** One party's attempts to enter and leave, in order, without the failed ones. */
     record Party(long number, List<OperationRecord> enters, List<OperationRecord> leaves) {
 
-      /** Whether it had begun to enter before this position. */
+      /** Whether the party had begun to enter before this index. */
       boolean begunToEnter(long index) {
         return !enters.isEmpty() && enters.getFirst().invoke().index() < index;
       }
 
-      /**
-       * The attempt that was acknowledged; null if it is not known to have entered, or how often.
-       */
+      /** The acknowledged enter; null unless the party is known to have entered exactly once. */
       @Nullable OperationRecord enter() {
         return enters.size() == 1 && enters.getFirst().outcome() == EntryType.OK
             ? enters.getFirst()

@@ -1,10 +1,9 @@
 /**
- * Judges double barriers: parties that begin something together, and end it together (ZooKeeper's
- * recipe, "double barriers").
+ * Checks double barriers (the ZooKeeper recipe), where parties start and finish a task together.
  *
- * <p>Glossary: a <em>round</em> (the key) has a number of <em>parties</em>. Each <em>enters</em>,
- * by a node that ends with its session; <em>passes</em>, when all have entered; <em>leaves</em>, by
- * taking its node away; and <em>exits</em>, when no party is left.
+ * <p>A <em>round</em> (the key) has a fixed number of <em>parties</em>. Each <em>enters</em> by
+ * creating an ephemeral node, <em>passes</em> once all have entered, <em>leaves</em> by deleting
+ * its node, and <em>exits</em> once no party remains.
  */
 @NullMarked
 package dev.assay.checker.barrier;

@@ -26,38 +26,28 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code configuration}, of keys with {@code write} (value: one that is written once;
- * result: value and version) and {@code observe} (result: a map with {@code value} and {@code
- * version}, -1 when nothing was written yet; the invocation's value is a map with {@code synced}
- * when it follows a sync). Keys are judged one by one. The anomalies:
+ * Checks the {@code configuration} guarantee on keys with {@code write} (value: unique; result:
+ * value and version) and {@code observe} (result: a map with {@code value} and {@code version},
+ * which is -1 before the first write). An observation that follows a sync has {@code synced} in the
+ * map of its invocation. Keys are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code phantom}: a look shows a value whose write had not begun, or whose write failed;
- *   <li>{@code forked}: one version has two values, or one value two versions;
- *   <li>{@code out-of-order}: a write got a version that is not above one that was there before the
- *       write began;
- *   <li>{@code went-back}: a session sees an older version than it had seen, or written, before;
- *   <li>{@code stale}: a synced look shows an older version than one that was there before it
- *       began. So at the end every node shows the last change, since it is looked at after a sync.
+ * <li>{@code phantom}: an observation returns a value whose write had not begun, or failed;
+ * <li>{@code forked}: one version has two values, or one value two versions;
+ * <li>{@code out-of-order}: a write's version is not above one that existed before it began;
+ * <li>{@code went-back}: a session sees an older version than it has already seen or written;
+ * <li>{@code stale}: a synced observation returns an older version than one that existed before it
+ *       began. The final observations are synced, so every node must show the last change.
  * </ul>
  *
- * A worked example, time going down:
+ * <p>A write of unknown outcome may take effect at any time after its invocation, or never.
  *
- * <pre>
- *   session a   observe -> version 3
- *   session b   observe -> version 4
- *   session a   observe -> version 3       fine: no sync before it
- *   session b   observe -> version 3       went-back
- * </pre>
- *
- * <p>A write of unknown outcome may have happened at any time from its invocation on, or never.
- *
- * <p>The check is exact, though it looks at pairs alone. Where each version has one value, the
- * changes have one order. The moment of each is bounded from below by the beginning of its write,
- * and by synced looks that show less; from above by the end of its write, and of looks that show as
- * much. Moments can be chosen one after the other if no bound from below for a version lies above a
- * bound from above for the same or a later one; each such pair has a name above. It takes n log n
- * time and memory for the operations; the limits have no bearing on it.
+ * <p>The check is exact although it compares only pairs. If each version has one value, the changes
+ * are totally ordered. The time of each is bounded below by the invocation of its write and by
+ * synced observations of older versions, and above by the completion of its write and of
+ * observations of at least that version. Times can be chosen in order if no lower bound of a
+ * version exceeds an upper bound of the same or a later version; every such pair is one of the
+ * anomalies above. Time and memory are O(n log n); the limits are ignored.
  */
 public final class ConfigChecker implements Checker {
   static final String NAME = "configuration";
@@ -91,7 +81,7 @@ public final class ConfigChecker implements Checker {
             .formatted(looks, changes));
   }
 
-  /** Compares what the operations on one key say. */
+  /** Cross-checks the operations on one key. */
   record ConfigAudit(Configured key, Tally tally) {
     void audit() {
       Map<Long, Sight> values = new HashMap<>();
@@ -204,13 +194,7 @@ public final class ConfigChecker implements Checker {
     }
   }
 
-  /**
-   * What a history says of one key.
-   *
-   * @param writes by value
-   * @param acknowledged what the writes say that were acknowledged with a version
-   * @param looks what the looks say that were answered
-   */
+  /** One key's writes by value, writes acknowledged with a version, and successful reads. */
   record Configured(
       String key,
       Map<Object, OperationRecord> writes,
@@ -253,7 +237,7 @@ public final class ConfigChecker implements Checker {
       }
     }
 
-    /** All that was said of versions, in the order in which it was asked for. */
+    /** All versions written or observed, in invocation order. */
     List<Sight> sights() {
       List<Sight> all = new ArrayList<>(acknowledged);
       all.addAll(looks);
@@ -262,7 +246,7 @@ public final class ConfigChecker implements Checker {
     }
   }
 
-  /** That a version had a value, at a moment of this operation. */
+  /** Evidence that a version had this value at some point during the operation. */
   record Sight(OperationRecord operation, long version, Object value) {
     boolean isLook() {
       return operation.invoke().f().equals("observe");

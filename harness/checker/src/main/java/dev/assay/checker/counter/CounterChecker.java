@@ -20,34 +20,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code counter}, of counters that begin with 0, with {@code increase} (adds one) and
- * {@code read} (result: the count). Counters under different keys are judged one by one. The
- * anomalies:
+ * Checks the {@code counter} guarantee on counters that start at 0, with {@code increase} (adds
+ * one) and {@code read} (result: the count). Keys are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code lost-increment}: a read shows less than an earlier read, or 0, and all increments
- *       that were begun after that and acknowledged before the read began;
- *   <li>{@code phantom-increment}: a read shows more than another one, or 0, and all increments
- *       that can have taken effect since that one began;
- *   <li>{@code went-back}: a read shows less than a read that was over before it began.
+ * <li>{@code lost-increment}: a read returns less than an earlier read (or the initial 0) plus the
+ *       increments that were invoked after it and acknowledged before this read began;
+ * <li>{@code phantom-increment}: a read returns more than another read (or the initial 0) plus all
+ *       increments that can have taken effect since that one began;
+ * <li>{@code went-back}: a read returns less than a read that completed before it began.
  * </ul>
  *
- * A worked example, time going down:
- *
- * <pre>
- *   process 1   increase, acknowledged
- *   process 2   increase, unknown
- *   process 3   read -> 1
- *   process 1   increase, acknowledged
- *   process 3   read -> 1               lost-increment: the third came after a read that showed 1
- * </pre>
- *
- * <p>An increment of unknown outcome may take effect at any time from its invocation on, once, or
- * never; one that failed never does.
- *
- * <p>The check is exact ({@link UniqueCounter}); of each counter it tells one violation.
- *
- * <p>It takes n log n time and memory for the operations; the limits have no bearing on it.
+ * <p>An increment of unknown outcome may take effect once at any time after its invocation, or
+ * never; a failed one never does. The check is exact ({@link UniqueCounter}) and reports one
+ * violation per counter. Time and memory are O(n log n); the limits are ignored.
  */
 public final class CounterChecker implements Checker {
   private static final long MOST = 1L << 40;
@@ -159,7 +145,7 @@ public final class CounterChecker implements Checker {
         .broken(read, "%d, not %s by then", count, bound);
   }
 
-  /** Whether an increment was begun and acknowledged after one read and before another. */
+  /** Whether an increment was invoked and acknowledged between two reads. */
   private static boolean isBetween(
       @Nullable OperationRecord from, OperationRecord increase, OperationRecord read) {
     return increase.outcome() == EntryType.OK
@@ -167,7 +153,7 @@ public final class CounterChecker implements Checker {
         && increase.returnIndex() < read.invoke().index();
   }
 
-  /** Whether it can have taken effect after one read did and before another was over. */
+  /** Whether an increment can have taken effect between two reads. */
   private static boolean mayBe(
       @Nullable OperationRecord from, OperationRecord increase, OperationRecord read) {
     return increase.invoke().index() < read.returnIndex()

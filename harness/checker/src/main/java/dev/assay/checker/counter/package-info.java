@@ -1,9 +1,6 @@
 /**
- * Judges counters: every increment counts once, and a read shows how many there were at one moment
- * of it.
- *
- * <p>Glossary: an <em>increase</em> adds one; it is <em>acknowledged</em> when it was {@code ok}. A
- * <em>count</em> is what a read shows.
+ * Checks counters: every increment counts once, and a read returns the <em>count</em> at some point
+ * during it. An <em>increase</em> adds one and is <em>acknowledged</em> if it is {@code ok}.
  */
 @NullMarked
 package dev.assay.checker.counter;

@@ -27,16 +27,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code ephemerals}: an ephemeral node is there as long as its session lives and no
- * longer, and a session that gives signs of life does not expire. What the operations hold, and
- * what each class of anomaly means, stands in the description of this package.
+ * Checks the {@code ephemerals} guarantee: an ephemeral node exists exactly as long as its session,
+ * and an active session does not expire. The package documentation defines the operations and
+ * anomalies.
  *
  * <p>Time grows with the length of the history and of its lists, memory with the number of nodes.
  */
 public final class EphemeralChecker implements Checker {
   private static final double EARLY = 0.7;
 
-  /** About what a node costs, and an operation. */
+  /** Estimated memory per node and per operation. */
   private static final long NODE_BYTES = 300;
 
   private static final long OPERATION_BYTES = 100;
@@ -47,15 +47,15 @@ public final class EphemeralChecker implements Checker {
     this.terms = terms;
   }
 
-  /** Of ephemeral nodes. */
+  /** A checker for ephemeral nodes. */
   public EphemeralChecker() {
     this(Terms.NODES);
   }
 
   /**
-   * Guarantee {@code membership}, of groups whose members are ephemeral nodes: {@code join} is
-   * {@code own}, {@code members} is {@code list}, each under the group's key, and {@code quit}
-   * takes a member away while its session goes on.
+   * Checks the {@code membership} guarantee on groups whose members are ephemeral nodes. Under the
+   * group's key, {@code join} acts as {@code own} and {@code members} as {@code list}; {@code quit}
+   * removes a member without ending its session.
    */
   public static EphemeralChecker ofMembers() {
     return new EphemeralChecker(Terms.MEMBERS);
@@ -164,7 +164,7 @@ public final class EphemeralChecker implements Checker {
       }
     }
 
-    /** In the order of the lines, so that a session's last sign before each expiry is known. */
+    /** Scans in history order to know each session's last sign of life before it expires. */
     private void watchExpiries(List<OperationRecord> operations) {
       Map<Long, OperationRecord> owns = new HashMap<>();
       for (OperationRecord operation : operations) {
@@ -202,8 +202,8 @@ public final class EphemeralChecker implements Checker {
     }
 
     /**
-     * Keeps the nodes that a list may have to show: they are taken up when their acknowledgement
-     * has come, and dropped when their session shows no sign of life any more.
+     * Checks each list against the nodes that may be due in it. A node becomes due when it is
+     * acknowledged and is dropped after its session's last sign of life.
      */
     private void lookThroughLists() {
       ArrayDeque<Node> waiting = new ArrayDeque<>();
@@ -306,8 +306,8 @@ public final class EphemeralChecker implements Checker {
   }
 
   /**
-   * The end of a run, when all clients of the main phase have gone and the system serves: then
-   * their sessions must end, each within a time of its own.
+   * The end of a run: the clients of the main phase are gone and the system is serving, so each of
+   * their sessions must end by its own deadline.
    */
   record FinalPhase(
       SessionLives lives, @Nullable Entry healed, @Nullable Entry serving, long begin) {
@@ -322,7 +322,7 @@ public final class EphemeralChecker implements Checker {
           Events.finalPhase(history));
     }
 
-    /** Notes a node that is still shown by a list when its session must have ended. */
+    /** Reports a node that a list still shows after its session must have ended. */
     void check(Node node, OperationRecord list, Tally tally, EphemeralFindings explain) {
       Entry gone = gone(node);
       Entry since = serving;
@@ -350,7 +350,7 @@ public final class EphemeralChecker implements Checker {
       return TIMEOUTS * lives.timeoutMillis(node.session()) + ROOM_MILLIS;
     }
 
-    /** The line by which the client of a node had gone for good; null if it had not. */
+    /** The entry by which a node's client was gone for good; null if there is none. */
     private @Nullable Entry gone(Node node) {
       String session = node.session();
       OperationRecord ended = session == null ? null : lives.of(session).ended;

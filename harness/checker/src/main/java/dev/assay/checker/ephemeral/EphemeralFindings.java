@@ -7,7 +7,7 @@ import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the explanations of violations by ephemeral nodes. */
+/** Builds the explanations of ephemeral-node violations. */
 record EphemeralFindings(Terms terms) {
   private static final String AFTER = ", which began after that,";
 
@@ -67,12 +67,7 @@ record EphemeralFindings(Terms terms) {
             .known(expired, "the session is over: %s is gone", node.id()));
   }
 
-  /**
-   * A node of a client that has gone.
-   *
-   * @param gone the line that says so
-   * @param serving when the system served again
-   */
+  /** A node outlived its client's exit ({@code gone}) and the recovery ({@code serving}). */
   Story survivesTheEnd(
       Node node, Entry gone, Entry serving, long allowedMillis, OperationRecord list) {
     return stillShown(
@@ -93,7 +88,7 @@ record EphemeralFindings(Terms terms) {
     return owned(node, "%s %s is in %s, %s", name(list), though);
   }
 
-  /** Ends that explanation. */
+  /** Ends the explanation of a surviving node. */
   private static Story stillShown(Node node, OperationRecord list, String when, Story story) {
     return story
         .then("However, %s%s still shows it.", name(list), when)
@@ -116,7 +111,7 @@ record EphemeralFindings(Terms terms) {
         .broken(expired, "over after %d ms", millis);
   }
 
-  /** Begins with a node and who owns it. */
+  /** Begins an explanation with a node and its owner. */
   private Story owned(Node node, String sentence, String list, @Nullable String more) {
     OperationRecord own = node.own();
     String session = node.session();

@@ -7,25 +7,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ephemeral node.
- *
- * @param id its name, which no other one has
- * @param own the operation that asked for it
- * @param drop the first one that may have taken it away
+ * An ephemeral node with a unique name, the operation that requested it, and the first operation
+ * that may have deleted it.
  */
 record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
-  /** The same, taken away perhaps. */
+  /** This node with an operation that may have deleted it. */
   Node dropped(OperationRecord operation) {
     boolean later = drop != null && drop.invoke().index() < operation.invoke().index();
     return later ? this : new Node(id, own, operation);
   }
 
-  /** Whether a list is about the place where it is. */
+  /** Whether the list has the same key as this node. */
   boolean belongsTo(OperationRecord list) {
     return Objects.equals(own.invoke().key(), list.invoke().key());
   }
 
-  /** Whether no operation that takes it away had begun by this position. */
+  /** Whether no deletion had been invoked by this index. */
   boolean untouchedAt(long index) {
     return drop == null || drop.invoke().index() > index;
   }
@@ -34,7 +31,7 @@ record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
     return own.outcome() == EntryType.OK;
   }
 
-  /** The session that it lives with; null when that is not certain. */
+  /** The owning session; null if it is uncertain. */
   @Nullable String session() {
     return Judging.certainSession(own);
   }

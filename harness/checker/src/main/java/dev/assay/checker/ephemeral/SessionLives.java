@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the history says of all sessions, and of the processes behind them. */
+/** Tracks the lifetimes of all sessions and of their client processes. */
 final class SessionLives {
   private final Map<String, SessionLife> sessions = new HashMap<>();
   private final Map<Actor, Long> lastLines = new HashMap<>();
@@ -20,7 +20,7 @@ final class SessionLives {
     this.terms = terms;
   }
 
-  /** Any line of a client. */
+  /** Records a history entry if it belongs to a client. */
   void line(Entry entry) {
     if (!(entry.actor() instanceof Actor.Client)) {
       return;
@@ -44,7 +44,7 @@ final class SessionLives {
     }
   }
 
-  /** Whether an event says that a session got into this state. */
+  /** Whether the entry is an event that reports this session state. */
   static boolean isSession(Entry entry, String state) {
     return entry.type() == EntryType.EVENT
         && entry.f().equals("session")
@@ -58,7 +58,7 @@ final class SessionLives {
         : event.session();
   }
 
-  /** An operation, once all lines were told. */
+  /** Records an operation. Call only after all entries have been recorded. */
   void operation(OperationRecord operation) {
     boolean ok = operation.outcome() == EntryType.OK;
     String session = operation.session();
@@ -79,14 +79,14 @@ final class SessionLives {
     }
   }
 
-  /** Whether it needs a quorum. */
+  /** Whether the operation needs a quorum, which makes it a sign of life. */
   private boolean isSign(String f) {
     return f.equals(terms.own()) || f.equals(terms.list()) || f.equals(terms.drop());
   }
 
   /**
-   * The session that an operation ends; null when that is not known. Who has given a session up
-   * begins another one with the next request, whose invocation still names the old one.
+   * The session that an operation ends; null if unknown. A client that gave up its session starts a
+   * new one with its next request, whose invocation still names the old one.
    */
   private @Nullable String endedBy(OperationRecord operation) {
     Entry completion = operation.completion();
@@ -109,18 +109,18 @@ final class SessionLives {
     return sessions.size();
   }
 
-  /** How many sessions were left, confirmed. */
+  /** The number of sessions ended by a confirmed {@code leave}. */
   long left() {
     return sessions.values().stream().filter(life -> life.left != null).count();
   }
 
-  /** The timeout of a session; the longest of all when nothing is known of it; else -1. */
+  /** A session's timeout; if unknown, the longest of any session, or else -1. */
   long timeoutMillis(@Nullable String session) {
     long known = session == null ? -1 : of(session).timeoutMillis;
     return known >= 0 ? known : longestTimeoutMillis;
   }
 
-  /** Whether the client of a node had nothing more to say after this position. */
+  /** Whether the node's client has no entry after this index. */
   boolean silentAfter(long index, Node node) {
     String session = node.session();
     long last =
@@ -130,38 +130,36 @@ final class SessionLives {
     return last < index;
   }
 
-  /** What the history says of the life of one session. */
+  /** The lifetime of one session. */
   static final class SessionLife {
     final String name;
 
-    /** The longest that was agreed on; -1 when the history does not say. */
+    /** The longest negotiated timeout; -1 if unknown. */
     long timeoutMillis = -1;
 
-    /** The position of the last line that names it. */
+    /** The index of the last entry that names the session. */
     long lastLine = -1;
 
-    /**
-     * The last operation that needs a quorum: its invocation proves that it lived then, or later.
-     */
+    /** The last quorum operation; it proves the session was alive at its invocation. */
     @Nullable OperationRecord lastSign;
 
     /** The {@code leave} that confirmed its end. */
     @Nullable OperationRecord left;
 
-    /** The operation by which its client ended it or fell silent, confirmed or not. */
+    /** The first {@code leave} or {@code die} that did not fail, confirmed or not. */
     @Nullable OperationRecord ended;
 
-    /** The event by which a server said that it has expired. */
+    /** The event in which a server reported the expiry. */
     @Nullable Entry expired;
 
-    /** Where its client, which heard nothing for too long, began another one. It may live on. */
+    /** The index at which the client timed out and gave up; the session may live on. */
     long givenUp = Long.MAX_VALUE;
 
     SessionLife(String name) {
       this.name = name;
     }
 
-    /** Whether it surely lived at this position. */
+    /** Whether the session was definitely alive at this index. */
     boolean livedAfter(long index) {
       return lastSign != null && lastSign.invoke().index() > index;
     }

@@ -4,16 +4,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a history of things that end with their session: what the operations are called, and
- * how a story speaks of them.
+ * The operation names and wording of a workload whose objects end with their session.
  *
- * @param guarantee the promise
- * @param own the operation that makes one
- * @param drop the operation that takes one away while its session goes on; null where there is none
- * @param list the operation that shows which ones are there
+ * @param own the operation that creates an object
+ * @param drop the operation that deletes one without ending its session; null if there is none
+ * @param list the operation that lists the objects
  * @param known all operations
- * @param noun "node"
- * @param doesOwn "own node"
+ * @param noun such as "node"
+ * @param doesOwn such as "own node"
  */
 record Terms(
     String guarantee,

@@ -1,62 +1,58 @@
 /**
- * Judges ephemeral nodes, which live as long as the session that created them: no longer, since
- * others wait for them to go, and no shorter, since their owner relies on them.
+ * Checks that ephemeral nodes live exactly as long as the session that created them: other clients
+ * wait for them to disappear, and their owner relies on them.
  *
- * <p>A history of this kind has the operations
- *
- * <ul>
- *   <li>{@code own}, value: an id. Creates an ephemeral node of that name; ids are unique;
- *   <li>{@code list}: brings the session up to date by a round of a quorum, then reads the names;
- *       value: the ids that are there. So it shows what was there at some moment between its
- *       invocation and its completion;
- *   <li>{@code leave}: ends the session; {@code ok} when the server confirmed it;
- *   <li>{@code die}: the client is gone, and the session is left to expire; {@code ok} at once.
- *       Both may name the session that they end as their value; else it is that of the invocation,
- *       unless the client had given that one up: then that is unknown. What the client does next is
- *       part of a new session;
- *   <li>{@code touch}: some answered request; {@code move}: the session goes to another server;
- *       both of no weight here,
- * </ul>
- *
- * and the clients' events {@code session} with value {@code {"state":s,"session":id,
- * "timeoutMillis":n}} and a state of {@code connected}, {@code disconnected}, {@code expired} (a
- * server says that the session has ended) or {@code given-up} (the client heard nothing for too
- * long and begins another one; the session may live on, and nothing follows from it). The session
- * of an operation is the field {@code session} of its completion, else of its invocation.
- *
- * <p>Glossary: a session <em>shows a sign of life</em> with an {@code own} or a {@code list} that
- * is answered {@code ok}: both need a quorum, which knows if the session has ended. A plain read is
- * none: a server that is cut off from the others answers it for a while, in a session that ended
- * elsewhere.
- *
- * <p>What can go wrong, the worst first:
+ * <p>Operations:
  *
  * <ul>
- *   <li>{@code vanished}: a node is missing though its session lives. Session 1 owns a, another
- *       client lists the nodes, a is not among them, and session 1 owns b after that: it was alive
- *       all the time, and a had to be there.
- *   <li>{@code survives}: a node is there though its session ended. Session 1 owns a and leaves,
- *       which is confirmed, and a list that begins after that shows a. Or: a server tells the
- *       client that session 1 has expired, and a list that begins after that shows a. Or: session 1
- *       owns a and dies, and a list of the final phase still shows a, longer after that, and after
- *       the event {@code serving}, than twice the session's timeout and three seconds. The clients
- *       of the main phase have gone when the event {@code healed} comes, if they have not before.
- *   <li>{@code expired-early}: a session was told that it had expired, sooner than 0.7 times its
- *       timeout after it had asked for something that was then acknowledged, namely to {@code own}
- *       a node. A clock is asked for this and for the end of the final phase, and nowhere else; the
- *       factors leave room for clocks that differ by a quarter.
+ * <li>{@code own} (value: a unique id) creates an ephemeral node of that name;
+ * <li>{@code list} syncs through a quorum and returns the ids that existed at some point between
+ *       its invocation and completion;
+ * <li>{@code leave} ends the session, and is {@code ok} if the server confirmed that;
+ * <li>{@code die} abandons the session to expire, and is {@code ok} at once;
+ * <li>{@code touch} (any answered request) and {@code move} (the session switches servers) are
+ *       ignored.
  * </ul>
  *
- * <p>What is no violation: a node of a session that died, in the main phase, however long (with no
- * leader no session ends, and a new leader gives each its full time again); a missing node, when
- * its {@code own} was not acknowledged before the list began, or when its session showed no sign of
- * life after the list was over; a node whose {@code own} is of unknown outcome or failed, shown or
- * not, until all clients have gone.
+ * <p>An operation's session is the {@code session} field of its completion, or else of its
+ * invocation. {@code leave} and {@code die} may name the session they end as their value; otherwise
+ * it is the invocation's, or unknown if the client had given that one up. The client's next
+ * operation belongs to a new session.
  *
- * <p>Members of groups are the same thing in other words, with {@code join}, {@code members} and
- * the group's key: see {@link dev.assay.checker.ephemeral.EphemeralChecker#ofMembers}. There {@code
- * quit} takes a node away while its session goes on: from its invocation on nothing is due, and
- * from its acknowledgement on a list that shows the member {@code survives}.
+ * <p>Clients log {@code session} events with the value {@code {"state":s,"session":id,
+ * "timeoutMillis":n}}. The state is {@code connected}, {@code disconnected}, {@code expired}
+ * (reported by a server) or {@code given-up} (the client timed out and starts a new session; the
+ * old one may live on, so nothing follows).
+ *
+ * <p>A <em>sign of life</em> is a successful {@code own} or {@code list}: both need a quorum, which
+ * knows whether the session has ended. A plain read is not one, because a partitioned server keeps
+ * answering for a while after the session has ended elsewhere.
+ *
+ * <p>Anomalies, worst first:
+ *
+ * <ul>
+ * <li>{@code vanished}: a list misses a node whose session shows a sign of life afterwards.
+ * <li>{@code survives}: a list shows a node although it began after a confirmed {@code leave} or an
+ *       {@code expired} event of its session. Or a list in the final phase shows a node more than
+ *       twice the session timeout plus 3 s after both its client's end and the {@code serving}
+ *       event. Clients of the main phase are gone by the {@code healed} event at the latest.
+ * <li>{@code expired-early}: a session was reported expired less than 0.7 times its timeout after
+ *       it invoked an {@code own} that was acknowledged.
+ * </ul>
+ *
+ * <p>Only {@code expired-early} and the final-phase deadline use a clock; their factors allow for
+ * clocks that differ by a quarter.
+ *
+ * <p>These are not violations: a dead client's node that lingers in the main phase, however long
+ * (no session expires without a leader, and a new leader restarts every timeout); a missing node
+ * whose {@code own} was not acknowledged before the list began, or whose session showed no sign of
+ * life after the list completed; a node whose {@code own} failed or has an unknown outcome, shown
+ * or not, until all clients are gone.
+ *
+ * <p>Group membership follows the same rules with {@code join}, {@code members} and the group's
+ * key; see {@link dev.assay.checker.ephemeral.EphemeralChecker#ofMembers}. There {@code quit}
+ * deletes a node without ending its session: the member may be missing once it is invoked, and
+ * showing the member after its acknowledgement is {@code survives}.
  */
 @NullMarked
 package dev.assay.checker.ephemeral;

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The final phase of a run.
- *
- * @param index where it begins; {@link Long#MAX_VALUE} if it never does
- * @param convergedNanos when the convergence time is over; {@link Long#MAX_VALUE} if not known
+ * The index at which a run's final phase begins and the end of its convergence time. Each is {@link
+ * Long#MAX_VALUE} if absent or unknown.
  */
 record FinalPhase(long index, long convergedNanos) {
   static FinalPhase of(List<Entry> history) {

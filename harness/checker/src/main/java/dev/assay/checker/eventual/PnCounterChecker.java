@@ -25,13 +25,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Guarantee {@code converges}, of counters with {@code add} (value: a delta of either sign) and
- * {@code read}: each final read returns the sum of the acknowledged adds and any of those of
+ * Checks the {@code converges} guarantee on counters with {@code add} (value: a signed delta) and
+ * {@code read}: each final read returns the sum of the acknowledged adds and any subset of those of
  * unknown outcome. Other reads may return anything.
  *
- * <p>The final reads are those that are marked so. If none is, a read counts as final if it is the
- * last operation of its process and began a second or more after every add had ended: without such
- * a pause, the history may have been cut off, and a wrong value proves nothing.
+ * <p>Final reads are marked as such. If none is, a read counts as final if it is the last operation
+ * of its process and began a second or more after every add had ended: without such a pause, the
+ * history may have been cut off, and a wrong value proves nothing.
  */
 public final class PnCounterChecker implements Checker {
   private static final long PAUSE_NANOS = 1_000_000_000;

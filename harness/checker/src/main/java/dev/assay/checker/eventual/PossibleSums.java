@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The values of a counter after some adds that happened and some that may have, as ranges. */
+/** The possible values of a counter after definite and indeterminate adds, as ranges. */
 final class PossibleSums {
   private static final long RANGE_BYTES = 96;
   private static final int MOST_SHOWN = 6;
@@ -19,10 +19,8 @@ final class PossibleSums {
   private List<Range> ranges;
 
   /**
-   * Computes all sums.
-   *
-   * @param uncertain how many adds of each delta may have happened
-   * @throws ArithmeticException if a sum does not fit a {@code long}
+   * Computes all sums; {@code uncertain} counts the indeterminate adds by delta. Throws {@code
+   * ArithmeticException} if a sum overflows a {@code long}.
    */
   PossibleSums(long certain, Map<Long, Long> uncertain, Meter meter) {
     ranges = List.of(new Range(certain, certain));

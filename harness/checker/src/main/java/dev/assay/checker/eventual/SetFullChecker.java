@@ -182,7 +182,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       }
     }
 
-    /** Jepsen's checker accepts these, so the model only counts them. */
+    /** Jepsen's checker accepts these anomalies, so outside a run they are only counted. */
     private void oddity(String anomaly, Object value, OperationRecord read, String how) {
       if (!ofRun) {
         tally.add(anomaly, 1);

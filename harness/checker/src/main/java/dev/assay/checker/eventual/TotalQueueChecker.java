@@ -71,7 +71,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     int acknowledged;
     int taken;
 
-    /** How many dequeues of unknown outcome name it. */
+    /** The number of dequeues of unknown outcome that name this element. */
     int maybeTaken;
 
     /** The enqueue that was acknowledged last. */
@@ -92,7 +92,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     /** For each node, whether its last poll found the queue empty after the convergence time. */
     private final Map<String, Boolean> drainedAt = new HashMap<>();
 
-    /** Where the last successful enqueue or dequeue of an element began. */
+    /** The invocation index of the last successful enqueue or dequeue of an element. */
     private long lastChange = -1;
 
     /** How many elements of any value may have left through polls of unknown outcome. */

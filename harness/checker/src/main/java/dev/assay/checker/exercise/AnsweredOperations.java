@@ -20,9 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which operations the system answered. To refuse is an answer as well: a lock is held, a value is
- * another one. A failure for want of a connection is none. Clients of registers have words for the
- * refusals that there are, and whatever else they say is none.
+ * Determines which operations the system answered. A refusal (lock held, value mismatch) is an
+ * answer; a connection failure is not. For registers, only the known refusal errors count.
  */
 record AnsweredOperations(
     List<OperationRecord> operations, AskedNode whereabouts, boolean registers) {
@@ -43,13 +42,13 @@ record AnsweredOperations(
     return new AnsweredOperations(Operations.ofClients(history), AskedNode.of(history), registers);
   }
 
-  /** Whether the run that this event describes has a workload of registers. */
+  /** Whether this {@code run} event describes a register workload. */
   static boolean ofRegisters(Entry run) {
     return Events.fields(run).get("workload") instanceof String workload
         && OF_REGISTERS.contains(workload);
   }
 
-  /** What clients of these nodes asked for until some time, from the beginning on; in order. */
+  /** The operations sent to these nodes before the given time, in order. */
   List<OperationRecord> asked(Collection<String> nodes, long untilNanos) {
     return operations.stream()
         .takeWhile(operation -> operation.invoke().time() < untilNanos)
@@ -60,10 +59,7 @@ record AnsweredOperations(
         .toList();
   }
 
-  /**
-   * The answer to the first operation that a client of this node asked for after a line, and that
-   * was answered at all.
-   */
+  /** The completion of the first answered operation sent to this node after an entry. */
   Optional<Entry> first(String node, Entry after) {
     return since(after)
         .filter(operation -> node.equals(whereabouts.node(operation.invoke())))
@@ -98,11 +94,11 @@ record AnsweredOperations(
   }
 
   /**
-   * Which node an operation was asked of. The field {@code node} names the node that a client was
-   * opened for; its session may have moved since: by an operation {@code move} whose value is a
-   * node, by requests {@code ["move", node]} inside an operation, and the client may have told by
-   * an event {@code session} where it is served. A client that moved to a dead node is not served,
-   * whatever node it was opened for.
+   * Determines which node an operation was sent to. The {@code node} field names the node that the
+   * client was opened for, but the session may have moved since: by a {@code move} operation whose
+   * value is a node, by a {@code ["move", node]} request inside an operation, or as reported in a
+   * {@code session} event. A client that moved to a dead node is not served, whichever node it was
+   * opened for.
    */
   static final class AskedNode {
     private static final String MOVE = "move";
@@ -121,7 +117,7 @@ record AnsweredOperations(
       return whereabouts;
     }
 
-    /** Takes a client's next line. Returns the node that it asks, if it is an invocation. */
+    /** Consumes a client's next entry. Returns the target node if it is an invocation. */
     @Nullable String next(Entry entry) {
       if (entry.type() == EntryType.INVOKE) {
         return invoked(entry);
@@ -150,9 +146,7 @@ record AnsweredOperations(
       return node;
     }
 
-    /**
-     * The one node that an operation was asked of; null if there were several, or it is unknown.
-     */
+    /** The node that an operation was sent to; null if unknown or if there were several. */
     @Nullable String node(Entry invoke) {
       return byInvocation.get(invoke.index());
     }

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
  * @param text what happened, without its time
  */
 public record Circumstance(boolean fault, String text, long fromNanos, long toNanos) {
-  /** The last fault and the last change before the evidence count if they are this recent. */
+  /** The last fault and leader change before the evidence count if they are this recent. */
   private static final long RECENT_NANOS = 10_000_000_000L;
 
   private static final int MOST_FAULTS = 4;
   private static final int MOST_CHANGES = 3;
 
-  /** Those of a counterexample, in the order of time. Of many, the nearest to its lines. */
+  /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
     long[] times = evidence.stream().mapToLong(Entry::time).sorted().toArray();
     if (times.length == 0 || times[0] < 0 || history.isEmpty()) {
@@ -42,7 +42,7 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
         .toList();
   }
 
-  /** Adds them to the explanation of a violated guarantee. */
+  /** Appends the circumstances to the explanation of a violated guarantee. */
   public static Guarantee addedTo(Guarantee guarantee, List<Entry> history) {
     return guarantee.followedBy(sentences(guarantee, history));
   }

@@ -20,11 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Guarantee {@code exercised}: every kind of operation that the workload has (the event {@code run}
- * names them), and every one that clients invoked before the final phase, succeeded at least once,
- * every kind of fault that was asked for was proven in effect at least once, and every fault proven
- * in effect was proven healed, and no link fault was bypassed. It is never invalid: a run that
- * tried nothing says nothing about the system.
+ * Checks the {@code exercised} guarantee: every kind of operation named in the {@code run} event or
+ * invoked before the final phase succeeded at least once, every requested kind of fault was proven
+ * in effect at least once, every proven fault was proven healed, and no link fault was bypassed.
+ * The verdict is never invalid: a run that tested nothing proves nothing about the system.
  */
 public final class ExercisedChecker implements Checker {
   private static final String NAME = "exercised";
@@ -65,7 +64,7 @@ public final class ExercisedChecker implements Checker {
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
   }
 
-  /** Most stale reads and lost writes need a leader that runs on while it is cut off. */
+  /** Whether all partitions missed the leader; most stale reads and lost writes need it cut off. */
   private static boolean missedLeader(List<Entry> history) {
     NavigableMap<Long, String> leaders = new TreeMap<>();
     Events.of(history, Events.LEADER).forEach(each -> leaders.put(each.time(), leader(each)));
@@ -87,7 +86,7 @@ public final class ExercisedChecker implements Checker {
     return String.valueOf(Events.fields(event).get("node"));
   }
 
-  /** A bypass spoils the whole run; idle links only if a kind of fault stayed unproven. */
+  /** A bypass spoils the whole run; idle links do so only if a fault kind stayed unproven. */
   private static Optional<String> missedTraffic(List<Entry> history, List<FaultTally> faults) {
     List<String> unproven =
         faults.stream().filter(fault -> fault.proven() == 0).map(FaultTally::kind).toList();
@@ -100,7 +99,7 @@ public final class ExercisedChecker implements Checker {
         .flatMap(MissedTraffic::in);
   }
 
-  /** The reason gives the cause if it is known, or else the first gap; the story lists all gaps. */
+  /** The reason is the cause if known, or else the first gap; the explanation lists all gaps. */
   private static Guarantee unknown(List<String> gaps, Optional<String> missed) {
     Map<String, Object> details = new TreeMap<>(Map.of("gaps", List.copyOf(gaps)));
     missed.ifPresent(cause -> details.put(MissedTraffic.DETAIL, cause));

@@ -30,7 +30,7 @@ public final class FailoverCoverage {
   private final AskedNode whereabouts = new AskedNode();
   private final Map<Actor, Asked> open = new HashMap<>();
 
-  /** The invocations of the faults that are not over, by fault. */
+  /** The invocations of unfinished faults, by fault id. */
   private final Map<Object, Entry> active = new HashMap<>();
 
   private final Set<Object> ending = new HashSet<>();
@@ -72,8 +72,8 @@ public final class FailoverCoverage {
     }
 
     /**
-     * When the majority was first asked since its last answer, another fault's last step, or a
-     * stall of the harness; -1 if it was not. The failover time counts from then.
+     * When the majority first got a request after its last answer, another fault's last step or a
+     * harness stall; -1 if it got none. The failover time counts from then.
      */
     public long waitingSinceNanos() {
       return waitingSinceNanos;
@@ -219,7 +219,7 @@ public final class FailoverCoverage {
     return servingSinceHeal.containsAll(withClients);
   }
 
-  /** Whether any node has. */
+  /** Whether any node has answered a client since the last fault was healed. */
   public boolean someServe() {
     return !servingSinceHeal.isEmpty();
   }

@@ -17,18 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moment in which a fault struck, as far as the history tells it.
+ * The state of a run at the moment a fault struck.
  *
  * @param fault the planned fault's id
- * @param kind the fault's kind
- * @param nanos when something was first done for it, counted from the clients' first operation
- * @param feltNanos how long after that the first of its nodes died of it; 0 when none did
- * @param nodes the nodes that it hit
- * @param leader the node that had last been seen to lead, and ran; or empty
- * @param open how many operations clients had open at the nodes that it hit
- * @param last the line of a client that came right before it was felt; null when none was near
- * @param damage which byte of which file was damaged, as the nemesis has written it down; or empty
- * @param sinceNanos how long before the fault was felt that line was written
+ * @param nanos when the injection began, relative to the first client operation
+ * @param feltNanos the delay until it killed the first of its nodes; 0 if it killed none
+ * @param leader the last observed leader if it was still running, or empty
+ * @param open the number of client operations pending at the affected {@code nodes}
+ * @param damage the damaged file and byte, as the nemesis recorded them, or empty
+ * @param last the client entry just before the fault took effect; null if none was close
+ * @param sinceNanos the time from that entry until the fault took effect
  */
 public record FaultStrike(
     long fault,
@@ -41,10 +39,10 @@ public record FaultStrike(
     Map<String, Object> damage,
     @Nullable Entry last,
     long sinceNanos) {
-  /** What happened earlier than this has nothing to do with the fault. */
+  /** Entries longer than this before a fault are unrelated to it. */
   private static final long NEAR_NANOS = 100_000_000;
 
-  /** What a node had said before it died may be heard so much later. */
+  /** A response sent before a node died may arrive this much later. */
   private static final long TOLD_LATE_NANOS = 20_000_000;
 
   public FaultStrike {
@@ -52,7 +50,7 @@ public record FaultStrike(
     damage = Map.copyOf(damage);
   }
 
-  /** The operations that are open at a moment; asked for later and later moments. */
+  /** Counts pending operations; must be queried with non-decreasing times. */
   private static final class OpenOperations {
     private final List<Entry> lines;
     private final Map<Long, Entry> open = new HashMap<>();
@@ -76,10 +74,8 @@ public record FaultStrike(
   }
 
   /**
-   * All that struck, in the order in which they were felt.
-   *
-   * @param evidence the lines that show a violation: one of them that stands near is the line that
-   *     matters
+   * All faults that struck, in the order they took effect. A nearby entry of {@code evidence},
+   * which shows a violation, is preferred as {@code last}.
    */
   public static List<FaultStrike> all(List<Entry> history, Collection<Entry> evidence) {
     List<RecordedFault> faults = new ArrayList<>(RecordedFault.all(history));
@@ -112,7 +108,7 @@ public record FaultStrike(
     return strikes;
   }
 
-  /** What clients did since the main phase began. */
+  /** The clients' invocations and completions since the main phase began. */
   private static List<Entry> clientsLines(List<Entry> history) {
     long main =
         Events.of(history, Events.PHASE)
@@ -148,7 +144,7 @@ public record FaultStrike(
         .orElse(null);
   }
 
-  /** When the first of its nodes died of it; or when it was done to those that live on. */
+  /** When the fault first killed one of its nodes, or else when its injection began. */
   private static long felt(RecordedFault fault, List<Entry> history) {
     Entry proven = fault.proven;
     long from = fault.begunNanos();
@@ -172,7 +168,7 @@ public record FaultStrike(
         .orElse("");
   }
 
-  /** One sentence without its full stop, for people. */
+  /** A human-readable sentence without a final period. */
   public String told() {
     StringBuilder text = new StringBuilder(leader.isEmpty() ? "nobody led" : leader + " led");
     text.append(", and ").append(open).append(open == 1 ? " operation was" : " operations were");

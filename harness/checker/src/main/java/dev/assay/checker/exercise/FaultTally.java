@@ -11,16 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What became of the faults of one kind.
- *
- * @param kind its name
- * @param asked how many were begun
- * @param applied how many of those the cluster said it applied
- * @param proven how many of those a probe showed to be in effect
- * @param healed how many of the proven a probe showed to be over
+ * Counts the faults of one kind: begun ({@code asked}), reported as applied by the cluster, proven
+ * in effect by a probe, and, of the proven ones, shown by a probe to be healed.
  */
 public record FaultTally(String kind, int asked, int applied, int proven, int healed) {
-  /** The kinds that were asked for, and those that were injected, by name. */
+  /** The tallies of all requested or injected kinds, sorted by name. */
   public static List<FaultTally> of(List<Entry> history) {
     Map<String, List<RecordedFault>> kinds = new TreeMap<>();
     kindsAskedFor(history).forEach(kind -> kinds.put(kind, new ArrayList<>()));
@@ -41,8 +36,8 @@ public record FaultTally(String kind, int asked, int applied, int proven, int he
   }
 
   /**
-   * The kinds of those faults that may still be in effect: they were asked for, whether or not that
-   * was proven, and neither was their end, nor did the nemesis say that there was nothing to end.
+   * The kinds of faults that may still be in effect: they were invoked, proven or not, and the
+   * nemesis neither proved them healed nor reported that there was nothing to heal.
    */
   static Set<String> notOver(List<Entry> history) {
     return RecordedFault.all(history).stream()
@@ -51,7 +46,7 @@ public record FaultTally(String kind, int asked, int applied, int proven, int he
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The kinds that the run was asked to inject, as its first event says. */
+  /** The requested fault kinds, from the {@code run} event. */
   public static List<String> kindsAskedFor(List<Entry> history) {
     return Events.of(history, Events.RUN)
         .findFirst()

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * When faults were in effect, surely or perhaps. A fault is <em>proven</em> from the proof that it
- * is in effect to the call that ends it. It is <em>asked</em> for from the call that begins it to
- * the answer to the one that ends it, or until the nemesis says that it did nothing.
+ * The intervals in which faults were definitely or possibly in effect. A fault is <em>proven</em>
+ * from its proof until the call that ends it. It is <em>asked</em> from the call that begins it
+ * until the ending call returns, or until the nemesis reports that it did nothing.
  */
 public final class FaultWindows {
-  /** What an operation saw of faults at some moment of it, most last. */
+  /** An operation's exposure to faults, in ascending order. */
   public enum Extent {
     NONE,
     ASKED,
@@ -33,7 +33,7 @@ public final class FaultWindows {
 
   private FaultWindows() {}
 
-  /** Reads the windows off the lines of the nemesis. */
+  /** Builds the windows from the nemesis entries. */
   public static FaultWindows of(List<Entry> history) {
     FaultWindows windows = new FaultWindows();
     RecordedFault.all(history).stream()
@@ -69,15 +69,12 @@ public final class FaultWindows {
     }
   }
 
-  /**
-   * Whether this answer to the call that begins a fault says that it was surely not applied; of a
-   * call that failed nobody knows.
-   */
+  /** Whether this completion shows that the fault was not applied. An error is inconclusive. */
   public static boolean nothingDone(Entry answer) {
     return Boolean.FALSE.equals(Events.fields(answer).get("applied")) && answer.error() == null;
   }
 
-  /** The most that the operation saw, from its invocation to its completion. */
+  /** The operation's greatest exposure between its invocation and completion. */
   public Extent around(OperationRecord operation) {
     Entry completion = operation.completion();
     long from = operation.invoke().index();
@@ -88,7 +85,7 @@ public final class FaultWindows {
     return asked.overlap(from, to) ? Extent.ASKED : Extent.NONE;
   }
 
-  /** Stretches of the history, by index, in each of which at least one fault is open. */
+  /** Index ranges of the history in which at least one fault is open. */
   private static final class Spans {
     private final Set<Object> open = new HashSet<>();
     private final NavigableMap<Long, Long> ends = new TreeMap<>();

@@ -17,57 +17,48 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a fault surely left a majority alone: its nodes run, reach each other and are reached by
- * clients, and others are not. For example, of three nodes:
- *
+ * Finds the windows in which a fault definitely spared a majority: its nodes are running, connected
+ * and reachable by clients, and the others are not. With three nodes:
  * <pre>
- *    10.0 s  n3 is to be killed                   who is healthy is open
- *    10.1 s  n3 is proven dead                    n1 and n2 are left alone
- *    14.0 s  the links of n3 are slowed down      that changes nothing: it is dead
- *    15.0 s  n3 is started                        it may come back, n1 and n2 go on
- *    16.2 s  n3 serves                            no majority is left alone
+ *  10.0 s  kill of n3 is invoked        unclear which nodes are healthy
+ *  10.1 s  n3 is proven dead            n1 and n2 are spared
+ *  14.0 s  the links of n3 are slowed   no change: n3 is dead
+ *  15.0 s  n3 is started                it may rejoin; n1 and n2 continue
+ *  16.2 s  n3 serves                    the window ends
  * </pre>
  *
- * <p>Each doubt ends a window, and what follows is one of its own: a fault reaches another node,
- * which may have taken the lead; it is not proven, or leaves a node there that may lead and serve
- * nobody; the runner was late itself, and so perhaps the nodes. A majority that was harmed counts
- * from when clients of each of its nodes were answered again. Once a node has died of no fault,
- * nothing more is looked at.
+ * <p>Any doubt ends a window, and a new one may follow: a fault reaches another node, which may
+ * have become leader; a fault is unproven, or leaves a node that may lead without serving; or the
+ * runner stalled, so the nodes may have too. A harmed majority counts again once each of its nodes
+ * has answered a client. Nothing is examined after a node dies unprovoked.
  */
 final class MajorityWindows {
-  /** There are 126 majorities of five in nine nodes; of more nodes none is looked at. */
+  /** Larger clusters are skipped; nine nodes already have 126 majorities of five. */
   private static final int MOST_NODES = 9;
 
-  /**
-   * One window of one majority.
-   *
-   * @param from the line from which on it is surely left alone
-   * @param faults what is wrong with the others then
-   */
+  /** A majority is spared from entry {@code from} on, while {@code faults} hit the others. */
   record Window(List<String> majority, Entry from, long untilNanos, List<RecordedFault> faults) {}
 
   /**
-   * The windows of a history.
-   *
-   * @param unrecoveredNanos the longest time for which a majority was left alone but had no window,
-   *     because one of its nodes had not answered since an earlier fault
+   * The windows of a history. {@code unrecoveredNanos} is the longest time that a spared majority
+   * had no window because one of its nodes had not answered since an earlier fault.
    */
   record Found(List<Window> windows, long unrecoveredNanos) {}
 
-  /** What is different from some time on, as a line tells or told before. */
+  /** A state change, its time (possibly before the entry), and the entry that reports it. */
   private record Change(long nanos, Entry entry, Runnable task) {}
 
-  /** The smallest majorities, each with what is known of it. */
+  /** The state of one minimal majority. */
   private static final class Majority {
     private final List<String> nodes;
     private boolean harmed;
 
-    /** Since when it is not harmed any more; null when it never was. */
+    /** The entry at which the harm ended; null if the majority was never harmed. */
     private @Nullable Entry better;
 
     private @Nullable Window open;
 
-    /** Since when it is left alone, recovered or not; -1 if it is not. */
+    /** Since when the majority has been spared, recovered or not; -1 if it is not. */
     private long aloneNanos = -1;
 
     private Majority(List<String> nodes) {
@@ -89,7 +80,7 @@ final class MajorityWindows {
     this.answers = answers;
   }
 
-  /** All windows, in the order in which they end; of the voters that the run's event names. */
+  /** All windows of the voters named in the {@code run} event, ordered by their end. */
   static Found of(List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
     List<String> nodes =
         Events.of(history, Events.RUN)
@@ -110,7 +101,7 @@ final class MajorityWindows {
     return new Found(found.windows, found.unrecoveredNanos);
   }
 
-  /** All sets of as many nodes as the smallest majority has. */
+  /** All minimal majorities of these nodes. */
   static List<List<String>> majorities(List<String> nodes) {
     List<List<String>> majorities = new ArrayList<>();
     for (int set = 0; set < 1 << nodes.size(); set++) {
@@ -131,7 +122,7 @@ final class MajorityWindows {
     }
   }
 
-  /** Clients work in the main phase alone. */
+  /** Tracks phases, deaths and stalls. Clients work only in the main phase. */
   private void add(Entry entry) {
     if (entry.type() != EntryType.EVENT || entry.actor() instanceof Actor.Client) {
       return;
@@ -197,7 +188,7 @@ final class MajorityWindows {
     }
   }
 
-  /** This line, or a later one that shows that all of a majority serve since they were harmed. */
+  /** This entry, or the later one by which every node of a harmed majority has served again. */
   private Optional<Entry> well(Majority majority, Entry now) {
     Entry better = majority.better;
     Entry from = now;
@@ -223,9 +214,8 @@ final class MajorityWindows {
         && active.stream().noneMatch(now -> now.isDoubtful(majority, out));
   }
 
-  /** A fault at some moment of it, and what that means for some nodes that may be a majority. */
+  /** A fault at one stage, and its effect on a candidate majority. */
   static final class FaultMoment {
-    /** How far it has come. */
     enum Stage {
       BEGINNING,
       ACTIVE,
@@ -255,7 +245,7 @@ final class MajorityWindows {
       return stage == Stage.BEGINNING;
     }
 
-    /** Whether some of these nodes may not run well, reach each other, or be reached by clients. */
+    /** Whether the fault may impair these nodes, their links or their clients' access. */
     boolean harms(Collection<String> nodes) {
       if (effect == FaultKind.Effect.UNSETTLES) {
         return true;
@@ -269,7 +259,7 @@ final class MajorityWindows {
       return link.stream().allMatch(end -> end.equals(CLIENTS) || nodes.contains(end));
     }
 
-    /** Whether it surely keeps a node from leading these ones now, and from disturbing them. */
+    /** Whether the fault now definitely stops a node from leading or disturbing these. */
     boolean keepsOut(String node, Collection<String> nodes) {
       return stage == Stage.ACTIVE && separates(node, nodes);
     }
@@ -287,11 +277,9 @@ final class MajorityWindows {
     }
 
     /**
-     * Whether it leaves open who leads these nodes, though it does not harm them: it reaches others
-     * that are not kept out. One that may have led is about to be lost, or is there still, and
-     * worse.
-     *
-     * @param out who is kept out by whatever fault
+     * Whether the fault makes the leader of these nodes uncertain without harming them: it affects
+     * another node that no fault keeps {@code out}. That node may be the leader and about to be
+     * lost, or still present but degraded.
      */
     boolean isDoubtful(Collection<String> nodes, Collection<String> out) {
       return reached().stream()
@@ -299,7 +287,7 @@ final class MajorityWindows {
           .anyMatch(node -> stage != Stage.ENDING || !separates(node, nodes));
     }
 
-    /** Those that it does something to; to lose clients changes nothing among nodes. */
+    /** The affected nodes. Cut client links do not count: they change nothing among nodes. */
     private Set<String> reached() {
       return fault.links.isEmpty()
           ? fault.nodes

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Guarantee {@code survives}: no node's process ended but by a fault. Of a cluster that is not the
- * harness's own that is not known, and nothing is said.
+ * Checks the {@code survives} guarantee: no node's process exited except through a fault. Returns
+ * no result for an external cluster, where exits cannot be observed.
  */
 public final class NodeDeathChecker implements Checker {
   private static final String NAME = "survives";

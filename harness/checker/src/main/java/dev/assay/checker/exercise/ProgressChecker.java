@@ -31,9 +31,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code progress}: a majority that is alive and connected serves, whatever is wrong with
- * the rest. Of a system that has declared how long a failover takes, every fault is looked at that
- * leaves such a majority; the kind {@code core}, which brings its own deadline, in every history.
+ * Checks the {@code progress} guarantee: a live, connected majority keeps serving, whatever happens
+ * to the other nodes. If the system declares a failover time, every fault that leaves such a
+ * majority is checked. A {@code core} fault has its own deadline and is always checked.
  */
 public final class ProgressChecker implements Checker {
   static final String NAME = "progress";
@@ -46,7 +46,7 @@ public final class ProgressChecker implements Checker {
     return Judging.of(NAME, () -> requireTested(history, judge(history)));
   }
 
-  /** A run that had to test failover and did not is no pass. */
+  /** A run that had to test failover and did not is unknown rather than valid. */
   private static Guarantee requireTested(List<Entry> history, Guarantee found) {
     if (found.verdict() != Verdict.VALID
         || Events.of(history, Events.RUN)
@@ -84,7 +84,7 @@ public final class ProgressChecker implements Checker {
         : MajorityProgress.judge(history, faults, failover);
   }
 
-  /** As the run declares it; -1 when it does not. */
+  /** The run's declared failover time; -1 if there is none. */
   private static long failoverMillis(List<Entry> history) {
     return Events.of(history, Events.RUN)
         .map(run -> Events.fields(run).get(Events.FAILOVER))
@@ -95,24 +95,14 @@ public final class ProgressChecker implements Checker {
   }
 
   /**
-   * What the faults of the kind {@code core} say of {@code progress}: a minority is dead,
-   * everything else is healed. Within the field {@code deadlineMillis} of the fault, counted from
-   * the line that proves it to be in effect, some operation must end {@code ok} that was invoked
-   * after that line, on a node that is not among those that the fault has killed (its field {@code
-   * nodes}; a session that has moved is asked where it is now); else the anomaly is {@code
-   * no-progress}. For example, with a deadline of 5 s:
+   * Checks {@code progress} under {@code core} faults, where a minority is dead and all else is
+   * healed. Within the fault's {@code deadlineMillis} of its proof, some operation invoked after
+   * the proof must complete {@code ok} on a node outside the fault's {@code nodes}; otherwise the
+   * anomaly is {@code no-progress}. A session that moved counts at its current node.
    *
-   * <pre>
-   *    10.0 s  n3 is proven dead
-   *    10.1 s  process 1 invokes a write on n1, with unknown outcome at 14 s
-   *    10.2 s  process 2 invokes a read on n2, which fails at 15.1 s
-   *    17.0 s  n3 is started again                       no-progress: n1 and n2 did not serve
-   * </pre>
-   *
-   * <p>A fault is not judged when nothing was served, and yet the core may not be the cause: it did
-   * not last as long as the deadline, another fault was active meanwhile, the core was not asked
-   * for anything in the first half of the time, or the history ends before it is over. When all
-   * faults are like that, the result is unknown.
+   * <p>A fault during which nothing was served is skipped if the core may not be to blame: the
+   * fault or the history ended before the deadline, another fault was active, or the core got no
+   * request in the first half of the time. If all are skipped, the result is unknown.
    */
   static final class CoreProgress {
 
@@ -126,7 +116,7 @@ public final class ProgressChecker implements Checker {
       record Stuck(Guarantee guarantee) implements Said {}
     }
 
-    /** Whether the run was asked for such faults, or had one. */
+    /** Whether the run requested or had a core fault. */
     static boolean isAskedFor(List<Entry> history, List<RecordedFault> faults) {
       return faults.stream().anyMatch(RecordedFault::isCore)
           || FaultTally.kindsAskedFor(history).contains(FaultKind.CORE.word());
@@ -249,25 +239,24 @@ public final class ProgressChecker implements Checker {
   }
 
   /**
-   * What all faults say of {@code progress}, for a system that has declared by when a majority
-   * serves that a fault leaves alone. In each of the {@link MajorityWindows} clients of its nodes
-   * must be answered within that time, and from then on again and again, never later than that
-   * after the answer before; else the anomaly is {@code no-progress}.
+   * Checks {@code progress} under all faults, for a system that declares a failover time. In each
+   * of the {@link MajorityWindows}, the majority must answer a client within that time of the
+   * window's start and of each previous answer; otherwise the anomaly is {@code no-progress}.
    *
-   * <p>No system is blamed for a stretch of time in whose first half nothing was asked, or in whose
-   * second half nothing was asked or open.
+   * <p>A silence is excused if nothing was invoked in the first half of that time, or nothing was
+   * invoked or pending in the second half.
    */
   static final class MajorityProgress {
 
     private final long failoverNanos;
     private final AnsweredOperations answers;
 
-    /** The first lines of the windows in which the majority served. */
+    /** The start indexes of the windows in which the majority served. */
     private final Set<Long> served = new HashSet<>();
 
     private long slowest;
 
-    /** How long each window lasted, by its first line. */
+    /** The duration of each window, by start index. */
     private final Map<Long, Long> lengths = new HashMap<>();
 
     private MajorityProgress(long failoverMillis, AnsweredOperations answers) {
@@ -275,7 +264,7 @@ public final class ProgressChecker implements Checker {
       this.answers = answers;
     }
 
-    /** A stretch of a window in which nothing was answered that was asked for. */
+    /** A part of a window in which no request was answered. */
     private record Silence(Window window, long fromNanos, List<OperationRecord> asked) {}
 
     static Guarantee judge(List<Entry> history, List<RecordedFault> faults, long failoverMillis) {
@@ -288,7 +277,7 @@ public final class ProgressChecker implements Checker {
           : result;
     }
 
-    /** An outage could hide in a period that is longer than the declared time, so it is named. */
+    /** Reports an unchecked period longer than the declared time, which could hide an outage. */
     private static Guarantee withUnchecked(Guarantee valid, long millis) {
       Map<String, Object> details = new TreeMap<>(valid.details());
       details.put("uncheckedMillis", millis);
@@ -393,7 +382,7 @@ public final class ProgressChecker implements Checker {
           .orElse(null);
     }
 
-    /** When it was over; one that never was lasted to the end of time. */
+    /** The completion time; {@code Long.MAX_VALUE} if the operation never completed. */
     private static long end(OperationRecord operation) {
       Entry completion = operation.completion();
       return completion == null ? Long.MAX_VALUE : completion.time();

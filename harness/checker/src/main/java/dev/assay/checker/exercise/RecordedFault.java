@@ -16,30 +16,30 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One fault of any kind, as the lines of the nemesis tell of it. */
+/** One fault of any kind, reconstructed from the nemesis entries. */
 final class RecordedFault {
   final String kind;
 
-  /** The call that begins it, and its answer; null if there was none. */
+  /** The invocation that begins the fault, and its completion (null if there is none). */
   final Entry asked;
 
   private @Nullable Entry begun;
 
-  /** When it was shown to be in effect; null if it never was. */
+  /** The entry that proved the fault in effect; null if there is none. */
   @Nullable Entry proven;
 
-  /** The call that ends it, and its answer; null if there was none. */
+  /** The invocation that ends the fault, and its completion; each null if absent. */
   @Nullable Entry ending;
 
   @Nullable Entry ended;
 
-  /** How long the core may take to serve; -1 when the history does not say. */
+  /** How long the core may take to serve; -1 if not recorded. */
   long deadlineMillis = -1;
 
-  /** The nodes that it has hit: of a core, those that it has killed. */
+  /** The affected nodes; for a core fault, the killed ones. */
   final Set<String> nodes = new HashSet<>();
 
-  /** The links that it has hit, each from one end to the other. */
+  /** The affected links, as [from, to] pairs. */
   final Set<List<String>> links = new HashSet<>();
 
   private RecordedFault(String kind, Entry asked) {
@@ -97,7 +97,7 @@ final class RecordedFault {
     return kind.equals(FaultKind.CORE.word());
   }
 
-  /** What it surely did. A cut that flaps, or a fault whose nodes return early, only weakens. */
+  /** The guaranteed effect. A flapping cut, or a fault whose nodes return early, only weakens. */
   Effect effect() {
     if (proven == null) {
       return Effect.UNSETTLES;
@@ -109,12 +109,12 @@ final class RecordedFault {
     return unsteady && effect != Effect.UNSETTLES ? Effect.WEAKENS : effect;
   }
 
-  /** The planned fault's. */
+  /** The planned fault's id, or -1. */
   long id() {
     return Events.fields(asked).get("fault") instanceof Long number ? number : -1;
   }
 
-  /** What the nemesis has written down of the place that was damaged; or empty. */
+  /** The damaged location as the nemesis recorded it, or empty. */
   Map<String, Object> damage() {
     Map<String, Object> damage = new TreeMap<>();
     if (begun != null) {
@@ -124,9 +124,7 @@ final class RecordedFault {
     return damage;
   }
 
-  /**
-   * When something was done for it at the earliest: it may have waited for its turn or its moment.
-   */
+  /** The earliest time of injection, after any wait for the fault's turn or trigger. */
   long begunNanos() {
     long waited =
         begun != null && Events.fields(begun).get(Events.WAITED) instanceof Long millis
@@ -135,14 +133,14 @@ final class RecordedFault {
     return asked.time() + waited * 1_000_000;
   }
 
-  /** Whether nothing at all was done for it. */
+  /** Whether the fault definitely had no effect. */
   boolean isNothing() {
     return begun != null
         && FaultWindows.nothingDone(begun)
         && (ended == null || FaultWindows.nothingDone(ended));
   }
 
-  /** Whether the cluster said that it applied it. */
+  /** Whether the cluster reported the fault as applied. */
   boolean isApplied() {
     return begun != null && Boolean.TRUE.equals(Events.fields(begun).get("applied"));
   }
@@ -157,7 +155,7 @@ final class RecordedFault {
     return isHealed() || (ended != null && FaultWindows.nothingDone(ended));
   }
 
-  /** Whether it may have been in effect at some moment from a line on, until some time. */
+  /** Whether the fault may have been in effect between an entry and a time. */
   boolean activeBetween(Entry from, long untilNanos) {
     Entry end = ended;
     return asked.time() <= untilNanos && (end == null || end.index() > from.index());

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Guarantee {@code recovers}: after everything was healed the system served again, within the time
- * that was declared for it.
+ * Checks the {@code recovers} guarantee: once all faults are healed, the system serves again within
+ * its declared recovery time.
  */
 public final class RecoveryChecker implements Checker {
   private static final String NAME = "recovers";
@@ -82,10 +82,10 @@ public final class RecoveryChecker implements Checker {
         NAME, "The history ends early (the harness was killed or interrupted).");
   }
 
-  /** While a fault may still be in effect, it may be the reason why a system does not serve. */
+  /** Downgrades a violation to unknown if the harness failed or a fault may still be active. */
   private static Guarantee blamed(List<Entry> history, Guarantee invalid) {
     Set<String> left = FaultTally.notOver(history);
-    // Of these it is looked for whether they are over: whether a node answers again.
+    // These faults are over when the node answers again, which is the very thing checked here.
     left.removeIf(
         word -> FaultKind.of(word).filter(kind -> kind.has(FaultKind.Trait.RESTARTS)).isPresent());
     List<Entry> failed = marked(history, Events.HARNESS_FAILED);
@@ -146,7 +146,7 @@ public final class RecoveryChecker implements Checker {
             List.of(KnownThen.breaks(healed, "it must serve%s, and never did".formatted(within))));
   }
 
-  /** What the nodes that did not serve in time answered. */
+  /** The last answers of the nodes that did not serve in time. */
   private static Map<String, String> lastAnswers(List<Entry> history) {
     Map<String, String> answers = new TreeMap<>();
     Events.of(history, Events.NOT_SERVING)
@@ -174,7 +174,7 @@ public final class RecoveryChecker implements Checker {
         : List.of("No final read succeeded on %s.".formatted(String.join(", ", served.keySet())));
   }
 
-  /** The nodes whose process ended, and was not started again, each with its end. */
+  /** The nodes whose process exited and was not restarted, each with its exit event. */
   private static Map<Actor, Entry> down(List<Entry> history) {
     Map<Actor, Entry> down = new LinkedHashMap<>();
     Events.of(history, Events.DIED).forEach(death -> down.put(death.actor(), death));

@@ -1,7 +1,7 @@
 /**
- * Judges the run rather than the data: was anything exercised at all (a pass in which nothing
- * happened is worth nothing), did the system serve again in time after healing, did a healthy
- * majority serve while the rest was dead, did its nodes live.
+ * Checks the run rather than the data: whether it exercised anything (a vacuous pass is worthless),
+ * whether the system recovered in time after healing, whether a healthy majority served while the
+ * other nodes were down, and whether any node crashed.
  */
 @NullMarked
 package dev.assay.checker.exercise;

@@ -51,10 +51,10 @@ public enum FaultKind {
   KILL_ALL(PROCESS, "kill", STOPS, 1, ALL, Parameters::none, RESTARTS),
   RESTART(PROCESS, "kill", WEAKENS, 1, NODES, Parameters::processesOrLeader, RESTARTS),
 
-  /** Asked to end in order, by SIGTERM, and started again at the end of the fault. */
+  /** Graceful shutdown by SIGTERM; the node restarts when the fault ends. */
   STOP(PROCESS, "stop", STOPS, 1, NODES, Parameters::processesOrLeader, RESTARTS),
 
-  /** Each node in turn is killed and started again, the next one when it serves. */
+  /** Kills and restarts each node in turn, waiting until it serves. */
   ROLLING_RESTART(PROCESS, "kill", UNSETTLES, 2, EACH, Parameters::none, RESTARTS),
   PAUSE(PROCESS, "pause", STOPS, 1, NODES, Parameters::processes, TRIGGERED),
   PAUSE_LEADER(PROCESS, "pause", STOPS, 1, LEADER, Parameters::none),
@@ -66,7 +66,7 @@ public enum FaultKind {
   /** A member leaves the cluster, and joins it again. */
   MEMBERSHIP(PROCESS, "membership", UNSETTLES, 3, NODES, Parameters::none),
 
-  /** All but a quorum is killed, and the quorum must make progress; nothing else happens then. */
+  /** Kills all but a quorum, which must make progress; no other fault runs meanwhile. */
   CORE(PROCESS, "kill", STOPS, 3, NODES, Parameters::core, RESTARTS),
 
   CPU(RESOURCES, "cpu", WEAKENS, 1, NODES, Parameters::cpu),
@@ -131,7 +131,7 @@ public enum FaultKind {
     CUTS,
     /** The nodes or links are degraded, but may still work. */
     WEAKENS,
-    /** It is unknown which nodes are healthy: each has its turn, or the members change. */
+    /** It is unknown which nodes are healthy: each is hit in turn, or the members change. */
     UNSETTLES
   }
 
@@ -158,11 +158,11 @@ public enum FaultKind {
   }
 
   public enum Trait {
-    /** It ends a process, and is over when the node answers again. */
+    /** The fault ends a process, and is over when the node answers again. */
     RESTARTS,
-    /** It may wait for a moment of the protocol. */
+    /** The fault may wait for a protocol event. */
     TRIGGERED,
-    /** It needs connections or files that may not exist yet. */
+    /** The fault needs connections or files that may not exist yet. */
     RETRIED
   }
 
@@ -190,7 +190,7 @@ public enum FaultKind {
     return of(word).filter(kind -> kind.cutsPeers() || kind.target == LINKS).isPresent();
   }
 
-  /** Its name in histories, in plans and on the command line. */
+  /** The name in histories, in plans and on the command line. */
   public String word() {
     return word;
   }
@@ -208,7 +208,7 @@ public enum FaultKind {
     return effect;
   }
 
-  /** The smallest cluster in which it makes sense. */
+  /** The smallest cluster in which this kind makes sense. */
   public int leastNodes() {
     return leastNodes;
   }
@@ -247,13 +247,13 @@ public enum FaultKind {
     return track == NETWORK && this != RESET;
   }
 
-  /** Attempts at a proof. That of a link fails if another fault stops a node meanwhile. */
+  /** The most attempts at a proof. A link's proof fails if another fault stops a node meanwhile. */
   public int mostAttempts() {
     return has(RETRIED) ? 20 : worsensLinks() ? 3 : 1;
   }
 
   /**
-   * Its group; empty if only its own name selects it. An operator's changes to the cluster form a
+   * The kind's group; empty if only its own name selects it. Operator changes to the cluster form a
    * group that only {@code all} selects.
    */
   public Optional<String> group() {

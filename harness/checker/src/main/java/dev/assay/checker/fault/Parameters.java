@@ -16,22 +16,22 @@ public final class Parameters {
   /** How many nodes are hit. */
   public static final String SIZE = "size";
 
-  /** For a one-way partition: whether the node hears nothing (true) or is not heard. */
+  /** For a one-way partition: whether inbound (true) or outbound traffic is dropped. */
   public static final String INBOUND = "inbound";
 
-  /** For a cut: it opens and closes again and again, each time after so long. */
+  /** For a flapping cut: the interval at which it opens and closes. */
   public static final String FLAP_MILLIS = "flapMillis";
 
-  /** For a loss of power: so many of the nodes, the last ones, get it back at once. */
+  /** For a power loss: how many of the nodes, the last ones, regain power at once. */
   public static final String EARLY = "early";
 
-  /** For the core: within this it must make progress. */
+  /** For a core fault: the time within which the quorum must make progress. */
   public static final String DEADLINE_MILLIS = "deadlineMillis";
 
-  /** Whether the leader is the first that is hit, if there is one. */
+  /** Whether the leader, if there is one, is hit first. */
   public static final String LEADER = "leader";
 
-  /** One in N faults of processes hits a majority, and one hits all nodes. */
+  /** One in N process faults hits a majority, and one in N hits all nodes. */
   private static final int RARELY = 8;
 
   private static final long SKEW_MILLIS = 5_000;
@@ -141,7 +141,7 @@ public final class Parameters {
     }
   }
 
-  /** A quorum stays. */
+  /** Leaves exactly a quorum. */
   void core() {
     put(SIZE, nodes - (nodes / 2 + 1));
     put(DEADLINE_MILLIS, CORE_DEADLINE_MILLIS);
@@ -184,7 +184,7 @@ public final class Parameters {
     put("ratePermille", random.nextBoolean() ? 1_000 + drift : 1_000 - drift);
   }
 
-  /** Of the wall clock, forward if positive. Small and large offsets are equally frequent. */
+  /** A wall-clock offset, forward if positive. Small and large offsets are equally frequent. */
   private void offset(long most) {
     any();
     long millis = (long) (50 * Math.pow(most / 50.0, random.nextDouble()));

@@ -9,7 +9,7 @@ import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 import java.util.function.Function;
 
-/** Judges the transactions of a run against the model that its history names, or the strictest. */
+/** Checks a run's transactions against the model that its history names, or the strictest. */
 record ClaimedConsistency(Function<Consistency, Checker> checker) implements Checker {
   @Override
   public Checker withWitness() {

@@ -29,7 +29,7 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
   /** Stands for nil read from a register that has an initial value, and so was never absent. */
   private static final String ABSENT = "nil (absent)";
 
-  /** Where a key's initial value is first written again: the transaction and its step. */
+  /** The transaction and step that first write a key's initial value again. */
   private record Rewrite(OperationRecord by, int step) {
     boolean follows(OperationRecord reader, int read) {
       return reader.id() == by.id() ? read < step : reader.returnIndex() < by.invoke().index();

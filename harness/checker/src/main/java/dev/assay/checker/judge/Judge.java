@@ -14,15 +14,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Asks every checker and merges what they say. */
+/** Runs all checkers on a history and merges their verdicts. */
 public final class Judge {
   private Judge() {}
 
   /**
-   * Judges a whole history. Each checker has the limits for itself; one that throws makes its
-   * guarantee unknown, with the exception's text as the reason.
+   * Checks a complete history. Each checker gets the full limits; if one throws, its guarantee is
+   * unknown, with the exception as the reason.
    *
-   * @throws HistoryException if the history contradicts itself, so that no checker could read it
+   * @throws HistoryException if the history is inconsistent, so that no checker could read it
    */
   public static Judgement judge(List<Entry> entries, List<Checker> checkers, Limits limits) {
     ReadHistory history = ReadHistory.of(entries);
@@ -44,7 +44,7 @@ public final class Judge {
         Worth.of(history, verdict, operations));
   }
 
-  /** A checker is foreign code at the top of its own task: whatever it throws is reported. */
+  /** A checker may be third-party code, so its failures are caught and reported. */
   @SuppressWarnings("CatchingUnchecked")
   private static List<Guarantee> ask(Checker checker, List<Entry> history, Limits limits) {
     try {
@@ -62,7 +62,7 @@ public final class Judge {
     return name.isEmpty() ? checker.getClass().getName() : name;
   }
 
-  /** What to tell a user whose history does not fit into the heap. */
+  /** The message for a history that does not fit in the heap. */
   public static String outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
     return "The history does not fit into %d MB: give assay check more, as in --memory %dg."

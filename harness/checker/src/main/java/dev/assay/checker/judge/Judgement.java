@@ -10,14 +10,13 @@ import java.util.Optional;
 /**
  * What a history proves, and what it exercised.
  *
- * @param verdict all guarantees merged: invalid before unknown before valid
- * @param reason one sentence: that of the first guarantee that decided the verdict
- * @param guarantees each promise that was judged
- * @param operations the operations of clients by kind and outcome, in and out of faults
- * @param faultsAskedFor the kinds of faults that the run was asked to inject
- * @param faults what became of the faults, by kind
- * @param leaders the leaderships seen, each once, in order
- * @param worth what a valid run is worth; empty where nothing can be said of that
+ * @param verdict the merged verdict of all guarantees: invalid over unknown over valid
+ * @param reason one sentence, from the first guarantee that decided the verdict
+ * @param operations client operations by kind and outcome, during and outside faults
+ * @param faultsAskedFor the fault kinds that the run was asked to inject
+ * @param faults the fault counts by kind
+ * @param leaders each observed leadership once, in order
+ * @param worth the estimated bug-finding power of a valid run; empty if there is no estimate
  */
 public record Judgement(
     Verdict verdict,
@@ -36,7 +35,7 @@ public record Judgement(
     leaders = List.copyOf(leaders);
   }
 
-  /** One whose worth was not measured. */
+  /** A judgement without a {@code worth}. */
   public Judgement(
       Verdict verdict,
       String reason,
@@ -49,7 +48,7 @@ public record Judgement(
         verdict, reason, guarantees, operations, faultsAskedFor, faults, leaders, Optional.empty());
   }
 
-  /** The graph of the first broken promise that has one; empty when none has. */
+  /** The graph of the first violated guarantee that has one; empty if none does. */
   public FailureGraph graph() {
     return guarantees.stream()
         .filter(guarantee -> guarantee.verdict() == Verdict.INVALID)
@@ -59,7 +58,7 @@ public record Judgement(
         .orElse(FailureGraph.NONE);
   }
 
-  /** All operations of clients together. */
+  /** The outcomes of all client operations. */
   public OperationTally.Outcomes operationsInAll() {
     return operations.stream()
         .map(OperationTally::total)

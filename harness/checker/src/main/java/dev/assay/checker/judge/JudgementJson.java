@@ -23,8 +23,8 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A judgement as {@code verdict.json} holds it: maps, lists, texts and numbers as in a history's
- * values. Fields may be added, never renamed.
+ * Converts a judgement to the content of {@code verdict.json}: maps, lists, strings and numbers, as
+ * in a history's values. Fields may be added but never renamed.
  */
 public final class JudgementJson {
   private static final JsonMapper MAPPER =
@@ -111,10 +111,9 @@ public final class JudgementJson {
   }
 
   /**
-   * The content of {@code verdict.json}, fields in the order in which a person reads them.
-   *
-   * @param unavailable the kinds of fault that a group stood for and that were not possible, with
-   *     the reasons; a history does not record them
+   * The content of {@code verdict.json}, in reading order. {@code unavailable} maps the fault kinds
+   * that a group selected but that were not possible to the reasons; a history does not record
+   * them.
    */
   public static Map<String, Object> toMap(Judgement judgement, Map<String, String> unavailable) {
     Faults faults =
@@ -141,7 +140,7 @@ public final class JudgementJson {
     return MAPPER.convertValue(file, new TypeReference<>() {});
   }
 
-  /** The same as JSON text on one line. */
+  /** The content of {@code verdict.json} as one line of JSON. */
   public static String toLine(Judgement judgement, Map<String, String> unavailable) {
     return EntryJson.valueText(toMap(judgement, unavailable));
   }

@@ -8,11 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A leadership that was seen for the first time.
- *
- * @param timeNanos when, in nanoseconds since the run began
- * @param node the leader
- * @param epoch its epoch or term, as text; empty if the system names none
+ * The first observation of a leadership, timed from the start of the run. {@code epoch} is its
+ * epoch or term, or empty if the system reports none.
  */
 public record LeaderSeen(long timeNanos, String node, String epoch) {
   static List<LeaderSeen> of(List<Entry> history) {

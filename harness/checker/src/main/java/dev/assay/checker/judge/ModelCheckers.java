@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The check of one model alone, for histories that other people recorded. */
+/** Checkers for a single model, for histories recorded by other tools. */
 public final class ModelCheckers {
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
 
@@ -79,17 +79,14 @@ public final class ModelCheckers {
     return List.copyOf(ALL.keySet());
   }
 
-  /** The names of those that may begin with a value of the user's. */
+  /** The models that accept a user-supplied initial value. */
   public static List<String> beginningAnywhere() {
     return List.of("register", "cas-register", "multi-register", "counter", "rw-register");
   }
 
   /**
-   * The checker of a model; empty for an unknown name. The settings are for registers.
-   *
-   * @param failedOps what a failed compare-and-set says
-   * @param nilReads what a read of nil says
-   * @param consistency what transactions are judged against
+   * A model's checker; empty for an unknown name. {@code failedOps} and {@code nilReads} apply to
+   * registers, {@code consistency} to transactions.
    */
   public static Optional<Checker> of(
       String model, FailedOps failedOps, NilReads nilReads, Consistency consistency) {
@@ -97,9 +94,8 @@ public final class ModelCheckers {
   }
 
   /**
-   * The checker of a model; empty for an unknown name.
-   *
-   * @throws IllegalArgumentException if the model cannot begin so; the message says what it takes
+   * A model's checker; empty for an unknown name. Throws {@code IllegalArgumentException}, naming
+   * the expected form, if the initial value does not suit the model.
    */
   public static Optional<Checker> of(String model, ModelSettings settings) {
     return Optional.ofNullable(ALL.get(model))
@@ -129,7 +125,7 @@ public final class ModelCheckers {
 
   private static MultiRegisterModel registers(ModelSettings settings) {
     Map<Object, Object> initial = new HashMap<>();
-    // In JSON all keys are texts; in the history they may be numbers.
+    // JSON keys are always strings; keys in the history may be numbers.
     byKey(settings)
         .forEach((key, value) -> {
           String name = String.valueOf(key);

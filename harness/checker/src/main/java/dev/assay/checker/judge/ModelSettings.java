@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param consistency the consistency model for transactions
  * @param initial the initial value of a register or a counter; for several registers a map from key
  *     to value; empty for the model's default
- * @param nilIsEmpty whether a read of nil found an empty set, or a counter of 0; if not, it is
- *     ignored
+ * @param nilIsEmpty whether a read of nil means an empty set or a count of 0, or is ignored
  * @param emptyPolls whether a dequeue that failed as {@code empty} or {@code exhausted} found the
  *     queue empty; if not, it is ignored
  * @param failOnStale whether a stale element violates {@code set-full}; if not, it is only counted

@@ -13,21 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How the operations of one kind ended. Each counts once, by the most that it saw of faults between
- * its invocation and its completion ({@link FaultWindows}).
- *
- * @param f the kind
- * @param outsideFaults those that saw none
- * @param duringAskedFaults those that saw one that was asked for, and none proven at that time
- * @param duringProvenFaults those that saw one that was proven to be in effect
+ * Outcome counts for the operations of kind {@code f}. Each counts once, by its greatest exposure
+ * to faults ({@link FaultWindows}): none, an invoked fault that was not proven at the time, or a
+ * fault proven in effect.
  */
 public record OperationTally(
     String f, Outcomes outsideFaults, Outcomes duringAskedFaults, Outcomes duringProvenFaults) {
-  /** Counts by outcome; what was never completed counts as {@code info}. */
+  /** Counts by outcome; an operation that never completed counts as {@code info}. */
   public record Outcomes(long ok, long fail, long info) {
     public static final Outcomes NONE = new Outcomes(0, 0, 0);
 
-    /** One more, which ended like this. */
+    /** These counts plus one operation with this outcome. */
     public Outcomes plus(EntryType outcome) {
       return switch (outcome) {
         case OK -> new Outcomes(ok + 1, fail, info);
@@ -40,18 +36,17 @@ public record OperationTally(
       return new Outcomes(ok + other.ok, fail + other.fail, info + other.info);
     }
 
-    /** However they ended. */
     public long all() {
       return ok + fail + info;
     }
   }
 
-  /** Of no operation. */
+  /** An empty tally. */
   public static OperationTally none(String f) {
     return new OperationTally(f, Outcomes.NONE, Outcomes.NONE, Outcomes.NONE);
   }
 
-  /** Those that saw a fault, proven or not. */
+  /** The operations that overlapped a fault, proven or not. */
   public Outcomes duringFaults() {
     return duringAskedFaults.plus(duringProvenFaults);
   }
@@ -60,7 +55,7 @@ public record OperationTally(
     return outsideFaults.plus(duringFaults());
   }
 
-  /** Both together, under the name of the first. */
+  /** The sum of both tallies, under this one's name. */
   public OperationTally plus(OperationTally other) {
     return new OperationTally(
         f,
@@ -80,7 +75,7 @@ public record OperationTally(
     };
   }
 
-  /** Counts the clients' operations. Without faults, the history has the numbers already. */
+  /** Counts client operations. Without faults, the history's own counts suffice. */
   static List<OperationTally> of(ReadHistory history) {
     if (Events.besideOperations(history)
         .anyMatch(line -> Events.fields(line).containsKey("fault"))) {
@@ -96,13 +91,7 @@ public record OperationTally(
     return kinds;
   }
 
-  /**
-   * Counts operations by kind.
-   *
-   * @param history all lines, of which those of the nemesis say when faults were in effect
-   * @param clientOperations what is counted
-   * @return one for each kind, in the order of their names
-   */
+  /** One tally per kind of operation, sorted by name. The history supplies the fault windows. */
   public static List<OperationTally> of(
       List<Entry> history, List<OperationRecord> clientOperations) {
     FaultWindows faults = FaultWindows.of(history);

@@ -19,16 +19,14 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs on real nodes, each with a seeded bug, of which it is known whether they found it. They were
- * made on several levels, from thin to dense: on a level clients do about as much.
- *
- * @param about how they were made, for readers of the file
- * @param runs all of them, whatever they found
+ * Measured runs on real nodes, each with a seeded bug that it did or did not find. Runs are grouped
+ * into levels of similar client activity, from thin to dense. {@code about} describes the
+ * measurement for readers of the file.
  */
 public record SeededRuns(Map<String, Object> about, List<Run> runs) {
   private static final String RESOURCE = "worth.json";
 
-  /** Three thirds are one. */
+  /** Absorbs floating-point error, so that three thirds sum to one. */
   private static final double ROUNDING = 1e-6;
 
   private static final String ABOUT = "about";
@@ -38,10 +36,10 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
    * One run.
    *
    * @param level from 0, the thinnest
-   * @param began when, as an ISO 8601 instant
-   * @param operations how many were ok and saw a fault ({@link Worth#density})
-   * @param faults how many were proven to be in effect
-   * @param found whether it was invalid, and broke a promise that this bug breaks
+   * @param began the start time, as an ISO 8601 instant
+   * @param operations the successful operations that overlapped a fault ({@link Worth#density})
+   * @param faults the number of faults proven in effect
+   * @param found whether the run violated a guarantee that this bug breaks
    */
   public record Run(
       String bug, int level, long seed, String began, long operations, long faults, boolean found) {
@@ -61,12 +59,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     }
   }
 
-  /**
-   * Runs in which clients did about as much.
-   *
-   * @param density that of the run in the middle
-   * @param found how many bugs one run for each finds on average, rounded down
-   */
+  /** A level's median density, and how many bugs one run per bug finds on average, rounded down. */
   public record Level(long density, int found) {
     private static Level of(List<Run> runs) {
       long[] densities = runs.stream().mapToLong(Run::operations).sorted().toArray();
@@ -85,11 +78,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     runs = List.copyOf(runs);
   }
 
-  /**
-   * Reads what {@link #text} has written.
-   *
-   * @throws HistoryException if it is something else
-   */
+  /** Parses the output of {@link #text}; throws {@code HistoryException} for anything else. */
   public static SeededRuns parse(String text) {
     if (JsonValues.parse(text) instanceof Map<?, ?> json
         && json.get(ABOUT) instanceof Map<?, ?> about
@@ -101,7 +90,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     throw new HistoryException("no runs with seeded bugs");
   }
 
-  /** As JSON, one run a line. */
+  /** The JSON form, with one run per line. */
   public String text() {
     return runs.stream()
         .sorted(
@@ -116,7 +105,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
                 "\n]}\n"));
   }
 
-  /** The same with these runs in place of those of the same bugs. */
+  /** A copy in which these runs replace all runs of the same bugs. */
   public SeededRuns with(Map<String, Object> now, List<Run> measured) {
     List<String> bugs = measured.stream().map(Run::bug).distinct().toList();
     List<Run> all = new ArrayList<>(measured);
@@ -128,7 +117,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     return List.copyOf(runs.stream().map(Run::bug).collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  /** What a valid run of this density is worth: that of the densest level that it reaches. */
+  /** Rates a valid run by the densest level that its density reaches. */
   Worth worth(long density) {
     OptionalInt found = OptionalInt.empty();
     for (Level level : levels()) {
@@ -139,7 +128,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     return new Worth(density, found, bugs().size());
   }
 
-  /** The levels, the thinnest first. By chance one may find more than a denser one: not here. */
+  /** The levels, thinnest first, capped so that none finds more by chance than a denser one. */
   public List<Level> levels() {
     List<Level> levels = new ArrayList<>();
     int found = Integer.MAX_VALUE;
@@ -155,12 +144,12 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
     return levels;
   }
 
-  /** What {@code assay bugs worth} has measured of the reference server. */
+  /** The results of {@code assay bugs worth} for the reference server. */
   public static SeededRuns measured() {
     return Stored.MEASURED;
   }
 
-  /** Read on demand, so that it can be measured anew where it is broken. */
+  /** Loaded lazily, so that a broken resource can be measured again. */
   private static final class Stored {
     private static final SeededRuns MEASURED = read();
   }

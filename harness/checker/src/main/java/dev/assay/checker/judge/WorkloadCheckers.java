@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which checks a workload calls for; the runner and {@code assay check} use the same. */
+/** The checkers of each workload, shared by the runner and {@code assay check}. */
 public final class WorkloadCheckers {
-  /** What is asked of every run. */
+  /** The checkers that apply to every run. */
   private static final List<Checker> OF_RUN =
       List.of(
           new NodeDeathChecker(),
@@ -26,12 +26,12 @@ public final class WorkloadCheckers {
     return Stream.of(WorkloadKind.values()).map(WorkloadKind::word).toList();
   }
 
-  /** All the checks of a workload, the data's own promise first; empty for an unknown name. */
+  /** All checkers of a workload, those of the data first; empty for an unknown name. */
   public static Optional<List<Checker>> of(String workload) {
     return ofData(workload).map(data -> Stream.of(data, OF_RUN).flatMap(List::stream).toList());
   }
 
-  /** Those alone that judge the data, for a history that is not of a run of ours. */
+  /** Only the checkers of the data, for a history that Assay did not record. */
   public static Optional<List<Checker>> ofData(String workload) {
     return WorkloadKind.of(workload).map(kind -> kind.checkers);
   }

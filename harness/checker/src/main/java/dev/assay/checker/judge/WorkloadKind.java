@@ -154,7 +154,7 @@ public enum WorkloadKind {
 
   /**
    * A failed compare-and-set shows that the value differed only if its error is {@code mismatch}: a
-   * newer version says nothing about the value.
+   * newer version implies nothing about the value.
    */
   private static RegisterModel register() {
     return new RegisterModel(FailedOps.CONSTRAIN_MISMATCH, NilReads.ABSENT);
@@ -169,7 +169,7 @@ public enum WorkloadKind {
     return of(word).orElseThrow(() -> new IllegalArgumentException("unknown workload: " + word));
   }
 
-  /** Its name in histories and on the command line. */
+  /** The name in histories and on the command line. */
   public String word() {
     return word;
   }
@@ -189,10 +189,10 @@ public enum WorkloadKind {
   }
 
   /**
-   * Weak points that no hunt of a seeded bug covers. Lock holders and leaders keep a stale belief
-   * when they are cut off or paused, or their clocks are wrong. A compare-and-set is applied twice
-   * or never when a response is lost. Local reads are stale on an isolated node. Watchers and
-   * members must resume after they lose their connections.
+   * Faults aimed at weak points that no search for a seeded bug covers. Lock holders and leaders
+   * keep a stale belief when they are cut off or paused, or their clocks are wrong. A
+   * compare-and-set is applied twice or never when a response is lost. Local reads are stale on an
+   * isolated node. Watchers and members must resume after they lose their connections.
    */
   public List<FaultKind> suiteFaults() {
     return suiteFaults;

@@ -11,25 +11,23 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What a valid run is worth: how many seeded bugs runs as dense as it find, as it was measured
- * ({@link SeededRuns}). Nothing is said of a run whose nodes were simulated, or not the harness's
- * own.
+ * Estimates the bug-finding power of a valid run: how many seeded bugs were found by measured runs
+ * of the same density ({@link SeededRuns}). Simulated and external clusters get no estimate.
  *
- * @param density the operations that were ok and saw a fault
- * @param found how many bugs such runs find; empty when the run is thinner than those that were
- *     measured
- * @param bugs how many were looked for
+ * @param density the number of successful operations that overlapped a fault
+ * @param found how many bugs such runs find; empty if the run is thinner than all measured levels
+ * @param bugs how many bugs were seeded
  */
 public record Worth(long density, OptionalInt found, int bugs) {
   private static final String HOW = "each with the workload and faults that it needs";
   private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
 
-  /** How dense a run is. */
+  /** The number of successful operations that overlapped a fault. */
   public static long density(List<OperationTally> operations) {
     return operations.stream().mapToLong(tally -> tally.duringFaults().ok()).sum();
   }
 
-  /** Of a history that was judged; empty where there is nothing to say. */
+  /** The estimate for a valid run on a measured kind of cluster; otherwise empty. */
   static Optional<Worth> of(List<Entry> history, Verdict verdict, List<OperationTally> operations) {
     boolean asMeasured =
         Events.of(history, Events.RUN)
@@ -67,7 +65,7 @@ public record Worth(long density, OptionalInt found, int bugs) {
         .formatted(thin() ? "Thin: r" : "R", found.getAsInt(), bugs, HOW, operations);
   }
 
-  /** As {@code verdict.json} holds it. */
+  /** The form stored in {@code verdict.json}. */
   public Map<String, Object> json() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("thin", thin());

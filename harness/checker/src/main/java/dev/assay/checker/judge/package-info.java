@@ -1,6 +1,6 @@
 /**
- * Puts checkers together: which ones a workload calls for, what they say of a history, merged into
- * one {@link dev.assay.checker.judge.Judgement} with what the run exercised.
+ * Selects the checkers for a workload and merges their results, with what the run exercised, into
+ * one {@link dev.assay.checker.judge.Judgement}.
  */
 @NullMarked
 package dev.assay.checker.judge;

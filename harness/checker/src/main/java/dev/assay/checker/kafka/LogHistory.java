@@ -131,7 +131,7 @@ final class LogHistory {
 
   private record Pair(@Nullable Long offset, Message message) {}
 
-  /** A history's maps have text keys, so the key 1 of a send is the key "1" of a poll. */
+  /** Map keys in a history are strings, so the key 1 of a send is the key "1" of a poll. */
   private Pair pair(Object key, Object value, Entry line) {
     if (!(value instanceof List<?> pair)
         || pair.size() != 2

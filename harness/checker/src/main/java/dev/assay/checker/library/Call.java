@@ -3,12 +3,12 @@ package dev.assay.checker.library;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation as its client saw it. Times are nanoseconds of one clock; calls that touch are
- * concurrent.
+ * An operation as its client saw it. Times are nanoseconds on one clock; calls whose intervals
+ * touch are concurrent.
  *
- * @param input what was asked: immutable, with {@code equals} and {@code hashCode}
- * @param output the answer, likewise; null if none came. Such a call may take effect at any time
- *     after it began, or never
+ * @param input the request: immutable, with {@code equals} and {@code hashCode}
+ * @param output the response, likewise; null if none arrived, in which case the call may take
+ *     effect at any time after it began, or never
  */
 public record Call<I, O>(I input, @Nullable O output, long began, long ended) {
   public Call {
@@ -17,7 +17,7 @@ public record Call<I, O>(I input, @Nullable O output, long began, long ended) {
     }
   }
 
-  /** A call whose answer never came. Leave out those that surely had no effect. */
+  /** A call that got no response. Omit calls that definitely had no effect. */
   public static <I, O> Call<I, O> unanswered(I input, long began) {
     return new Call<>(input, null, began, began);
   }

@@ -18,30 +18,24 @@ import org.jspecify.annotations.Nullable;
 public final class Linearizability {
   private Linearizability() {}
 
-  /**
-   * What one client alone would see. States are immutable, with {@code equals} and {@code
-   * hashCode}.
-   */
+  /** A sequential specification. States are immutable, with {@code equals} and {@code hashCode}. */
   @FunctionalInterface
   public interface Step<S, I, O> {
     /**
-     * The state after a call, or null if the call cannot have this output in this state.
-     *
-     * @param output null if it is not known: any output will do
+     * Returns the state after a call, or null if this output is impossible in this state. A null
+     * {@code output} is unknown and matches any output.
      */
     @Nullable S next(S state, I input, @Nullable O output);
   }
 
-  /** The same within {@link Limits#DEFAULT}. */
+  /** Checks the calls within {@link Limits#DEFAULT}. */
   public static <S, I, O> Guarantee check(S initial, Step<S, I, O> step, List<Call<I, O>> calls) {
     return check(initial, step, calls, Limits.DEFAULT);
   }
 
   /**
-   * The verdict with its story, which names each call as the process of its index in the list.
-   *
-   * @param calls in any order
-   * @param limits beyond them the verdict is unknown
+   * Checks calls given in any order; the verdict is unknown if a limit is reached. The explanation
+   * uses each call's index in the list as its process number.
    */
   public static <S, I, O> Guarantee check(
       S initial, Step<S, I, O> step, List<Call<I, O>> calls, Limits limits) {
@@ -68,7 +62,7 @@ public final class Linearizability {
     return IntStream.range(0, lines.size()).mapToObj(at -> lines.get(at).withIndex(at)).toList();
   }
 
-  /** Its calls have no times, so that equal ones are interchangeable. */
+  /** Strips the times from calls, so that equal calls are interchangeable. */
   private record StepModel<S, I, O>(S initial, Step<S, I, O> rule, List<Call<I, O>> calls)
       implements Model<S, Call<I, O>> {
     @Override

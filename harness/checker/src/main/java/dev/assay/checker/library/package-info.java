@@ -1,4 +1,4 @@
-/** The small face of the checker, for programs that hold a history of their own in memory. */
+/** A minimal checker API for programs that hold their own history in memory. */
 @NullMarked
 package dev.assay.checker.library;
 

@@ -4,39 +4,29 @@ import dev.assay.checker.Checker;
 import java.util.List;
 
 /**
- * The promises of an election by candidates whose nodes end with their sessions. The operations
- * are, under a key for each election:
+ * Checks leader election among candidates with ephemeral nodes. Each key is one election:
  *
  * <ul>
- *   <li>{@code campaign} (value: a map with a {@code candidate}, each with an id of its own):
- *       stands for election, with a node that ends with the session;
- *   <li>{@code lead} (value: the {@code candidate}; result: with the {@code epoch}): is answered
- *       {@code ok} when the candidate is the first of those that are there at a moment between
- *       invocation and completion;
- *   <li>{@code publish} (value: with the {@code epoch}): writes to what the leader takes care of,
- *       which refuses an epoch below the highest that it has seen;
- *   <li>{@code resign}: the candidate withdraws, whether it leads or not.
+ * <li>{@code campaign} (value: a map with a unique {@code candidate}) registers the candidate with
+ *       an ephemeral node;
+ * <li>{@code lead} (value: the {@code candidate}; result: includes the {@code epoch}) is {@code ok}
+ *       if the candidate is first among those registered at some point during the call;
+ * <li>{@code publish} (value: includes the {@code epoch}) writes to the leader's resource, which
+ *       rejects an epoch below the highest it has seen;
+ * <li>{@code resign} withdraws the candidate, whether it leads or not.
  * </ul>
  *
- * <p>An election is a lock: to lead is to hold it, the epoch is the token, and to publish is work.
- * So {@code one-leader} is judged as {@link MutualExclusionChecker} says, with the anomalies {@code
- * two-leaders} and {@code epoch-order} (two leaders of one epoch, or a leader of an earlier epoch
- * after one of a later), and {@code fenced} as {@link FencingChecker} says, with {@code
- * stale-leader}. What a candidate believes after its session has ended is no anomaly.
+ * <p>An election is a lock: leading is holding, the epoch is the token, and publishing is work.
+ * {@link MutualExclusionChecker} checks {@code one-leader}, with the anomalies {@code two-leaders}
+ * and {@code epoch-order} (two leaders in one epoch, or a lower epoch after a higher one). {@link
+ * FencingChecker} checks {@code fenced}, with {@code stale-leader}. What a candidate believes after
+ * its session has ended is not an anomaly.
  *
- * <p>A leader <em>surely leads</em> only if it was told so in the session in which it campaigned:
- * that is the one that its node ends with. Two that surely lead at one moment contradict each other
- * though each only saw itself as the first: both nodes are there when the later of the two looks.
- * If the other one was there when the earlier one looked, then each has the lower number; if not,
- * it came later, and has the higher number, and yet saw itself as the first.
- *
- * <p>A worked example, time going down:
- *
- * <pre>
- *   session a   campaign 1, lead -> epoch 5
- *   session b   campaign 2, lead -> epoch 6
- *   session a   publish under 5, accepted       two-leaders: a was alive, and had not resigned
- * </pre>
+ * <p>A candidate <em>definitely leads</em> only if {@code lead} succeeded in the session in which
+ * it campaigned, which owns its node. Two definite leaders at once are a contradiction even though
+ * each only saw itself as first: both nodes exist when the later one checks. If the later one's
+ * node existed when the earlier one checked, each has the lower number; if not, it has the higher
+ * number and still saw itself as first.
  */
 public final class ElectionCheckers {
   private ElectionCheckers() {}

@@ -18,36 +18,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Guarantee {@code fenced}, of a resource that remembers the highest token that it has seen, and
- * refuses work under a lower one: {@code work} (value: a map with the number {@code token}). It
- * holds for clients that believe to hold the lock, and is what a lock with sessions is good for.
- * Resources under different keys are judged one by one. The anomaly:
+ * Checks the {@code fenced} guarantee on a resource that remembers the highest token it has seen
+ * and rejects {@code work} (value: a map with the number {@code token}) under a lower one. This
+ * holds even for clients that only believe they hold the lock, and is what makes a session-based
+ * lock useful. Keys are checked independently. The anomaly is {@code stale-holder}: work was
+ * accepted under a lower token than work that was acknowledged before it was invoked.
  *
- * <ul>
- *   <li>{@code stale-holder}: work was accepted under a lower token than other work that had been
- *       acknowledged before it was invoked.
- * </ul>
- *
- * A worked example, time going down:
- *
- * <pre>
- *   process 1   acquire -> token 5
- *   process 2   acquire -> token 6      (the session of process 1 has ended)
- *   process 2   work under 6, accepted
- *   process 1   work under 5, accepted  stale-holder
- * </pre>
- *
- * <p>Work that overlaps may have been done in either order. Work of which it is not known whether
- * it was accepted is never the reason for an alarm, nor is work that was refused.
- *
- * <p>The check is exact: what it passes can be explained by a resource that compares tokens. It
- * takes n log n time and memory for the operations; the limits have no bearing on it.
+ * <p>Concurrent work may take effect in either order. Work that was rejected or has an unknown
+ * outcome never causes an alarm. The check is exact: a resource that compares tokens can explain
+ * any history that passes. Time and memory are O(n log n); the limits are ignored.
  */
 public final class FencingChecker implements Checker {
   static final String NAME = "fenced";
   private final Terms terms;
 
-  /** Of what a lock protects. */
+  /** A checker for resources protected by a lock. */
   public FencingChecker() {
     this(Terms.LOCK);
   }

@@ -30,47 +30,43 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code mutual-exclusion}, of locks that end with their holder's session: {@code
- * acquire} (result: a map with the number {@code token}, which is nil if the lock has none), {@code
- * release}, and {@code work}, which says no more than that a session is alive. Locks under
- * different keys are judged one by one. The anomalies:
+ * Checks the {@code mutual-exclusion} guarantee on locks that end with their holder's session. The
+ * operations are {@code acquire} (result: a map with the number {@code token}, nil if the lock has
+ * none), {@code release}, and {@code work}, which here only proves that a session is alive. Keys
+ * are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code two-holders}: the lock was given to a client while another one surely held it;
- *   <li>{@code token-order}: two acquisitions were given the same token, or one was given a smaller
- *       token than another that was acknowledged before it was invoked.
+ * <li>{@code two-holders}: the lock was granted while another client definitely held it;
+ * <li>{@code token-order}: two acquisitions got the same token, or one got a smaller token than
+ *       another that was acknowledged before it was invoked.
  * </ul>
  *
- * <p>An acquisition <em>surely holds</em> from its acknowledgement on, as long as two things are
- * certain: neither its process nor its session has invoked a release, whatever became of it; and
- * its session is alive, since an operation of the same session that was invoked later was
- * acknowledged. (Such an operation must be one that the service orders together with all others: a
- * read that is answered by a server that lags behind says nothing. Those of this history are.) A
- * worked example, time going down:
- *
+ * <p>An acquisition <em>definitely holds</em> from its acknowledgement for as long as neither its
+ * process nor its session has invoked a release (whatever the outcome), and a later acknowledged
+ * operation proves the session alive. That operation must be totally ordered by the service, as all
+ * in this history are; a read from a lagging server would prove nothing. For example:
  * <pre>
  *   session a   acquire -> token 5
  *   session b   acquire -> token 6
- *   session a   work, acknowledged      two-holders: a was alive, and had released nothing
+ *   session a   work, acknowledged      two-holders: a was alive and had not released
  * </pre>
  *
- * Without the last line nothing is wrong: a's session may have ended, and a does not know it.
+ * <p>Without the last line the history is valid: a's session may have ended without its knowledge.
  *
- * <p>Two acquisitions of which both surely hold at one moment contradict each other; and so do one
- * that surely holds and another that was invoked and acknowledged within that time, even if its
- * session was never heard of again, or was alive when the first one surely held already, and not
- * when it was acknowledged: so it did not hold before and end. An acquisition of unknown outcome is
- * never the reason for an alarm: it may not have happened. One that failed did not happen. When the
- * session changed between invocation and acknowledgement, or none is named, it is not known with
- * which session the lock ends, and it never surely holds.
+ * <p>Two acquisitions conflict if both definitely hold at one moment. One that definitely holds
+ * also conflicts with another that was invoked and acknowledged within that time, even if its
+ * session never appears again, or whose session was alive after the first began to hold though not
+ * at its own acknowledgement: it cannot have held and ended earlier. An acquisition that failed or
+ * has an unknown outcome never causes an alarm. One whose session is unnamed, or changed during the
+ * call, never definitely holds, because the lock's session is unknown.
  *
- * <p>The check is exact: what it passes can be explained by a lock with one holder at a time. It
- * takes n log n time and memory for the operations; the limits have no bearing on it.
+ * <p>The check is exact: a lock with one holder at a time can explain any history that passes. Time
+ * and memory are O(n log n); the limits are ignored.
  */
 public final class MutualExclusionChecker implements Checker {
   private final Terms terms;
 
-  /** Of locks. */
+  /** A checker for locks. */
   public MutualExclusionChecker() {
     this(Terms.LOCK);
   }
@@ -108,8 +104,8 @@ public final class MutualExclusionChecker implements Checker {
   }
 
   /**
-   * If no two of those who surely hold do so at one moment, then at any moment at most one surely
-   * holds, and it is the one that may hold longest of those that began before.
+   * Compares each hold only with the earlier one that lasts longest: unless a violation was already
+   * found, no other can still be a definite holder.
    */
   private void auditHolders(String key, List<Hold> holds, Tally tally) {
     @Nullable Hold longest = null;
@@ -179,7 +175,7 @@ public final class MutualExclusionChecker implements Checker {
     return "process " + hold.acquire().invoke().actor();
   }
 
-  /** Why the second one cannot have held before the first one. */
+  /** Explains why the second holder cannot have held the lock before the first. */
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
         "and is alive too: its %s that begins at %s succeeds."
@@ -223,9 +219,7 @@ public final class MutualExclusionChecker implements Checker {
         .broken(late, "%s %d is not above %d", number, later.number(), before.number());
   }
 
-  /**
-   * Works out, from what is known of sessions and releases, for how long locks were surely held.
-   */
+  /** Derives from sessions and releases how long each lock was definitely held. */
   static final class Holds {
     private static final NavigableMap<Long, OperationRecord> NONE =
         Collections.unmodifiableNavigableMap(new TreeMap<>());
@@ -235,10 +229,10 @@ public final class MutualExclusionChecker implements Checker {
 
     private final Terms terms;
 
-    /** The session of each candidate that is surely known. */
+    /** The session of each candidate, where it is certain. */
     private final Map<Object, String> candidates = new HashMap<>();
 
-    /** The operations of all locks: one session may hold several. */
+    /** Takes the operations of all locks, since one session may hold several. */
     Holds(List<OperationRecord> operations, Terms terms) {
       this.terms = terms;
       for (OperationRecord operation : operations) {
@@ -274,9 +268,7 @@ public final class MutualExclusionChecker implements Checker {
       return holds;
     }
 
-    /**
-     * By process and by session. Whatever became of a release, the lock may be free from then on.
-     */
+    /** Releases by process and by session. Any release, even a failed one, may free the lock. */
     private Map<Object, NavigableMap<Long, OperationRecord>> releases(
         List<OperationRecord> operations) {
       Map<Object, NavigableMap<Long, OperationRecord>> releases = new HashMap<>();
@@ -315,7 +307,7 @@ public final class MutualExclusionChecker implements Checker {
       return new Hold(acquire, token, Math.min(lastSign, release), signs);
     }
 
-    /** Who asks to become the holder, where that takes several operations. */
+    /** The candidate's id, where becoming the holder takes several operations. */
     private static Object candidate(OperationRecord operation) {
       Object candidate = Values.map(operation.invoke()).get("candidate");
       if (candidate == null) {
@@ -324,7 +316,7 @@ public final class MutualExclusionChecker implements Checker {
       return candidate;
     }
 
-    /** The session that the lock ends with; null when it changed meanwhile, or it was not said. */
+    /** The session that owns the lock; null if it changed during the call or is not recorded. */
     private static @Nullable String ownSession(OperationRecord acquire) {
       String before = acquire.invoke().session();
       String session = acquire.session();
@@ -341,38 +333,35 @@ public final class MutualExclusionChecker implements Checker {
   }
 
   /**
-   * An acknowledged acquisition, and for how long the lock was surely held by it.
+   * An acknowledged acquisition and the interval in which it definitely held the lock.
    *
-   * @param acquire the acquisition
-   * @param token its token
-   * @param until the index up to which it surely held, from its acknowledgement on; not above that
-   *     when nothing shows that the session was still alive
-   * @param signsOfLife the acknowledged operations of its session, by the index of their invocation
+   * @param until the end index; at most {@code from()} if nothing proves the session still alive
+   * @param signsOfLife the session's acknowledged operations, by invocation index
    */
   record Hold(
       OperationRecord acquire,
       OptionalLong token,
       long until,
       NavigableMap<Long, OperationRecord> signsOfLife) {
-    /** The index from which on it surely held: that of the acknowledgement. */
+    /** The index of the acknowledgement, from which the lock was definitely held. */
     long from() {
       return acquire.returnIndex();
     }
 
     /**
-     * The index up to which it surely held if it began before that: it may have begun before its
-     * acknowledgement, and its session may have been alive then and not later.
+     * The earliest index at which the hold can have ended. It may have begun before its
+     * acknowledgement, with the session alive then but not later.
      */
     long earliestEnd() {
       return Math.max(until, acquire.invoke().index());
     }
 
-    /** Whether there is a moment at which it surely held the lock. */
+    /** Whether the lock was definitely held at some moment. */
     boolean certain() {
       return from() < until;
     }
 
-    /** The first operation that shows that the session was alive after an index below the last. */
+    /** The first proof that the session was alive after an index; one must exist. */
     OperationRecord signAfter(long index) {
       return Objects.requireNonNull(signsOfLife.higherEntry(index), "no sign of life").getValue();
     }

@@ -9,25 +9,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a history in which at most one holds something at a time: what the operations are
- * called, and how a story speaks of them.
+ * The operation names and wording of a workload with at most one holder at a time.
  *
- * @param guarantee the promise that there is one holder at a time
- * @param twoHolders the anomaly that there are two
- * @param numberOrder the anomaly that numbers do not grow
- * @param staleHolder the anomaly that work of an earlier holder is accepted
- * @param candidacy the operation that must come before, in the same session; null where there is
- *     none
+ * @param twoHolders the anomaly of two simultaneous holders
+ * @param numberOrder the anomaly of numbers that do not increase
+ * @param staleHolder the anomaly of accepting an earlier holder's work
+ * @param candidacy the operation that must precede {@code acquire} in its session, or null
  * @param acquire the operation by which a client becomes the holder
  * @param work the operation that is done under a number
- * @param release the operation that ends it
- * @param holder what the one is called that has it
- * @param number what the holder's number is called
- * @param become "acquire the lock"
- * @param becomes "acquires the lock"
- * @param two "two hold the lock"
- * @param both "both hold it"
- * @param once the reason why nothing is known where there was one holder only
+ * @param release the operation that ends a hold
+ * @param holder the noun for a holder
+ * @param number the noun for a holder's number
+ * @param become such as "acquire the lock"
+ * @param becomes such as "acquires the lock"
+ * @param two such as "two hold the lock"
+ * @param both such as "both hold it"
+ * @param once the reason for the unknown verdict if there was only one holder
  */
 record Terms(
     String guarantee,
@@ -81,7 +78,7 @@ record Terms(
           "both are",
           "No election had a second leader, so there was nothing to compare.");
 
-  /** The operations of a history, which may hold no others than these words name. */
+  /** The client operations of a history; throws if one is not named by these terms. */
   List<OperationRecord> operations(List<Entry> history) {
     List<String> kinds = new ArrayList<>(List.of(acquire, work, release));
     if (candidacy != null) {

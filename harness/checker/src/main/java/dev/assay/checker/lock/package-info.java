@@ -1,19 +1,17 @@
 /**
- * Judges locks that end with their holder's session, and resources that are protected by fencing
- * tokens (Kleppmann, "How to do distributed locking", 2016; Burrows, "The Chubby lock service",
- * OSDI 2006, calls them sequencers).
+ * Checks locks that end with their holder's session, and resources protected by fencing tokens
+ * (Kleppmann, "How to do distributed locking", 2016; called sequencers in Burrows, "The Chubby lock
+ * service", OSDI 2006).
  *
- * <p>Glossary: a client <em>acquires</em> a lock with a <em>token</em>, a number that is greater
- * for every later holder; it does <em>work</em> on a resource, and shows the token; it
- * <em>releases</em> the lock. The time for which a client holds the lock is a <em>hold</em>.
+ * <p>A client <em>acquires</em> a lock with a <em>token</em>, which increases with every holder,
+ * presents the token to do <em>work</em> on a resource, and <em>releases</em> the lock. A
+ * <em>hold</em> is the interval in which it has the lock.
  *
- * <p>What a client cannot know: a holder whose session has ended does not hold the lock any more,
- * and hears of it late. So that two clients both believe that they hold a lock is no anomaly; it is
- * the reason for tokens. An anomaly is that the service gave the lock to a second one while the
- * first one's session was still alive and had released nothing.
+ * <p>A holder whose session ends loses the lock and finds out late. Two clients that both believe
+ * they hold a lock are therefore not an anomaly; they are the reason for tokens. The anomaly is
+ * granting the lock while the previous holder's session is alive and has not released it.
  *
- * <p>An election is judged as a lock, in other words: see {@link
- * dev.assay.checker.lock.ElectionCheckers}.
+ * <p>An election is checked as a lock; see {@link dev.assay.checker.lock.ElectionCheckers}.
  */
 @NullMarked
 package dev.assay.checker.lock;

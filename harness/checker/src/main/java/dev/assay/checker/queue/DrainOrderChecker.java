@@ -20,16 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the order in which a drain took the elements of a first-in-first-out queue, which is lost
- * to a checker that sees a drain as dequeues of the same time; then asks that one for all the rest.
- *
- * <pre>
- *   process 1   enqueue a
- *   process 1   enqueue b
- *   process 2   drain -> b, a       out-of-order
- * </pre>
- *
- * @param name the guarantee, which {@code rest} checks too
+ * Checks the order in which a drain took the elements of a FIFO queue, then delegates to {@code
+ * rest}, which treats a drain as concurrent dequeues and cannot see that order. Both check the
+ * guarantee {@code name}.
  */
 public record DrainOrderChecker(String name, Checker rest) implements Checker {
   private static final String DRAIN = "drain";
@@ -70,7 +63,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     return null;
   }
 
-  /** The enqueue of each element that has one alone. */
+  /** The enqueue of each element that was enqueued only once. */
   private static Map<Object, OperationRecord> enqueues(List<OperationRecord> queue) {
     Map<Object, OperationRecord> enqueues = new HashMap<>();
     Set<Object> repeated = new HashSet<>();

@@ -29,39 +29,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code queue}, of first-in-first-out queues with {@code enqueue} (value: an element
- * that is enqueued once) and {@code dequeue} (result: an element, or nil when nothing is there; the
- * value of one of unknown outcome is the element that it may have taken, or nothing, when it may be
- * any). Queues under different keys are judged one by one. The anomalies:
+ * Checks the {@code queue} guarantee on FIFO queues with {@code enqueue} (value: a unique element)
+ * and {@code dequeue} (result: an element, or nil if the queue is empty). Keys are checked
+ * independently. Anomalies:
  *
  * <ul>
- *   <li>{@code lost}: the queue was found empty after an element's enqueue was acknowledged, and no
+ * <li>{@code lost}: the queue was found empty after an element's enqueue was acknowledged, and no
  *       dequeue can have taken the element;
- *   <li>{@code duplicated}: an element was taken twice;
- *   <li>{@code phantom}: an element was taken that had never been put in, or whose enqueue had
- *       failed;
- *   <li>{@code out-of-order}: an element was taken while another one was surely there that had been
- *       put in before it;
- *   <li>{@code missed}: the queue was found empty while something was there, since it was taken
- *       later.
+ * <li>{@code duplicated}: an element was dequeued twice;
+ * <li>{@code phantom}: a dequeued element was never enqueued, or its enqueue failed;
+ * <li>{@code out-of-order}: an element was dequeued while an earlier one was definitely present;
+ * <li>{@code missed}: the queue was found empty while it held an element that was dequeued later.
  * </ul>
  *
- * A worked example, time going down:
+ * <p>Concurrent operations may take effect in either order. An enqueue of unknown outcome may take
+ * effect at any time, or never. A dequeue of unknown outcome that began before an element was
+ * missed can account for it: for the element in its value, or for any one if it has no value. It
+ * can therefore hide a loss, but never causes an alarm.
  *
- * <pre>
- *   process 1   enqueue a
- *   process 2   enqueue b
- *   process 3   dequeue -> b        out-of-order, since a comes out later
- *   process 3   dequeue -> a
- * </pre>
- *
- * <p>Operations that overlap may have happened in either order. An enqueue of unknown outcome may
- * put its element in at any time, or never. A dequeue of which nobody knows accounts for one
- * element that is missing: the one that it names, or else any one element, if it was begun before
- * that is missed. So it hides a loss, and is never the reason for an alarm.
- *
- * <p>Where every outcome is known the check is exact ({@link UniqueQueue}). It takes n log n time
- * and memory for the operations; the limits have no bearing on it.
+ * <p>The check is exact if every outcome is known ({@link UniqueQueue}). Time and memory are O(n
+ * log n); the limits are ignored.
  */
 public final class QueueChecker implements Checker {
   private static final String NAME = "queue";
@@ -106,7 +93,7 @@ public final class QueueChecker implements Checker {
     return anomaly.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** By their elements; those that failed too. */
+  /** All enqueues by element, including failed ones. */
   private static Map<Object, OperationRecord> enqueues(List<OperationRecord> operations) {
     Map<Object, OperationRecord> enqueues = new HashMap<>();
     for (OperationRecord operation : operations) {
@@ -128,7 +115,7 @@ public final class QueueChecker implements Checker {
     return enqueues;
   }
 
-  /** What an operation says; null for nothing. */
+  /** The operation as a call of the queue model; null if it failed. */
   private static @Nullable Call meaning(OperationRecord operation) {
     Object put = operation.invoke().value();
     Entry completion = operation.completion();
@@ -145,11 +132,7 @@ public final class QueueChecker implements Checker {
     return operation.outcome() == EntryType.OK ? new Call.Empty() : new Call.DequeueAny();
   }
 
-  /**
-   * Tells what was found in one queue.
-   *
-   * @param of the queue, as it stands behind an element
-   */
+  /** Explains the anomalies of one queue; {@code of} names it after an element. */
   private record Stories(String of, Map<Object, OperationRecord> enqueues) {
     Story tell(Anomaly anomaly, Conflict conflict) {
       Stay first = conflict.elements().getFirst();

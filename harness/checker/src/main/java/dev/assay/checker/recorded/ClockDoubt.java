@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges a history whose times contradict the order of its lines, as where the logs of several
- * clients were put one behind the other, in both orders. Where they lead to different verdicts, it
- * is not known which is true. All other histories are judged once.
+ * If a history's timestamps contradict its line order, as when client logs were concatenated,
+ * checks both orders and returns unknown where they disagree. Other histories are checked once.
  */
 public record ClockDoubt(Checker checker) implements Checker {
 

@@ -8,15 +8,15 @@ import dev.assay.checker.recorded.UnknownBeginning.FirstValue;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The checks of models for histories of any recorder. */
+/** Model checkers for histories recorded by any tool. */
 public final class RecordedChecks {
   private RecordedChecks() {}
 
   /**
-   * The check of a model; empty for an unknown name.
+   * A model's checker; empty for an unknown name.
    *
-   * @param meaning what the recorder takes for said; ours begin with what the model says
-   * @throws IllegalArgumentException if the model cannot begin with the value of the settings
+   * @param meaning the recorder's conventions; Assay's histories start in the model's default state
+   * @throws IllegalArgumentException if the initial value in the settings does not suit the model
    */
   public static Optional<Checker> of(String model, ModelSettings settings, Meaning meaning) {
     return ModelCheckers.of(model, settings)

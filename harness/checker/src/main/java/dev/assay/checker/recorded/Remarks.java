@@ -23,14 +23,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a reader of a verdict on a history that others recorded should know of it. */
+/** Assumptions and hints that accompany the verdict on a history from another tool. */
 public final class Remarks {
-  /** The models whose operations can be refused, or find nothing, and do not say more. */
+  /** The models in which a failed operation or a read of nil is ambiguous. */
   private static final Set<String> REGISTERS = Set.of("register", "cas-register", "multi-register");
 
-  /**
-   * The models of which a value may be any one thing, so that a pair is probably something else.
-   */
+  /** The models with arbitrary single values, where pairs probably mean something else. */
   private static final Set<String> PLAIN_VALUES =
       Set.of(
           "register",
@@ -50,12 +48,7 @@ public final class Remarks {
 
   private Remarks() {}
 
-  /**
-   * What was taken for said where the history is silent; empty where it is not.
-   *
-   * @param meaning whose silence it is
-   * @param settings how it was taken
-   */
+  /** Describes what was assumed where the history is ambiguous; empty if it is not. */
   public static Optional<String> assumed(
       String model, List<Entry> history, Meaning meaning, ModelSettings settings) {
     if (!REGISTERS.contains(model)) {
@@ -139,7 +132,7 @@ public final class Remarks {
     };
   }
 
-  /** Ways in which the history was probably meant otherwise, each with what to do. */
+  /** Likely misreadings of the history, each with a remedy. */
   public static List<String> hints(String model, List<Entry> history) {
     List<OperationRecord> operations = Operations.ofClients(history);
     List<String> hints = new ArrayList<>();
@@ -185,9 +178,7 @@ public final class Remarks {
     return any;
   }
 
-  /**
-   * A text was read that was never written, and the number that it shows was written; or otherwise.
-   */
+  /** A hint if a string was read but only the matching number was written, or vice versa. */
   private static Optional<String> textForNumber(List<OperationRecord> operations) {
     Set<Object> asked = new HashSet<>();
     Set<Object> answered = new HashSet<>();
@@ -213,7 +204,7 @@ public final class Remarks {
     return Optional.empty();
   }
 
-  /** The number that a text shows, the text that shows a number; null if there is none. */
+  /** Converts a numeric string to a number and a number to a string; otherwise null. */
   private static @Nullable Object other(Object value) {
     return switch (value) {
       case Long number -> number.toString();

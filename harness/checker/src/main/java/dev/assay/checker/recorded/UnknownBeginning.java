@@ -26,9 +26,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges objects of which the history does not say what they held at first. Where a value is read
- * that nothing had written, before any write was over, it may have been there: if that explains
- * all, the verdict depends on it, and is "unknown". What has no order even so is a violation.
+ * Checks objects whose initial value the history does not record. An unwritten value that is read
+ * before any write completes may be the initial one. If that explains the history, the verdict is
+ * "unknown"; if not, the violation stands.
  *
  * @param usual checks an object with the default initial value
  * @param beginning checks one with this initial value
@@ -113,24 +113,22 @@ public record UnknownBeginning(
   }
 
   /**
-   * What an object seems to have held at first: a value that was never written was seen before any
-   * change of it was over.
+   * An object's apparent initial value: one never written, but seen before any change completed.
    *
-   * @param initial all that it held, as {@code --initial} takes it
-   * @param shown the value that was seen
-   * @param by who saw it
+   * @param initial the whole initial state, as {@code --initial} takes it
+   * @param shown the value that the operation {@code by} saw
    */
   public record FirstValue(Object initial, Object shown, OperationRecord by) {
-    /** Sees it in the operations on one object. */
+    /** Infers the initial value from the operations on one object. */
     @FunctionalInterface
     public interface Reader {
       Optional<FirstValue> read(List<OperationRecord> operations);
     }
 
-    /** What an operation saw or wrote in one place. */
+    /** A value that an operation read or wrote in one register. */
     private record Touch(String place, Object value, boolean write, OperationRecord by) {}
 
-    /** Of a register with {@code read}, {@code write} and {@code cas}. */
+    /** Infers it for a register with {@code read}, {@code write} and {@code cas}. */
     public static Optional<FirstValue> ofRegister(List<OperationRecord> operations) {
       List<Touch> touches = new ArrayList<>();
       for (OperationRecord operation : operations) {
@@ -159,7 +157,7 @@ public record UnknownBeginning(
       return touches.stream().anyMatch(touch -> touch.write() && !written.add(touch.value()));
     }
 
-    /** Of several registers, on which an operation does a list of things. */
+    /** Infers it for several registers, where each operation is a list of steps. */
     public static Optional<FirstValue> ofRegisters(List<OperationRecord> operations) {
       List<Touch> touches = new ArrayList<>();
       for (OperationRecord operation : operations) {
@@ -208,7 +206,7 @@ public record UnknownBeginning(
       return (Map<?, ?>) initial;
     }
 
-    /** Of a counter: what a read showed that was over before anything was added. */
+    /** Infers it for a counter, from a read that completed before any add began. */
     public static Optional<FirstValue> ofCounter(List<OperationRecord> operations) {
       long added =
           operations.stream()
@@ -247,11 +245,11 @@ public record UnknownBeginning(
     }
 
     /**
-     * By place, the first read of a value that is never written, begun before any write completed.
-     * A value that a failed write had offered by then is a dirty read, not an initial value.
+     * By register, the first read of a value that is never written, begun before any write
+     * completed. A value that a failed write had offered by then is a dirty read.
      *
-     * @param fewValues whether values are written repeatedly. A later or a failed write of the
-     *     value is then chance, and only a write that may have taken effect before the read counts
+     * @param fewValues whether values are written repeatedly. A later or failed write of the value
+     *     is then a coincidence; only a write that may have taken effect before the read counts
      */
     private static Map<String, Touch> seen(List<Touch> touches, boolean fewValues) {
       Map<List<Object>, Long> offered = new HashMap<>();

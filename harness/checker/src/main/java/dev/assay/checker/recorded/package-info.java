@@ -1,10 +1,8 @@
 /**
- * Judges histories that others recorded, of which less is known than of a run of ours: what a
- * register held at first ({@link dev.assay.checker.recorded.UnknownBeginning}), and whether the
- * clocks or the order of the lines tell what came first ({@link
- * dev.assay.checker.recorded.ClockDoubt}). Where the verdict depends on that, it is "unknown", and
- * says on what. {@link dev.assay.checker.recorded.Remarks} are what a reader of a verdict should
- * know of it.
+ * Checks histories from other tools, which may leave open a register's initial value ({@link
+ * dev.assay.checker.recorded.UnknownBeginning}) and whether timestamps or line order give the real
+ * order ({@link dev.assay.checker.recorded.ClockDoubt}). A verdict that depends on either is
+ * "unknown", with the reason. {@link dev.assay.checker.recorded.Remarks} adds notes for the reader.
  */
 @NullMarked
 package dev.assay.checker.recorded;

@@ -33,39 +33,31 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Guarantee {@code replicas-agree}, of one tree of nodes with {@code change} (value: a map with
- * {@code op} and {@code path}; what matters here is the {@code op} {@code delete}, and a {@code
- * mode} {@code container} or {@code ttl} of nodes that go by themselves, also in the list {@code
- * parts} of a change of several), {@code look} (result: a map with {@code path} and the fields of
- * the stat, or {@code path} alone when there is no such node) and {@code inspect} (result: a list
- * of such maps, with {@code data} too, of all nodes that there are). The anomalies:
+ * Checks the {@code replicas-agree} guarantee on one tree of nodes. Operations:
  *
  * <ul>
- *   <li>{@code diverged}: one position stands for two states. A node of equal path and {@code
- *       czxid} was shown with different {@code ctime} or {@code owner}; of equal {@code mzxid} too,
- *       with different {@code version}, {@code mtime} or {@code data}; of equal path and {@code
- *       pzxid} with different {@code childVersion} or number of {@code children}. Or an inspection
- *       shows an older {@code mzxid} or {@code pzxid} than one that was over before it began;
- *   <li>{@code missing}: an inspection shows a node without owner, and another one that began after
- *       that does not, though no deletion of it can have taken effect between.
+ * <li>{@code change} (value: a map with {@code op} and {@code path}). Only the {@code op} {@code
+ *       delete} and the self-deleting {@code mode}s {@code container} and {@code ttl} matter, also
+ *       within the {@code parts} of a compound change;
+ * <li>{@code look} (result: a map with {@code path} and, if the node exists, the stat fields);
+ * <li>{@code inspect} (result: a list of such maps, with {@code data}, for all nodes).
  * </ul>
  *
- * A worked example:
+ * <p>The anomaly {@code diverged} is two states at one position. A path and {@code czxid} determine
+ * {@code ctime} and {@code owner}; with {@code mzxid} they determine {@code version}, {@code mtime}
+ * and {@code data}; a path and {@code pzxid} determine {@code childVersion} and the number of
+ * {@code children}. An inspection also diverges if it shows an older {@code mzxid} or {@code pzxid}
+ * than one that completed before it began. The anomaly {@code missing} is a node without an owner
+ * that one inspection shows and a later one lacks, although no deletion can have taken effect in
+ * between.
  *
- * <pre>
- *   look on n1 -> /a, mzxid 7, version 2, mtime 1000
- *   look on n2 -> /a, mzxid 7, version 2, mtime 1003     diverged: each server asked its own clock
- * </pre>
+ * <p>Looks may be stale, so they are compared by content, never by time. Inspections must be
+ * linearizable per node. A missing node is excused by a deletion that overlaps an inspection, or by
+ * one of unknown outcome at any time after its invocation. An owned node may go at any time.
  *
- * <p>Looks may be late; they are compared by what they show, never by when. Inspections must be
- * linearizable node by node: each node is shown as it was at some moment between invocation and
- * acknowledgement. A deletion of unknown outcome may have happened at any time after its
- * invocation, and excuses that a node is missing; so does one that overlaps an inspection. A node
- * that has an owner may go at any time.
- *
- * <p>Unknown when a server was never inspected (which ones there are says the event {@code run}, or
- * the operations), or no node was shown twice. It takes n log n time and memory for all that was
- * shown; the limits have no bearing on it.
+ * <p>The verdict is unknown if a server named by the {@code run} event or the operations was never
+ * inspected, or if no node was shown twice. Time and memory are O(n log n) in the size of the
+ * results; the limits are ignored.
  */
 public final class ReplicaChecker implements Checker {
   static final String NAME = "replicas-agree";
@@ -118,7 +110,7 @@ public final class ReplicaChecker implements Checker {
             .formatted(inspections.size()));
   }
 
-  /** Goes through the inspections as they began, with all nodes known to be there by then. */
+  /** Checks each inspection, in invocation order, against the nodes known to exist by then. */
   private static void auditInspections(
       Map<OperationRecord, List<ShownNode>> inspections, Deletions deletions, Tally tally) {
     List<OperationRecord> byReturn = new ArrayList<>(inspections.keySet());
@@ -160,7 +152,7 @@ public final class ReplicaChecker implements Checker {
         if (!excused) {
           tally.violation(MISSING, () -> missing(before, inspection));
         }
-        // Told once. What excuses this one from its beginning on excuses all that begin later.
+        // Report once. An excuse that predates this inspection also covers all later ones.
         if (!excused || deletions.possible(before.path(), from, inspection.invoke().index())) {
           expected.remove();
         }
@@ -183,13 +175,13 @@ public final class ReplicaChecker implements Checker {
 
   /** When nodes may have been deleted. */
   static final class Deletions {
-    /** The modes of nodes that go by themselves, some time. */
+    /** The modes of nodes that the server may delete at any time. */
     private static final Set<String> PASSING = Set.of("container", "ttl");
 
-    /** By path: the invocation of a deletion, and the latest return of it and all before. */
+    /** By path and invocation index: the latest completion of that or any earlier deletion. */
     private final Map<String, NavigableMap<Long, Long>> byPath = new HashMap<>();
 
-    /** Changes in the order of their invocations. */
+    /** Records a change; must be called in invocation order. */
     void add(OperationRecord change) {
       if (change.outcome() != EntryType.FAIL) {
         add(Values.map(change.invoke()), change);
@@ -199,7 +191,7 @@ public final class ReplicaChecker implements Checker {
     private void add(Map<?, ?> part, OperationRecord change) {
       boolean passing = PASSING.contains(String.valueOf(part.get("mode")));
       if (passing && part.get("path") instanceof String path) {
-        // From any moment on, whatever was deleted before.
+        // The node may vanish at any time, which subsumes earlier deletions.
         byPath.put(path, new TreeMap<>(Map.of(0L, Long.MAX_VALUE)));
       } else if ("delete".equals(part.get("op")) && part.get("path") instanceof String path) {
         NavigableMap<Long, Long> deletions = byPath.computeIfAbsent(path, _ -> new TreeMap<>());
@@ -216,7 +208,7 @@ public final class ReplicaChecker implements Checker {
       }
     }
 
-    /** Whether one may have taken effect between these indexes. */
+    /** Whether a deletion may have taken effect between these indexes. */
     boolean possible(String path, long from, long to) {
       NavigableMap<Long, Long> deletions = byPath.get(path);
       Map.Entry<Long, Long> last = deletions == null ? null : deletions.lowerEntry(to);
@@ -224,14 +216,13 @@ public final class ReplicaChecker implements Checker {
     }
   }
 
-  /** Compares what was shown of each node, by any operation at any time. */
+  /** Compares all observations of each node, regardless of operation and time. */
   static final class Comparison {
     private static final String POSITION = " at position ";
 
     /**
-     * Fields that are equal wherever a node's identity is: the path, and these positions.
-     *
-     * @param words what happened at the first of them
+     * The fields {@code equal} must match wherever the path and {@code positions} do. {@code words}
+     * describes what happened at the first position.
      */
     private record Rule(String words, List<String> positions, List<String> equal) {
       static final Rule CREATION = new Rule("created", List.of("czxid"), List.of("ctime", "owner"));
@@ -252,7 +243,7 @@ public final class ReplicaChecker implements Checker {
     private final Map<Identity, ShownNode> first = new HashMap<>();
     private final Map<ShownNode.Life, List<ShownNode>> inspected = new LinkedHashMap<>();
 
-    /** How often a node was shown that had been shown before. */
+    /** The number of repeated observations of a node. */
     long repeats;
 
     Comparison(Tally tally) {
@@ -290,7 +281,7 @@ public final class ReplicaChecker implements Checker {
       return Objects.requireNonNullElse(shown.fields().get(field), Nil.NIL);
     }
 
-    /** An inspection is never older than one that was over before it began. */
+    /** Checks that no inspection is older than one that completed before it began. */
     void compareInRealTime() {
       for (List<ShownNode> life : inspected.values()) {
         for (String position : List.of("mzxid", "pzxid")) {
@@ -332,13 +323,9 @@ public final class ReplicaChecker implements Checker {
     }
   }
 
-  /**
-   * A node of the tree as one operation showed it.
-   *
-   * @param fields all that it showed of it
-   */
+  /** One operation's observation of a node, with all the fields that it returned. */
   record ShownNode(String path, Map<?, ?> fields, OperationRecord by) {
-    /** One life of a node: it may be deleted, and created again under the same path. */
+    /** One incarnation of a node, which may be deleted and recreated under the same path. */
     record Life(String path, long czxid) {}
 
     static Optional<ShownNode> ofLook(OperationRecord look) {
@@ -374,7 +361,7 @@ public final class ReplicaChecker implements Checker {
       return new Life(path, number("czxid"));
     }
 
-    /** Whether it lives on without a session. */
+    /** Whether the node has no owning session. */
     boolean persistent() {
       return "".equals(fields.get("owner"));
     }

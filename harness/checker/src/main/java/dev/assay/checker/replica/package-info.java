@@ -1,13 +1,12 @@
 /**
- * Judges whether the servers of a service hold the same state, from what clients see of it. Each
- * node of the tree carries the positions at which it was created, changed, and got or lost a child,
- * and what goes with these; two servers that applied the same changes show the same.
+ * Checks from client observations that all servers hold the same state. Each node in the tree
+ * carries log positions and related metadata, which must match on servers that applied the same
+ * changes.
  *
- * <p>Glossary: a <em>change</em> is any write; a <em>look</em> shows one node, as late as the
- * server that is asked; an <em>inspection</em> shows all nodes, none of them older than the moment
- * at which it was invoked. The fields are those of ZooKeeper's stat: {@code czxid}, {@code mzxid},
- * {@code pzxid} are the positions of a node's creation, of the last change of its data, and of the
- * last coming or going of a child; {@code owner} is the session that it ends with.
+ * <p>A <em>change</em> is any write. A <em>look</em> reads one node and is as stale as its server.
+ * An <em>inspection</em> reads all nodes, none older than its invocation. The fields are those of
+ * ZooKeeper's stat: {@code czxid}, {@code mzxid} and {@code pzxid} are the positions of a node's
+ * creation, last data change and last child change; {@code owner} is its session, if ephemeral.
  */
 @NullMarked
 package dev.assay.checker.replica;

@@ -20,30 +20,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Guarantee {@code unique-names}, of sequences with {@code next} (result: the number) and {@code
- * drop} (value: the number). Sequences under different keys are judged one by one. The anomalies:
+ * Checks the {@code unique-names} guarantee on sequences with {@code next} (result: the number) and
+ * {@code drop} (value: the number). Keys are checked independently. Anomalies:
  *
  * <ul>
- *   <li>{@code duplicated}: two {@code next} were acknowledged with the same number, whether or not
- *       they overlap, and whether or not it was dropped between;
- *   <li>{@code out-of-order}: a {@code next} was acknowledged with a smaller number than another
- *       one that was acknowledged before it was invoked.
+ * <li>{@code duplicated}: two {@code next} operations returned the same number, even if they
+ *       overlapped or the number was dropped in between;
+ * <li>{@code out-of-order}: a {@code next} returned a smaller number than one that was acknowledged
+ *       before it was invoked.
  * </ul>
  *
- * A worked example, time going down:
- *
- * <pre>
- *   process 1   next -> 4
- *   process 1   drop 4
- *   process 2   next -> 4     duplicated
- * </pre>
- *
- * <p>Gaps are no anomaly: other things may take numbers, and an operation of unknown outcome may
- * have taken one. Such an operation is never the reason for an alarm, since its number is not
- * known. Of two that overlap either may have the smaller number.
- *
- * <p>The check is exact: what it passes can be explained by a counter. It takes n log n time and
- * memory for the operations; the limits have no bearing on it.
+ * <p>Gaps are allowed: other activity, or an operation of unknown outcome, may consume numbers.
+ * Such an operation never causes an alarm, since its number is unknown. Concurrent operations may
+ * get their numbers in either order. The check is exact: a counter can explain any history that
+ * passes. Time and memory are O(n log n); the limits are ignored.
  */
 public final class SequenceChecker implements Checker {
   static final String NAME = "unique-names";
@@ -71,12 +61,7 @@ public final class SequenceChecker implements Checker {
         "All %d numbers were given once, and grow along real time.".formatted(names));
   }
 
-  /**
-   * The operations on one sequence.
-   *
-   * @param given the acknowledged {@code next}
-   * @param drops the last drop of each number that may have happened
-   */
+  /** One sequence's acknowledged {@code next} results, and each number's last possible drop. */
   private record Sequence(String key, List<Numbered> given, Map<Long, OperationRecord> drops) {
     static Sequence of(String key, List<OperationRecord> operations) {
       List<Numbered> given = new ArrayList<>();

@@ -9,9 +9,9 @@ import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what was found about sessions. */
+/** Builds the explanations of session-order violations. */
 final class SessionFindings {
-  /** Where the version of a write of unknown outcome is known from. */
+  /** Cites the observation that gives the version of a write of unknown outcome. */
   private static final String SEEN = "It took effect, for %s.";
 
   private static final String FROM_HERE = "%sfrom here on version %d or later";
@@ -131,7 +131,7 @@ final class SessionFindings {
         .broken(read.operation(), "%s%s cannot be there", which(read), text(read));
   }
 
-  /** Which of the requests of its operation it is. */
+  /** A prefix that identifies the request within its burst. */
   private static String which(Step step) {
     return "request %d (%s %s): "
         .formatted(step.position() + 1, step.write() ? "write" : "read", step.key());

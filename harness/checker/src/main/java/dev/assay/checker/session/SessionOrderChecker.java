@@ -22,15 +22,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code session-order}: each session's requests took effect in its order, and no session
- * went back in time. The operations are {@code init} and {@code burst}; what they hold, and what
- * each class of anomaly means, stands in the description of this package. Linear in the number of
- * requests, in time and memory.
+ * Checks the {@code session-order} guarantee: each session's requests take effect in submission
+ * order, and no session goes back in time. The package documentation defines the operations ({@code
+ * init}, {@code burst}) and anomalies. Time and memory are linear in the requests.
  */
 public final class SessionOrderChecker implements Checker {
   static final String NAME = "session-order";
 
-  /** About what a request costs: itself, and its share of the ledgers. */
+  /** Estimated memory per request, including its share of the ledgers. */
   private static final long STEP_BYTES = 400;
 
   @Override
@@ -52,7 +51,7 @@ public final class SessionOrderChecker implements Checker {
     private long moves;
     private long compared;
 
-    /** What a session sees of a key. */
+    /** Identifies one session's view of one key. */
     private record Place(String session, String key) {}
 
     private Walk(List<OperationRecord> operations, Limits limits) {
@@ -127,7 +126,7 @@ public final class SessionOrderChecker implements Checker {
     }
   }
 
-  /** What the whole history says of one key: who wrote which value, and what was seen. */
+  /** All writes and sightings of one key. */
   static final class KeyLedger {
     private final Map<Object, Writing> writings = new HashMap<>();
     private final Map<Object, Step> seen = new HashMap<>();
@@ -136,9 +135,8 @@ public final class SessionOrderChecker implements Checker {
     /**
      * The writes of one value.
      *
-     * @param first the first that did not surely fail; the first of all if each of them did
-     * @param several whether there are several that did not fail, so that it cannot be told which
-     *     of them took effect when
+     * @param first the first that did not fail, or the very first if all failed
+     * @param several whether several did not fail, so that their effects are indistinguishable
      */
     record Writing(Step first, boolean several) {
       boolean failed() {
@@ -158,7 +156,7 @@ public final class SessionOrderChecker implements Checker {
       writings.put(write.value(), before == null ? new Writing(write, false) : before.with(write));
     }
 
-    /** Told of all sightings once all writes are known. */
+    /** Records a sighting. Call only after all writes have been recorded. */
     void saw(Step sighting, Tally tally) {
       Step sameVersion = versions.putIfAbsent(sighting.version(), sighting);
       if (sameVersion != null && !sameVersion.value().equals(sighting.value())) {
@@ -177,10 +175,7 @@ public final class SessionOrderChecker implements Checker {
       }
     }
 
-    /**
-     * Whether a read shows what cannot be there. What it finds as version 0 may have been put there
-     * before the history began.
-     */
+    /** Reports a read of an impossible value. Version 0 may predate the history. */
     void looksForPhantom(Step read, Tally tally) {
       Writing writing = writings.get(read.value());
       if (writing == null) {
@@ -193,15 +188,13 @@ public final class SessionOrderChecker implements Checker {
       }
     }
 
-    /**
-     * The one write that wrote what the read shows; null if there is none, or if there are several.
-     */
+    /** The write of the value that was read; null if there is none or there are several. */
     @Nullable Step writer(Step read) {
       Writing writing = writings.get(read.value());
       return writing == null || writing.several() ? null : writing.first();
     }
 
-    /** The sighting by which the version of a write is known; null when it is not known. */
+    /** The sighting that gives a write's version; null if the version is unknown. */
     @Nullable Step sighting(Step write) {
       if (write.sighting()) {
         return write;
@@ -212,24 +205,22 @@ public final class SessionOrderChecker implements Checker {
   }
 
   /**
-   * What one session has seen of one key so far, in its order. Of all that came before it is enough
-   * to remember what had the highest version: if that contradicts nothing, the rest does not.
+   * One session's view of one key so far, in session order. Only the highest versions are kept: a
+   * request that is consistent with them is consistent with all earlier ones.
    */
   static final class SessionTrack {
     private @Nullable Step newestRead;
     private @Nullable Known newestWrite;
     private @Nullable Known newestAcknowledged;
 
-    /**
-     * A write, and the sighting by which its version is known (itself when it was acknowledged).
-     */
+    /** A write and the sighting that gives its version (itself, if acknowledged). */
     record Known(Step write, Step sighting) {
       long version() {
         return sighting.version();
       }
     }
 
-    /** The next read that was answered; true if there was something to compare it with. */
+    /** Checks the next answered read; true if there was something to compare it with. */
     boolean read(Step read, KeyLedger key, Tally tally) {
       if (read.version() == Step.UNKNOWN) {
         return false;
@@ -256,7 +247,7 @@ public final class SessionOrderChecker implements Checker {
       return session != null && session.equals(Judging.certainSession(write.operation()));
     }
 
-    /** The next write, whatever became of it; true if there was something to compare it with. */
+    /** Checks the next write, of any outcome; true if there was something to compare it with. */
     boolean write(Step write, KeyLedger key, Tally tally) {
       Step sighting = key.sighting(write);
       if (sighting == null) {
@@ -285,8 +276,8 @@ public final class SessionOrderChecker implements Checker {
     private Bursts() {}
 
     /**
-     * The reads and writes of a burst, in its order: with their answers when it ended {@code ok},
-     * else the writes alone, with the outcome of the whole.
+     * The reads and writes of a burst, in order: with their results if it ended {@code ok},
+     * otherwise only the writes, with the burst's outcome.
      */
     static List<Step> steps(OperationRecord operation) {
       Entry line = line(operation);
@@ -320,7 +311,7 @@ public final class SessionOrderChecker implements Checker {
               .count();
     }
 
-    /** The line that says the most. */
+    /** The completion if it is {@code ok}, otherwise the invocation. */
     private static Entry line(OperationRecord operation) {
       Entry completion = operation.completion();
       return completion != null && completion.type() == EntryType.OK
@@ -397,14 +388,8 @@ public final class SessionOrderChecker implements Checker {
   }
 
   /**
-   * A read or a write, as a part of a burst.
-   *
-   * @param operation the burst
-   * @param position its place in the burst, from 0
-   * @param write whether it writes
-   * @param value what it wrote, or what was read
-   * @param outcome of this request
-   * @param version {@link #ABSENT}, {@link #UNKNOWN}, or the version that the answer named
+   * A read or write at a 0-based position in a burst, with its own outcome. {@code version} is the
+   * one in the response, {@link #ABSENT} or {@link #UNKNOWN}.
    */
   record Step(
       OperationRecord operation,
@@ -424,7 +409,7 @@ public final class SessionOrderChecker implements Checker {
       return outcome == EntryType.OK;
     }
 
-    /** Whether it says what was under which version. */
+    /** Whether this step ties a value to a version. */
     boolean sighting() {
       return ok() && version >= 0;
     }

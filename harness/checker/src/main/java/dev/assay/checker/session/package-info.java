@@ -1,63 +1,50 @@
 /**
- * Judges what a session may rely on: its requests take effect in the order in which it submitted
- * them, though it does not wait for the answers, and it never goes back in time, though it may move
- * from server to server. ZooKeeper calls it "FIFO client order" (Hunt et al., USENIX ATC 2010).
+ * Checks session guarantees: a session's requests take effect in submission order even when
+ * pipelined, and it never goes back in time even when it switches servers. ZooKeeper calls this
+ * "FIFO client order" (Hunt et al., USENIX ATC 2010).
  *
- * <p>A history of this kind consists of bursts. A burst is a list of requests that one session
- * submits at once:
- *
- * <ul>
- *   <li>{@code ["w", key, value]} writes; each value is written once in the whole history. Answer:
- *       {@code ["w", key, value, outcome, version]};
- *   <li>{@code ["r", key]} reads, from whatever server the session is at. Answer: {@code ["r", key,
- *       value, outcome, version]}; nothing is there when the value is nil and the version -1;
- *   <li>{@code ["sync"]}, answer {@code ["sync", outcome]};
- *   <li>{@code ["move", node]}, answer {@code ["move", node, outcome]}: the session goes to another
- *       server, and what stands behind it is asked there.
- * </ul>
- *
- * An outcome is {@code ok}, {@code fail} (surely not done) or {@code info} (unknown). A
- * <em>version</em> counts the changes of a key from 0, so that versions say in which order writes
- * took effect; -1 when it is not known. Keys are never deleted. The operation {@code init} creates
- * the keys; its value is a list of such writes.
- *
- * <p>Glossary: a <em>sighting</em> is a version and the value that was seen under it: an answered
- * read, or an acknowledged write. The version of a write is <em>known</em> when it was acknowledged
- * with it, or when its value was seen anywhere; so that of a write of unknown outcome may be known,
- * which proves that it took effect.
- *
- * <p>What can go wrong, the worst first. All examples are of key x, in one session unless another
- * is named:
+ * <p>A history consists of <em>bursts</em>, lists of requests that one session submits at once:
  *
  * <ul>
- *   <li>{@code diverged}: two values under one version of a key. Session 1 reads 5 as version 3,
- *       session 2 reads 6 as version 3: there are two truths, and all else may follow from that.
- *   <li>{@code repeated}: one value under two versions of a key. A write of 5 is seen as version 3
- *       and as version 4: it took effect twice.
- *   <li>{@code reordered}: two writes of a session took effect against their order. The write of 5
- *       loses its connection and is of unknown outcome, the next write, of 6, is acknowledged as
- *       version 3 over the next connection; then another client reads 5 as version 4. It may have
- *       taken effect never, or before 6, but not after it. A read that shows what its session
- *       writes only later in its order is of this kind too.
- *   <li>{@code went-back}: a session saw a version, and later in its order an older one. It reads
- *       version 4, moves to a server that lags behind, and reads version 3; or its write takes
- *       effect as version 3.
- *   <li>{@code lost-own-write}: a session's write was acknowledged, and a read later in its order
- *       shows an older version. The write of 5 is acknowledged as version 4, the read that was
- *       submitted right behind it shows version 3: it overtook the write.
- *   <li>{@code phantom}: a read shows a value whose write had not begun, or whose write surely did
- *       not happen.
+ * <li>{@code ["w", key, value]} writes a value that is unique in the history, and returns {@code
+ *       ["w", key, value, outcome, version]};
+ * <li>{@code ["r", key]} reads from the session's current server, and returns {@code ["r", key,
+ *       value, outcome, version]}, with nil and version -1 if the key is absent;
+ * <li>{@code ["sync"]} returns {@code ["sync", outcome]};
+ * <li>{@code ["move", node]} moves the session and its later requests to another server, and
+ *       returns {@code ["move", node, outcome]}.
  * </ul>
  *
- * <p>What is no violation: a read that shows older versions than another session has seen (reads
- * are local); a read that misses a write of the same session of unknown outcome; versions that was
- * not seen.
+ * <p>An outcome is {@code ok}, {@code fail} (definitely not done) or {@code info} (unknown). A
+ * <em>version</em> counts a key's changes from 0 and so orders its writes; -1 means unknown. The
+ * operation {@code init}, a list of writes, creates the keys, which are never deleted.
  *
- * <p>Which session a request was part of must be certain before its order is judged: an operation
- * that ended {@code ok} was part of the session that its completion names (its invocation may have
- * come before there was one); one of unknown outcome only when both lines name the same, for the
- * client may have replaced its session in between. What such requests wrote and saw counts all the
- * same.
+ * <p>A <em>sighting</em> is a version with its value, from an answered read or an acknowledged
+ * write. A write's version is <em>known</em> if it was acknowledged with one or its value was seen
+ * anywhere; for a write of unknown outcome, that proves it took effect.
+ *
+ * <p>Anomalies, worst first:
+ *
+ * <ul>
+ * <li>{@code diverged}: one version of a key has two values. All others may follow from this.
+ * <li>{@code repeated}: one value has two versions, so its write took effect twice.
+ * <li>{@code reordered}: two writes of a session took effect out of order, or a read returned a
+ *       value that its session submitted later. A write of unknown outcome, say after a lost
+ *       connection, may take effect before the session's next write or never, but not after it.
+ * <li>{@code went-back}: after a session saw a version, it read an older one (say from a lagging
+ *       server) or its write took effect as an older one.
+ * <li>{@code lost-own-write}: a read returned an older version than an acknowledged write that
+ *       precedes it in the same session.
+ * <li>{@code phantom}: a read returned a value whose write had not begun, or failed.
+ * </ul>
+ *
+ * <p>These are not violations: reading an older version than another session has seen (reads are
+ * local); missing the session's own write of unknown outcome; versions that are never seen.
+ *
+ * <p>A request's order is checked only if its session is certain. An {@code ok} operation belongs
+ * to the session that its completion names (there may have been none at the invocation). One of
+ * unknown outcome counts only if both entries name the same session, since the client may have
+ * replaced it in between. The values that other requests wrote and saw still count.
  */
 @NullMarked
 package dev.assay.checker.session;

@@ -28,14 +28,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code durable}, of a set with {@code add} (value: the element) and {@code read}
- * (value: the list of elements): each acknowledged element is in the final reads of every node,
- * none comes twice, none is there that was never added, and none that was known is missing from a
- * read that began later (reads are meant to be linearizable). Sets under different keys are judged
- * one by one.
+ * Checks the {@code durable} guarantee on sets with {@code add} (value: the element) and {@code
+ * read} (value: the list of elements): every acknowledged element is in the final reads of every
+ * node, none appears twice or without an add, and no read misses an element that was known before
+ * it began (reads must be linearizable). Keys are checked independently.
  *
- * <p>Final reads are those invoked after the event {@code phase} with value {@code final}. Which
- * nodes there are says the event {@code run} (field {@code nodes}), else the operations.
+ * <p>Final reads are those invoked after the {@code phase} event with the value {@code final}. The
+ * nodes come from the {@code nodes} field of the {@code run} event, or else from the operations.
  */
 public final class SetChecker implements Checker {
   static final String NAME = "durable";
@@ -83,9 +82,9 @@ public final class SetChecker implements Checker {
                 NodesAsked.followLeader(history) ? "" : " of every node"));
   }
 
-  /** All that a history says of one set. */
+  /** The adds and reads of one set. */
   static final class ElementLedger {
-    /** About what an element costs, a read, and an element in a set of what was shown. */
+    /** Estimated memory per element, per read, and per element of a read's result. */
     private static final long ELEMENT_BYTES = 200;
 
     private static final long READ_BYTES = 50;
@@ -111,11 +110,8 @@ public final class SetChecker implements Checker {
     }
 
     /**
-     * Compares every read with what it had to show.
-     *
-     * @return the nodes that were read in the final phase
-     * @throws dev.assay.checker.LimitReached when the limits are used up; what was found until then
-     *     stays found
+     * Checks every read and returns the nodes that were read in the final phase. Throws {@code
+     * LimitReached} at a limit; violations found until then are kept.
      */
     Set<String> audit(String key, Tally tally, Meter meter) {
       meter.hold(elements.size() * ELEMENT_BYTES + reads.size() * READ_BYTES);
@@ -147,7 +143,7 @@ public final class SetChecker implements Checker {
       return finals.keySet();
     }
 
-    /** The elements of a read; reports those that come twice and those that were never added. */
+    /** The elements of a read; reports duplicates and those that were never added. */
     private Set<Object> shown(String key, OperationRecord read, Tally tally) {
       Set<Object> shown = new HashSet<>();
       for (Object value : listOf(read)) {
@@ -210,7 +206,7 @@ public final class SetChecker implements Checker {
     }
   }
 
-  /** What the history says of one element. */
+  /** The adds and observations of one element. */
   static final class Element {
     private final Object value;
     @Nullable OperationRecord add;
@@ -219,7 +215,7 @@ public final class SetChecker implements Checker {
     private long knownIndex = Long.MAX_VALUE;
     @Nullable OperationRecord lastWith;
 
-    /** The first read that had to show it and did not. */
+    /** The first read that should have returned the element and did not. */
     @Nullable OperationRecord missedIn;
 
     Element(Object value) {
@@ -230,7 +226,7 @@ public final class SetChecker implements Checker {
       return value;
     }
 
-    /** The add that is most in its favour: acknowledged, else of unknown outcome, else failed. */
+    /** Records an add, keeping the strongest: acknowledged, then unknown, then failed. */
     void addedBy(OperationRecord operation) {
       if (operation.outcome() != EntryType.FAIL) {
         firstInvoked = Math.min(firstInvoked, operation.invoke().index());
@@ -257,17 +253,17 @@ public final class SetChecker implements Checker {
       return add != null && add.outcome() == EntryType.OK;
     }
 
-    /** Whether an add of it had begun before this index, and was not told that it failed. */
+    /** Whether an add that did not fail was invoked before this index. */
     boolean addBegunBefore(long index) {
       return firstInvoked < index;
     }
 
-    /** The first add of it that failed, if it was begun before this index. */
+    /** The first failed add, if it was invoked before this index. */
     @Nullable OperationRecord failedBefore(long index) {
       return failed != null && failed.invoke().index() < index ? failed : null;
     }
 
-    /** Whether it had to be there for a read invoked at this index. */
+    /** Whether a read invoked at this index must return the element. */
     boolean knownAt(long index) {
       return knownIndex < index;
     }

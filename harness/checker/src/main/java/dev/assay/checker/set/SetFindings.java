@@ -61,7 +61,7 @@ final class SetFindings {
         .broken(read, "it shows %s", text(value));
   }
 
-  /** Begins with the add, and what follows from it: that it took effect, or may have. */
+  /** Begins an explanation with the add, which took effect or may have. */
   private static Story added(String key, Element element, String sentence, Object... parts) {
     OperationRecord add = element.add;
     boolean sure = element.acknowledged();

@@ -1,11 +1,10 @@
 /**
- * Judges sets that only grow: whether what was acknowledged is still there at the end, on every
- * node, once, and nothing else. The classes of anomalies follow Jepsen's {@code set-full}.
+ * Checks grow-only sets: at the end, every node holds each acknowledged element once, and nothing
+ * that was not added. The anomalies follow Jepsen's {@code set-full}.
  *
- * <p>Glossary: an element is <em>acknowledged</em> when its {@code add} was {@code ok}; it is
- * <em>known</em> from then on, or from the first read that shows it; it is <em>lost</em> when it is
- * known and missing for good, <em>stale</em> when it is missing and comes back, a <em>phantom</em>
- * when it was never added.
+ * <p>An element is <em>acknowledged</em> if its {@code add} was {@code ok}, and <em>known</em> from
+ * then or from the first read that returns it. It is <em>lost</em> if it is known and goes missing
+ * for good, <em>stale</em> if it reappears, and a <em>phantom</em> if it was never added.
  */
 @NullMarked
 package dev.assay.checker.set;

@@ -15,9 +15,9 @@ import org.jgrapht.nio.DefaultAttribute;
 import org.jgrapht.nio.dot.DOTExporter;
 
 /**
- * A {@link FailureGraph} in the language of Graphviz. Texts come from the system under test: in a
- * quoted label {@code "} and {@code \} mean something, and so does {@code &}, which begins an
- * entity; what does not show, or would reorder the rest, is written as its code.
+ * Renders a {@link FailureGraph} as Graphviz DOT. Labels come from the system under test, so {@code
+ * "}, {@code \} and {@code &} (which begins an entity) are escaped, and invisible or
+ * text-reordering characters are written as code points.
  */
 public final class FailureDot {
   private static final int LONGEST_LINE = 200;
@@ -48,7 +48,7 @@ public final class FailureDot {
     return dot.toString();
   }
 
-  /** The exporter escapes nothing but quotes, so it gets values that it writes as they are. */
+  /** The exporter escapes only quotes, so values are escaped here and passed verbatim. */
   private static Map<String, Attribute> attributes(List<String> label, Map<String, String> style) {
     Map<String, Attribute> all = new LinkedHashMap<>();
     BiConsumer<String, String> put =

@@ -3,15 +3,11 @@ package dev.assay.checker.verdict;
 import java.util.List;
 
 /**
- * Why something is impossible, as a graph: what could have been so far, and which operation leads
- * from there to where; or transactions, and why one comes before another.
- *
- * @param title one line over it
- * @param nodes what the edges join
- * @param edges from node to node, by their places in {@code nodes}
+ * A counterexample as a graph: possible states and the operations between them, or transactions and
+ * their dependencies. The title is one line; edges refer to nodes by index.
  */
 public record FailureGraph(String title, List<Node> nodes, List<Edge> edges) {
-  /** Where there is nothing to draw. */
+  /** The empty graph. */
   public static final FailureGraph NONE = new FailureGraph("", List.of(), List.of());
 
   public FailureGraph {
@@ -24,19 +20,14 @@ public record FailureGraph(String title, List<Node> nodes, List<Edge> edges) {
     }
   }
 
-  /**
-   * One node.
-   *
-   * @param lines what stands in it
-   * @param end whether nothing can follow although something must
-   */
+  /** A node's label lines; {@code end} marks a dead end, where a required step is impossible. */
   public record Node(List<String> lines, boolean end) {
     public Node {
       lines = List.copyOf(lines);
     }
   }
 
-  /** What leads from one node to another. */
+  /** A directed edge between two node indexes. */
   public record Edge(int from, int to, String label) {}
 
   public boolean isEmpty() {

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One violation, as it is told.
+ * One violation with its explanation.
  *
- * @param sentence what was found, without its full stop
- * @param story how it came about, one sentence an element
- * @param evidence the lines of the history that show it, in order, each once
- * @param known what is known at lines of the evidence
+ * @param sentence a summary, without a final period
+ * @param story the explanation, one sentence per element
+ * @param evidence the history entries that show it, in order and without duplicates
+ * @param known annotations on entries of the evidence
  */
 public record Finding(
     String sentence, List<String> story, List<Entry> evidence, List<KnownThen> known) {
@@ -32,13 +32,13 @@ public record Finding(
     this(sentence, story, evidence, List.of());
   }
 
-  /** The same with what is known at each step; null stands for nothing. */
+  /** A copy with these annotations; nulls are skipped. */
   public Finding knowing(@Nullable KnownThen... steps) {
     List<KnownThen> all = Arrays.stream(steps).filter(Objects::nonNull).toList();
     return new Finding(sentence, story, evidence, all);
   }
 
-  /** The lines of operations; null stands for none. */
+  /** The history entries of these operations; nulls are skipped. */
   public static List<Entry> lines(@Nullable OperationRecord... operations) {
     List<Entry> lines = new ArrayList<>();
     for (OperationRecord operation : operations) {

@@ -7,28 +7,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/**
- * The violations of one promise that a check has found: all are counted by class, the first of each
- * class is told.
- */
+/** Counts the violations of one guarantee by anomaly, and keeps the first of each. */
 public final class Findings {
   private final String guarantee;
   private final List<String> anomalies;
   private final Map<String, Finding> first = new HashMap<>();
   private final Map<String, Long> counts = new TreeMap<>();
 
-  /**
-   * None yet.
-   *
-   * @param guarantee the promise
-   * @param anomalies the classes, the worst first
-   */
+  /** Starts empty; {@code anomalies} lists the possible anomalies, worst first. */
   public Findings(String guarantee, List<String> anomalies) {
     this.guarantee = guarantee;
     this.anomalies = List.copyOf(anomalies);
   }
 
-  /** Counts a violation, and tells it if it is the first of its class. */
+  /** Counts a violation, and builds its finding if it is the first of its anomaly. */
   public void note(String anomaly, Supplier<Finding> finding) {
     if (!anomalies.contains(anomaly)) {
       throw new IllegalArgumentException("no class of this promise: " + anomaly);
@@ -43,15 +35,12 @@ public final class Findings {
     return counts.isEmpty();
   }
 
-  /** How many were counted, of all classes. */
+  /** The total number of violations. */
   public long count() {
     return counts.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /**
-   * The result when something was found: the first violation of the worst class, with the counts of
-   * all classes among the details.
-   */
+  /** The invalid result: the first violation of the worst anomaly, with all counts as details. */
   public Guarantee invalid(Map<String, Object> details) {
     Map<String, Object> all = new TreeMap<>(details);
     all.putAll(counts);
@@ -67,12 +56,7 @@ public final class Findings {
     throw new IllegalStateException("nothing was found");
   }
 
-  /**
-   * The result: what was found goes before what is in doubt.
-   *
-   * @param doubt why nothing can be said when nothing was found; empty when it can
-   * @param valid the sentence that says what held
-   */
+  /** Invalid if there is a violation, else unknown if there is a doubt, else valid. */
   public Guarantee conclude(Map<String, Object> details, Optional<String> doubt, String valid) {
     if (!none()) {
       return invalid(details);

@@ -7,20 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One promise that was judged.
+ * The result of checking one guarantee.
  *
- * @param name the promise in the field's words: {@code linearizable}, {@code durable}, {@code
- *     sequential}, {@code recovers}, {@code exercised}, ...
- * @param verdict whether it was kept
- * @param anomaly for an invalid one, the class of what was seen ({@code non-linearizable}, {@code
- *     lost}, {@code stale}, {@code duplicated}, ...), else empty
- * @param reason one sentence: what was found, or why it is not known
- * @param story for an invalid one, the smallest story in sentences, one an element; for an unknown
- *     one, what is missing, where that is more than one thing
- * @param evidence the lines of the history that show it, in order
- * @param details figures and the witness, for machines: values as in {@link Entry#value}
- * @param graph for an invalid one, the story as a graph, where it has one
- * @param known for an invalid one, what is known at lines of the evidence
+ * @param name the conventional name, such as {@code linearizable} or {@code durable}
+ * @param anomaly if invalid, the kind of violation, such as {@code lost}; otherwise empty
+ * @param reason one sentence: what was found, or why the verdict is unknown
+ * @param story if invalid, the minimal counterexample, one sentence per element; if unknown, what
+ *     is missing, when that is more than one thing
+ * @param evidence the history entries that show the violation, in order
+ * @param details machine-readable figures and the witness, with values as in {@link Entry#value}
+ * @param graph if invalid, the counterexample as a graph, where there is one
+ * @param known if invalid, annotations on entries of the evidence
  */
 public record Guarantee(
     String name,
@@ -39,7 +36,7 @@ public record Guarantee(
     known = List.copyOf(known);
   }
 
-  /** One without a graph, of whose steps nothing is known. */
+  /** A result without a graph or annotations. */
   public Guarantee(
       String name,
       Verdict verdict,
@@ -64,12 +61,12 @@ public record Guarantee(
     return new Guarantee(name, Verdict.INVALID, anomaly, reason, story, evidence, Map.of());
   }
 
-  /** The same with what is known at each step. */
+  /** A copy with these annotations. */
   public Guarantee knowing(List<KnownThen> steps) {
     return new Guarantee(name, verdict, anomaly, reason, story, evidence, details, graph, steps);
   }
 
-  /** The same with more sentences at the end of its explanation. */
+  /** A copy with these sentences appended to the explanation. */
   public Guarantee followedBy(List<String> sentences) {
     List<String> all =
         new ArrayList<>(story.isEmpty() && !sentences.isEmpty() ? List.of(reason) : story);
@@ -77,7 +74,7 @@ public record Guarantee(
     return new Guarantee(name, verdict, anomaly, reason, all, evidence, details, graph, known);
   }
 
-  /** The same with other details. */
+  /** A copy with these details. */
   public Guarantee withDetails(Map<String, Object> others) {
     return new Guarantee(name, verdict, anomaly, reason, story, evidence, others, graph, known);
   }

@@ -11,16 +11,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the checks of one promise have in common. */
+/** Helpers shared by checkers. */
 public final class Judging {
   private Judging() {}
 
-  /**
-   * What a check says of a promise; that it is not known when the history is not one of this kind.
-   *
-   * @param name the promise
-   * @param check throws {@link HistoryException} for a history that it cannot read
-   */
+  /** Runs a check; the guarantee is unknown if it throws {@link HistoryException}. */
   public static List<Guarantee> of(String name, Supplier<Guarantee> check) {
     try {
       return List.of(check.get());
@@ -30,8 +25,8 @@ public final class Judging {
   }
 
   /**
-   * The session that an operation was part of; null when that is not certain: a client may have
-   * begun a new session while the request was lost.
+   * An operation's session; null if uncertain, because the client may have started a new session
+   * while the request was lost.
    */
   public static @Nullable String certainSession(OperationRecord operation) {
     Entry completion = operation.completion();
@@ -40,7 +35,7 @@ public final class Judging {
     return same || operation.outcome() == EntryType.OK ? operation.session() : null;
   }
 
-  /** What is missing where not all nodes were read at the end. */
+  /** Describes the nodes that were not read in the final phase. */
   public static List<String> unread(Set<String> nodes, Set<String> read) {
     return read.isEmpty()
         ? List.of("no node was read in a final phase")
@@ -50,12 +45,12 @@ public final class Judging {
             .toList();
   }
 
-  /** The same, and more, as a reason for which nothing can be said; empty if nothing is missing. */
+  /** Joins gaps into the reason for an unknown verdict; empty if there are none. */
   public static Optional<String> missing(List<String> gaps) {
     return doubt(!gaps.isEmpty(), Words.sentence(String.join("; ", gaps)));
   }
 
-  /** A reason for which nothing can be said, if it is one. */
+  /** The reason for an unknown verdict if the condition holds, otherwise empty. */
   public static Optional<String> doubt(boolean so, String why) {
     return so ? Optional.of(why) : Optional.empty();
   }

@@ -5,31 +5,30 @@ import dev.assay.checker.history.OperationRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known at one step of a story: the state that is possible after it, or what must hold from
- * then on. A reader goes from one to the next and sees at which the promise breaks.
+ * Annotates one step of a counterexample with the possible state after it, or with what must hold
+ * from then on, so that a reader can follow the steps to the violation.
  *
- * @param line the index of the line of the history from which on it is known: an answer, an event,
- *     or an invocation without an answer
- * @param text in a few words, without a full stop
- * @param broken whether this is where it breaks: what the line shows cannot be
+ * @param line the history index from which it holds: a completion, event or pending invocation
+ * @param text a few words, without a final period
+ * @param broken whether this entry is the impossible one
  */
 public record KnownThen(long line, String text, boolean broken) {
-  /** What is known after an operation; null for none. */
+  /** What is known after an operation; null if the operation is null. */
   public static @Nullable KnownThen after(@Nullable OperationRecord operation, String text) {
     return operation == null ? null : new KnownThen(line(operation), text, false);
   }
 
-  /** What is known after a line. */
+  /** What is known after an entry. */
   public static KnownThen after(Entry entry, String text) {
     return new KnownThen(entry.index(), text, false);
   }
 
-  /** Why what an operation did or showed cannot be; null for none. */
+  /** Why an operation's effect or result is impossible; null if the operation is null. */
   public static @Nullable KnownThen breaks(@Nullable OperationRecord operation, String text) {
     return operation == null ? null : new KnownThen(line(operation), text, true);
   }
 
-  /** Why what a line says cannot be. */
+  /** Why an entry is impossible. */
   public static KnownThen breaks(Entry entry, String text) {
     return new KnownThen(entry.index(), text, true);
   }

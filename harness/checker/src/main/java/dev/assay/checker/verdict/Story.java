@@ -9,9 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link Finding} together. Its texts are as {@link String#formatted} has them, where an
- * operation is told as {@link Words#operation} does. What is known, or broken, at some operation or
- * line has that among its evidence; null stands for none.
+ * Builds a {@link Finding}. Texts are {@link String#formatted} patterns, with operations rendered
+ * by {@link Words#operation}. Annotated operations and entries become evidence; nulls are skipped.
  */
 public final class Story {
   private final String sentence;
@@ -23,7 +22,7 @@ public final class Story {
     this.sentence = sentence;
   }
 
-  /** What was found, without its full stop. */
+  /** Starts with the summary, without a final period. */
   public static Story of(String sentence, @Nullable Object... parts) {
     return new Story(text(sentence, parts));
   }
@@ -35,42 +34,42 @@ public final class Story {
             .toArray());
   }
 
-  /** One more sentence of how it came about. */
+  /** Appends a sentence to the explanation. */
   public Story then(String next, @Nullable Object... parts) {
     story.add(text(next, parts));
     return this;
   }
 
-  /** The same if that is so. */
+  /** Appends a sentence if the condition holds. */
   public Story thenIf(boolean so, String next, @Nullable Object... parts) {
     return so ? then(next, parts) : this;
   }
 
-  /** What is known after an operation. */
+  /** Notes what is known after an operation. */
   public Story known(@Nullable OperationRecord operation, String what, @Nullable Object... parts) {
     Optional.ofNullable(KnownThen.after(operation, text(what, parts))).ifPresent(known::add);
     return showing(operation);
   }
 
-  /** What is known after a line. */
+  /** Notes what is known after an entry. */
   public Story known(Entry line, String what, @Nullable Object... parts) {
     known.add(KnownThen.after(line, text(what, parts)));
     return showing(line);
   }
 
-  /** Why what an operation did or showed cannot be. */
+  /** Notes why an operation's effect or result is impossible. */
   public Story broken(@Nullable OperationRecord operation, String why, @Nullable Object... parts) {
     Optional.ofNullable(KnownThen.breaks(operation, text(why, parts))).ifPresent(known::add);
     return showing(operation);
   }
 
-  /** Why what a line says cannot be. */
+  /** Notes why an entry is impossible. */
   public Story broken(Entry line, String why, @Nullable Object... parts) {
     known.add(KnownThen.breaks(line, text(why, parts)));
     return showing(line);
   }
 
-  /** More evidence, of which nothing else is known. */
+  /** Adds evidence without an annotation. */
   public Story showing(@Nullable OperationRecord... operations) {
     evidence.addAll(Finding.lines(operations));
     return this;

@@ -24,10 +24,8 @@ public final class Tally {
   private Optional<String> doubt = Optional.empty();
 
   /**
-   * An empty tally.
-   *
-   * @param anomalies the classes of violations, the worst first
-   * @param counters the details that are reported even if they are 0, separated by spaces
+   * An empty tally for these anomalies, worst first. {@code counters} names, separated by spaces,
+   * the details that are reported even if they are 0.
    */
   public Tally(String guarantee, List<String> anomalies, String counters) {
     this(guarantee, anomalies.toArray(String[]::new));
@@ -40,9 +38,8 @@ public final class Tally {
   }
 
   /**
-   * Checks the operations of each key. Violations found before a limit is reached still count.
-   *
-   * @param valid called after all keys for the reason of a valid verdict; it may still add a doubt
+   * Checks each key; violations found before a limit is reached still count. Then {@code valid}
+   * supplies the reason for a valid verdict, and may still add a doubt.
    */
   public List<Guarantee> check(
       List<Entry> history,
@@ -70,10 +67,8 @@ public final class Tally {
   }
 
   /**
-   * The result: invalid if there is a violation, else unknown if there is a doubt.
-   *
-   * @param details reported together with the counters
-   * @param valid the reason of a valid verdict
+   * Invalid if there is a violation, else unknown if there is a doubt, else valid with the given
+   * reason. The details are reported together with the counters.
    */
   public Guarantee conclude(Map<String, Object> details, String valid) {
     Map<String, Object> all = new TreeMap<>(details);
@@ -85,7 +80,7 @@ public final class Tally {
     findings.note(anomaly, () -> story.get().finding());
   }
 
-  /** Reports each number that was given before. The explanation gets the earlier one first. */
+  /** Reports each repeated number; {@code explain} gets the earlier one first. */
   public void requireUnique(
       List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
     Map<Long, Numbered> first = new HashMap<>();
@@ -97,7 +92,7 @@ public final class Tally {
     }
   }
 
-  /** Likewise each number below one that was acknowledged before its invocation. */
+  /** Reports each number below one that was acknowledged before its invocation. */
   public void requireOrder(
       List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
     Numbered.inRealTime(

@@ -2,7 +2,7 @@ package dev.assay.checker.verdict;
 
 import java.util.List;
 
-/** The three answers. Merged, invalid comes before unknown, and unknown before valid. */
+/** The result of a check. When merged, invalid overrides unknown, and unknown overrides valid. */
 public enum Verdict {
   VALID("valid"),
   INVALID("invalid"),
@@ -19,7 +19,7 @@ public enum Verdict {
     return word;
   }
 
-  /** The verdict over all of them; unknown when there is none, since nothing was looked at. */
+  /** Merges verdicts; an empty list is unknown, since nothing was checked. */
   public static Verdict merge(List<Verdict> verdicts) {
     if (verdicts.contains(INVALID)) {
       return INVALID;

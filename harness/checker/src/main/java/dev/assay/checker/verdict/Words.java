@@ -6,7 +6,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Map;
 
-/** The words in which stories speak of operations. */
+/** Phrases that explanations use to describe operations. */
 public final class Words {
   private Words() {}
 
@@ -21,7 +21,7 @@ public final class Words {
     return "the %s by %s, %s".formatted(operation.invoke().f(), who(operation), when(operation));
   }
 
-  /** "from 12.0 ms to 13.5 ms", or "begun at 12.0 ms" when nobody knows how it ended. */
+  /** "from 12.0 ms to 13.5 ms", or "begun at 12.0 ms" if the outcome is unknown. */
   public static String when(OperationRecord operation) {
     Entry completion = operation.completion();
     return completion == null || completion.type() == EntryType.INFO
@@ -29,28 +29,28 @@ public final class Words {
         : "from %s to %s".formatted(operation.invoke().moment(), completion.moment());
   }
 
-  /** When it began: "12.0 ms". */
+  /** The invocation time: "12.0 ms". */
   public static String begin(OperationRecord operation) {
     return operation.invoke().moment();
   }
 
-  /** When it was completed; when it began, if it never was. */
+  /** The completion time, or the invocation time if the operation never completed. */
   public static String end(OperationRecord operation) {
     Entry completion = operation.completion();
     return (completion == null ? operation.invoke() : completion).moment();
   }
 
-  /** " of k" for the object of that key; nothing where there is only one object. */
+  /** " of k" for the key k; empty for a history without keys. */
   public static String of(String key) {
     return key.isEmpty() ? "" : " of " + key;
   }
 
-  /** A sentence, which begins with a capital and ends with a full stop. */
+  /** Capitalizes a text and appends a period. */
   public static String sentence(String text) {
     return text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
   }
 
-  /** Whether a character can be seen, and leaves the others in their order. */
+  /** Whether a character is visible and does not reorder the surrounding text. */
   public static boolean shows(int character) {
     return switch (Character.getType(character)) {
       case Character.CONTROL,
@@ -65,7 +65,7 @@ public final class Words {
     };
   }
 
-  /** A fault's kind, and whether it flaps, by the fields of one of its lines. */
+  /** A fault's kind and any flapping, from the fields of one of its entries. */
   public static String fault(String kind, Map<?, ?> fields) {
     return fields.get(Parameters.FLAP_MILLIS) instanceof Number millis
         ? "%s (flapping every %s ms)".formatted(kind, millis)

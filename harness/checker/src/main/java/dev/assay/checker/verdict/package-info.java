@@ -1,7 +1,6 @@
 /**
- * What a judge says: one {@link dev.assay.checker.verdict.Guarantee} for each promise that was
- * looked at, each valid, invalid or unknown, merged to one {@link
- * dev.assay.checker.verdict.Verdict}.
+ * The results of checks: one {@link dev.assay.checker.verdict.Guarantee} per guarantee, each valid,
+ * invalid or unknown, merged into one {@link dev.assay.checker.verdict.Verdict}.
  */
 @NullMarked
 package dev.assay.checker.verdict;

@@ -15,16 +15,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a history says of when objects were changed that were never deleted: their versions grow by
- * one with each change, and folders keep their children. Of an object that was deleted it says
- * nothing.
+ * Indexes when objects changed. Covers only objects that were never deleted, whose versions grow by
+ * one per change and whose children are never removed.
  */
 final class Changes {
   private final Set<String> mortal;
 
-  /**
-   * What was asked for, by its value as text; of two with the same value, the one that began first.
-   */
+  /** The invoked changes, by value as text; of two with the same value, the earlier. */
   private final Map<Change, OperationRecord> asked = new HashMap<>();
 
   /** By key and version. */
@@ -33,20 +30,15 @@ final class Changes {
   /** The children of a folder, by its version. */
   private final Map<String, NavigableMap<Long, Collection<?>>> lists = new HashMap<>();
 
-  /** By key and version: of the acknowledged writes from there on, the one that was over first. */
+  /** By key and version: the first write of at least that version to be acknowledged. */
   private final Map<String, NavigableMap<Long, OperationRecord>> writesOver = new HashMap<>();
 
-  /** By folder and the index at which they began, likewise. */
+  /** Likewise for adds, by folder and invocation index. */
   private final Map<String, NavigableMap<Long, OperationRecord>> addsOver = new HashMap<>();
 
   private record Change(String f, String key, String value) {}
 
-  /**
-   * Reads all of them.
-   *
-   * @param operations those of clients
-   * @param mortal the objects that were, perhaps, deleted
-   */
+  /** Indexes the client operations; {@code mortal} holds the keys that may have been deleted. */
   Changes(List<OperationRecord> operations, Set<String> mortal) {
     this.mortal = Set.copyOf(mortal);
     for (OperationRecord operation : operations) {
@@ -102,7 +94,7 @@ final class Changes {
     return map.computeIfAbsent(key, _ -> new TreeMap<>());
   }
 
-  /** Of the acknowledged ones at each place and after it, the one that was over first. */
+  /** For each position, the first operation at or after it to be acknowledged. */
   private static NavigableMap<Long, OperationRecord> over(NavigableMap<Long, OperationRecord> all) {
     NavigableMap<Long, OperationRecord> over = new TreeMap<>();
     OperationRecord first = null;
@@ -122,8 +114,8 @@ final class Changes {
   }
 
   /**
-   * A change that is surely not before the next one after what a registration showed, and of all
-   * known ones the first that was over. Null when none is known.
+   * The first acknowledged change that is definitely no earlier than the one a registration waits
+   * for; null if none is known.
    */
   @Nullable OperationRecord over(Registration registration) {
     String key = registration.key();
@@ -142,10 +134,7 @@ final class Changes {
     return first == null ? null : first.getValue();
   }
 
-  /**
-   * A change such that the next one after what a registration showed began with it or later: that
-   * next one itself, where it is known. Null when that is not known.
-   */
+  /** The change that a registration waits for, or one that began no later; null if unknown. */
   @Nullable OperationRecord next(Registration registration) {
     String key = registration.key();
     if (mortal.contains(key)) {
@@ -160,7 +149,7 @@ final class Changes {
     };
   }
 
-  /** Of the children that came after what a registration showed, the one that was begun first. */
+  /** The earliest add of a child that the registration did not show; null if unknown. */
   private @Nullable OperationRecord firstAdded(Registration registration, Collection<?> later) {
     Set<Object> known = new HashSet<>(children(registration));
     OperationRecord first = null;
@@ -177,8 +166,8 @@ final class Changes {
   }
 
   /**
-   * The change that was begun last of those that had surely been made where and when an operation
-   * was answered; null when it shows none.
+   * Of the changes that the server had definitely applied when it answered an operation, the last
+   * to be invoked; null if the response shows none.
    */
   @Nullable OperationRecord shown(OperationRecord operation, Entry completion) {
     String key = Registration.key(operation.invoke());

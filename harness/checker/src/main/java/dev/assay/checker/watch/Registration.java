@@ -11,11 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registration that succeeded.
+ * A successful registration.
  *
- * @param version what it showed; -1 for an object that does not exist
+ * @param version the version read; -1 if the object does not exist
  * @param shown the value, or the names of the children
- * @param late whether its event may come after the change, and later ones, were seen
+ * @param late whether its event may arrive after the change, and later ones, were seen
  */
 record Registration(
     OperationRecord operation, Kind kind, String key, long version, Object shown, boolean late) {
@@ -34,7 +34,7 @@ record Registration(
         Boolean.TRUE.equals(fields.get("late")));
   }
 
-  /** Whether its event may come without a change once the connection was lost. */
+  /** Whether the watch may fire without a change after a lost connection. */
   boolean wakes() {
     Entry completion = operation.completion();
     return completion != null && Boolean.TRUE.equals(Events.fields(completion).get("wakes"));
@@ -48,7 +48,7 @@ record Registration(
     return key;
   }
 
-  /** The session of an operation; its process, when no line names one. */
+  /** An operation's session, or its process if no entry names one. */
   static String session(OperationRecord operation) {
     return session(operation.session(), operation.invoke().actor());
   }
@@ -57,18 +57,14 @@ record Registration(
     return session == null ? "of process " + actor : session;
   }
 
-  /**
-   * Whether this one shows a change since an earlier one.
-   *
-   * @param mortal whether the object was ever deleted
-   */
+  /** Whether this shows a change since an earlier one; {@code mortal} if ever deleted. */
   boolean newerThan(Registration earlier, boolean mortal) {
     return mortal ? version != earlier.version : version > earlier.version;
   }
 
   /**
-   * Whether this one, after an event, does not show the change since the earlier one. What is
-   * absent may have come and gone, and a folder without children may be another one.
+   * Whether this registration, made after an event, shows no change since the earlier one. An
+   * absent object may have come and gone, and an empty folder may have been recreated.
    */
   boolean stillShows(Registration earlier, boolean mortal) {
     if (!mortal) {
@@ -78,7 +74,7 @@ record Registration(
     return comparable && version == earlier.version && shown.equals(earlier.shown);
   }
 
-  /** What a watch is about. */
+  /** What a watch observes. */
   enum Kind {
     DATA,
     CHILDREN;
@@ -88,7 +84,7 @@ record Registration(
       return f.equals("observe") ? DATA : f.equals("list") ? CHILDREN : null;
     }
 
-    /** The kinds of watches that a change uses up; empty for an unknown change. */
+    /** The kinds of watch that a change consumes; empty for an unknown change. */
     static List<Kind> of(String change) {
       return switch (change) {
         case "created", "data-changed" -> List.of(DATA);

@@ -26,18 +26,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee {@code watches}: who set a watch was told of the next change, once, before the change
- * could be seen, and before any later one. The operations are {@code write}, {@code delete}, {@code
- * observe}, {@code add} and {@code list}; what they hold, and what each class of anomaly means,
- * stands in the description of this package. Takes n log n time for the length of the history, and
- * memory that is linear in it.
+ * Checks the {@code watches} guarantee: a session that sets a watch is notified of the next change
+ * once, before it can see that change and before any later change. The package documentation
+ * defines the operations and anomalies. Time is O(n log n) and memory linear in the history.
  */
 public final class WatchChecker implements Checker {
   static final String NAME = "watches";
 
   private static final Set<String> KNOWN = Set.of("write", "observe", "add", "list", "delete");
 
-  /** About what a registration, or the state of a watch, costs. */
+  /** Estimated memory per registration or watch state. */
   private static final long STATE_BYTES = 300;
 
   @Override
@@ -61,7 +59,7 @@ public final class WatchChecker implements Checker {
     private long looks;
     private boolean anyLate;
 
-    /** A watch: whose (a session, or a process), of which kind, on which object. */
+    /** Identifies a watch by owner (a session or a process), kind and key. */
     private record Place(Object owner, Kind kind, String key) {}
 
     private Walk(List<Entry> history, Limits limits) {
@@ -171,7 +169,7 @@ public final class WatchChecker implements Checker {
       session.armed(registration);
     }
 
-    /** An event is beyond doubt when something is answered after it, on the same connection. */
+    /** Tracks connections. An event is certain once a response follows it on the same one. */
     private void connection(Entry entry) {
       if (entry.type() == EntryType.OK) {
         toldLast.remove(Registration.session(entry.session(), entry.actor()));
@@ -226,9 +224,8 @@ public final class WatchChecker implements Checker {
     }
 
     /**
-     * Whether a registration that is under way, or that may have been carried out, explains an
-     * event. Each explains one; but a deletion, of which it is not known which one it was, uses
-     * none up.
+     * Whether a pending or indeterminate registration explains an event. Each explains one event; a
+     * deletion consumes none, because its kind of watch is unknown.
      */
     private boolean excused(Entry event, String session, List<Kind> kinds, String key) {
       boolean once = kinds.size() == 1;
@@ -251,12 +248,12 @@ public final class WatchChecker implements Checker {
     }
   }
 
-  /** What one session waits for on one object: the state of its one watch. */
+  /** The state of one session's watch on one object. */
   static final class Watcher {
     /** Whether the object was ever deleted. */
     private final boolean mortal;
 
-    /** What waits for an event. */
+    /** The registration that awaits an event. */
     @Nullable Registration armed;
 
     private @Nullable Told told;
@@ -265,19 +262,19 @@ public final class WatchChecker implements Checker {
     private int underWay;
     private int excusesUsed;
 
-    /** An event, and the registration that it used up. */
+    /** An event and the registration that it consumed. */
     record Told(Entry event, Registration registration) {}
 
     Watcher(boolean mortal) {
       this.mortal = mortal;
     }
 
-    /** A registration that will succeed was sent. */
+    /** Records the invocation of a registration that will succeed. */
     void registers() {
       underWay++;
     }
 
-    /** It succeeded; true if the session looked again after an event. */
+    /** Records a successful registration; true if it is the first read after an event. */
     boolean registered(Registration registration, Tally tally) {
       underWay = Math.max(0, underWay - 1);
       excusesUsed = Math.max(0, excusesUsed - 1);
@@ -295,7 +292,7 @@ public final class WatchChecker implements Checker {
       return before != null;
     }
 
-    /** An event came; the registration that was armed and is used up, or null. */
+    /** Records an event; returns the armed registration that it consumes, or null. */
     @Nullable Registration usesUp(Entry event) {
       lastEvent = event;
       Registration registration = armed;
@@ -307,41 +304,37 @@ public final class WatchChecker implements Checker {
       return registration;
     }
 
-    /** The connection was lost before anything was answered that came after the event. */
+    /** Records that the connection was lost with no response since the event. */
     void doubt() {
       doubtful = true;
     }
 
-    /** Whether a registration is under way that may explain one more event. */
+    /** Whether a pending registration can explain one more event. */
     boolean hasExcuse() {
       return underWay > excusesUsed;
     }
 
-    /** It did. */
+    /** Records that a pending registration explained an event. */
     void excused() {
       excusesUsed++;
     }
   }
 
   /**
-   * What one session waits for, against what it is told and shown of later changes. One server
-   * serves it at a time, makes the changes in their order, and tells of each before it goes on.
+   * Checks one session's armed watches against the later changes that it sees or is notified of. It
+   * uses one server at a time, which applies changes in order and notifies before continuing.
    */
   static final class SessionView {
     private final Changes changes;
     private final Tally tally;
 
-    /** What is to be told, by when the change was over. */
+    /** The notifications that are due, by the completion index of their change. */
     private final NavigableMap<Long, Due> due = new TreeMap<>();
 
-    /** The index at which its connection was made, or lost. */
+    /** The index at which the session last connected or disconnected. */
     private long since = -1;
 
-    /**
-     * A registration that is armed.
-     *
-     * @param change one that was acknowledged; what the registration waits for is no later
-     */
+    /** An armed registration, and an acknowledged change no earlier than the one it awaits. */
     record Due(Registration registration, OperationRecord change) {}
 
     SessionView(Changes changes, Tally tally) {
@@ -361,7 +354,7 @@ public final class WatchChecker implements Checker {
       }
     }
 
-    /** It was used up, or another one takes its place. */
+    /** Forgets a registration that was consumed or replaced. */
     void released(@Nullable Registration registration) {
       OperationRecord over = registration == null ? null : changes.over(registration);
       if (over != null) {
@@ -370,9 +363,9 @@ public final class WatchChecker implements Checker {
     }
 
     /**
-     * An event used a registration up. What was to be told before is missing, if both watches were
-     * set on this connection: on a new one events come in the order in which the server looks for
-     * what has changed meanwhile.
+     * Handles an event that consumed a registration. An earlier due event is missing only if both
+     * watches were set on this connection: after a reconnect, events arrive in the order in which
+     * the server scans for missed changes.
      */
     void told(Entry event, Registration registration) {
       OperationRecord next = changes.next(registration);
@@ -387,7 +380,7 @@ public final class WatchChecker implements Checker {
       }
     }
 
-    /** An operation was answered. */
+    /** Reports the notifications that were due before a change that this response shows. */
     void answered(OperationRecord operation, Entry completion) {
       OperationRecord shown =
           completion.type() == EntryType.OK ? changes.shown(operation, completion) : null;
@@ -405,7 +398,7 @@ public final class WatchChecker implements Checker {
       return registration.operation().returnIndex() > since;
     }
 
-    /** What was to be told before a change that began so late. */
+    /** The notifications that were due before this change began. */
     private Collection<Due> overdue(OperationRecord change) {
       return List.copyOf(due.headMap(change.invoke().index()).values());
     }

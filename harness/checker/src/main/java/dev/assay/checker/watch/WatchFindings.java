@@ -11,7 +11,7 @@ import dev.assay.checker.watch.WatchChecker.SessionView;
 import dev.assay.checker.watch.WatchChecker.Watcher;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what was found about watches. */
+/** Builds the explanations of watch violations. */
 final class WatchFindings {
   private static final String TELL = "%s an event tell session %s at %s that %s.";
 
@@ -47,11 +47,7 @@ final class WatchFindings {
         .broken(later.operation(), "%s, and no event came", state(later));
   }
 
-  /**
-   * The session saw a later change.
-   *
-   * @param shown the later change
-   */
+  /** The session saw the later change {@code shown}. */
   static Story missed(SessionView.Due missing, OperationRecord answered, OperationRecord shown) {
     Registration earlier = missing.registration();
     return waiting(
@@ -78,10 +74,8 @@ final class WatchFindings {
   }
 
   /**
-   * The session was told of a later change.
-   *
-   * @param registration what the event used up
-   * @param next the change that the event told of, or one that began before that
+   * The session was notified of a later change first. The event consumed {@code registration};
+   * {@code next} is the change that it reported, or one that began earlier.
    */
   static Story ordered(
       SessionView.Due missing, Entry event, Registration registration, OperationRecord next) {
@@ -125,7 +119,7 @@ final class WatchFindings {
         .broken(event, "there is no watch that it could be for");
   }
 
-  /** Begins with a registration. */
+  /** Begins an explanation with a registration. */
   private static Story waiting(Registration registration, String sentence, Object... parts) {
     return waits(Story.of(sentence, parts), registration);
   }
