@@ -1,7 +1,7 @@
 /**
  * The reference coordination server. The core (every package but {@code runtime} and {@code wire})
- * is single-threaded and pure: it is told what happened by an {@link dev.assay.server.env.Event}
- * and acts through one {@link dev.assay.server.env.Env}.
+ * is single-threaded and pure: its input is {@link dev.assay.server.env.Event}, and it acts only
+ * through {@link dev.assay.server.env.Env}.
  */
 @NullMarked
 package dev.assay.server;

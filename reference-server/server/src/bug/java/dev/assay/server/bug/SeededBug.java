@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A mistake that can be switched on by its word ({@code --bug reply-before-commit}). */
+/** A deliberate bug that can be enabled by name ({@code --bug reply-before-commit}). */
 public enum SeededBug {
   ACK_BEFORE_FSYNC(
       "a follower acknowledges a proposal when it is appended, before it is on disk",
@@ -377,7 +377,7 @@ public enum SeededBug {
     this.promise = promise;
   }
 
-  /** The name on the command line: the constant's, in lower case, with hyphens. */
+  /** The command-line name: the constant's name in lower case, with hyphens. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -392,12 +392,12 @@ public enum SeededBug {
     return origin;
   }
 
-  /** The promise that it breaks. */
+  /** The guarantee that the bug violates. */
   public String promise() {
     return promise;
   }
 
-  /** The bug of that word; throws {@link IllegalArgumentException} that lists all words. */
+  /** Looks up a bug by name; the {@link IllegalArgumentException} lists all valid names. */
   public static SeededBug of(String word) {
     for (SeededBug bug : values()) {
       if (bug.word().equals(word)) {

@@ -1,6 +1,6 @@
 /**
- * The seeded bugs: mistakes that real coordination servers made, built in as switches, off by
- * default, so that the harness can be seen to catch them.
+ * Seeded bugs: defects of real coordination servers, built in as switches (off by default) to show
+ * that the harness catches them.
  */
 @NullMarked
 package dev.assay.server.bug;

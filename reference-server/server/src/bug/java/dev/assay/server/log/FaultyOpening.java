@@ -5,7 +5,7 @@ import dev.assay.server.env.Env;
 import java.util.List;
 import java.util.Set;
 
-/** Takes up what is on the disk with seeded bugs. */
+/** Opens the storage with seeded bugs. */
 public final class FaultyOpening extends Opening {
   private final Env env;
   private final long segmentBytes;
@@ -20,7 +20,7 @@ public final class FaultyOpening extends Opening {
     this.bugs = bugs;
   }
 
-  /** Begins with nothing, and deletes what is there. */
+  /** Deletes the log and the snapshots, and opens an empty storage. */
   public static Storage.Opened openEmpty(
       Env env, long segmentBytes, MemoryBudget budget, Set<SeededBug> bugs) {
     for (String name : env.disk().list()) {
@@ -34,7 +34,7 @@ public final class FaultyOpening extends Opening {
     return opening.take(new Recovered(0, List.of(), empty, LogState.EMPTY, List.of(), 0, 0, 0));
   }
 
-  /** With some bugs holes in the history are not looked for: the bugs could not show otherwise. */
+  /** Some bugs disable the check for holes in the history, which would otherwise mask them. */
   @Override
   Checks checks() {
     boolean holes =

@@ -46,7 +46,7 @@ final class FaultyStorage extends Storage {
     return !bugs.contains(SeededBug.SNAPSHOT_DELAYS_LOG) && super.hasPiece(own);
   }
 
-  /** The snapshot never gets its name. */
+  /** With {@code SNAPSHOT_NOT_SAVED}, the snapshot never gets its final name. */
   @Override
   public void finish(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
     if (bugs.contains(SeededBug.SNAPSHOT_NOT_SAVED)) {

@@ -13,7 +13,7 @@ final class FaultyWal extends Wal {
     this.bugs = bugs;
   }
 
-  /** What follows is appended behind the torn tail. */
+  /** With {@code TORN_TAIL_KEPT}, new records are appended after the torn tail. */
   @Override
   void cutTail(long tornBytes) {
     if (bugs.contains(SeededBug.TORN_TAIL_KEPT) && size > 0) {

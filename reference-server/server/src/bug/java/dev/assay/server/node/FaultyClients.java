@@ -20,7 +20,7 @@ final class FaultyClients extends Clients {
   /** Sessions whose connection to this node is gone. */
   private final SessionExpiry departed;
 
-  /** For each connection the number of its newest open write, half a tick ago. */
+  /** Per connection, the sequence number of its newest pending write half a tick ago. */
   private final TreeMap<Long, Long> newestOpen = new TreeMap<>();
 
   FaultyClients(
@@ -65,7 +65,7 @@ final class FaultyClients extends Clients {
     }
   }
 
-  /** Once in a tick what was open half a tick ago is submitted again. */
+  /** Once per tick, resubmits the writes that were pending half a tick ago. */
   private void repeatWrites() {
     if (newestOpen.isEmpty()) {
       for (Connection connection : table.all()) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Answers requests with seeded bugs. */
+/** A request pipeline with seeded bugs. */
 final class FaultyPipeline extends Pipeline {
   private final StateMachine machine;
   private final Watches watches;
@@ -35,7 +35,7 @@ final class FaultyPipeline extends Pipeline {
     this.guesses = new UnorderedGuesses(machine, table);
   }
 
-  /** A read overtakes writes, but for its answer. */
+  /** With {@code READ_OVERTAKES_WRITES}, a read executes at once but is answered in order. */
   @Override
   PendingRequest pendingRead(Connection connection, int xid, ReadRequest read) {
     boolean overtakes =
@@ -73,7 +73,7 @@ final class FaultyPipeline extends Pipeline {
     }
   }
 
-  /** Whether a request is about a node that is known here, and closed to the client. */
+  /** Whether a request targets a locally known znode that the client may not read. */
   private boolean mayNotRead(Connection connection, Request request) {
     return switch (request) {
       case Request.SetData(String path, byte[] _, int _) -> mayNotRead(connection, path);
@@ -91,7 +91,7 @@ final class FaultyPipeline extends Pipeline {
     return here instanceof Result.Failed(Code code) && code == Code.NO_AUTH;
   }
 
-  /** A multi whose parts are writes of their own; the last one answers for all. */
+  /** A multi submitted as separate writes, and answered once all of them are decided. */
   private final class Split {
     private final PendingRequest.Write whole;
     private final List<Part> parts = new ArrayList<>();
@@ -136,7 +136,7 @@ final class FaultyPipeline extends Pipeline {
     }
   }
 
-  /** Watches fire, and the answer goes out, before the write is ordered. */
+  /** With some bugs, watches fire or the reply is sent before the write is ordered. */
   @Override
   void await(Connection connection, PendingRequest.Write write) {
     Request request = write.request;

@@ -8,7 +8,7 @@ import dev.assay.server.tree.Applied;
 import dev.assay.server.tree.Envelope;
 import dev.assay.server.tree.StateMachine;
 
-/** A node without a quorum, with seeded bugs. */
+/** Read-only mode with seeded bugs. */
 final class FaultyReadOnlyMode extends ReadOnlyMode {
   private final boolean writes;
 
@@ -34,7 +34,7 @@ final class FaultyReadOnlyMode extends ReadOnlyMode {
     return writes && write ? request : super.allowed(request);
   }
 
-  /** As if it were ordered. */
+  /** With {@code READ_ONLY_WRITES}, applies a write locally as if it were committed. */
   @Override
   Applied decide(StateMachine here, Envelope envelope) {
     return writes ? here.change(here.position(), envelope) : super.decide(here, envelope);

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** Deadlines of sessions with seeded bugs. */
+/** Session expiry with seeded bugs. */
 final class FaultySessionExpiry extends SessionExpiry {
   private final Set<SeededBug> bugs;
 

@@ -43,7 +43,7 @@ final class FaultyWatches extends Watches {
         : watching;
   }
 
-  /** Those who watch the node itself or the one above it. */
+  /** The connections that watch the znode itself or, recursively, its parent. */
   private SortedSet<Long> near(Change change) {
     String above = change.path().length() > 1 ? ZnodePath.parent(change.path()) : "";
     SortedSet<Long> near = new TreeSet<>();

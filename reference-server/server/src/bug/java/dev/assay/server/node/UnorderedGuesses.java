@@ -9,10 +9,7 @@ import dev.assay.server.tree.State;
 import dev.assay.server.tree.StateMachine;
 import java.util.List;
 
-/**
- * What seeded bugs take for the truth before the order is fixed: that open writes will be carried
- * out as they stand.
- */
+/** Speculative results for seeded bugs, which assume that pending writes will commit as is. */
 final class UnorderedGuesses {
   private static final int ANY_VERSION = -1;
 
@@ -24,17 +21,17 @@ final class UnorderedGuesses {
     this.table = table;
   }
 
-  /** What would come of a request on what is applied now. */
+  /** The outcome of a request on the currently applied state. */
   Applied now(Connection connection, Request request) {
     return guess(machine.state(), connection, request).applied();
   }
 
-  /** What would come of a request of a connection, behind that connection's own open writes. */
+  /** The outcome of a request after its connection's own pending writes. */
   Applied inTurn(Connection connection, Request request) {
     return guess(behind(machine.state(), connection), connection, request).applied();
   }
 
-  /** The state behind the open writes of all connections of this node. */
+  /** The state after the pending writes of all of this node's connections. */
   State behindAll() {
     State state = machine.state();
     for (Connection connection : table.all()) {
@@ -43,7 +40,7 @@ final class UnorderedGuesses {
     return state;
   }
 
-  /** Whether a request was refused for the sake of a version. */
+  /** Whether a request failed on a version mismatch. */
   static boolean badVersion(Result result) {
     return switch (result) {
       case Result.Failed(Code code) -> code == Code.BAD_VERSION;
@@ -70,7 +67,7 @@ final class UnorderedGuesses {
     };
   }
 
-  /** The same request for whatever version there is. */
+  /** The same request, matching any version. */
   static Request unversioned(Request request) {
     return switch (request) {
       case Request.Single single -> unversioned(single);

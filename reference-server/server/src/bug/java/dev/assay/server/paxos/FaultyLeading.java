@@ -18,7 +18,7 @@ final class FaultyLeading extends Leading {
     return paxos.settings().bugs().contains(bug);
   }
 
-  /** With one bug the leader does not ask whether it still is one. */
+  /** With {@code PAXOS_READS_UNCONFIRMED}, the leader does not confirm its leadership. */
   @Override
   Rounds rounds() {
     return new Rounds(this) {

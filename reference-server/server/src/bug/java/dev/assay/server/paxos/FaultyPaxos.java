@@ -25,7 +25,7 @@ final class FaultyPaxos extends Paxos {
     return new FaultySlots(opened, settings(), shown);
   }
 
-  /** With one bug, the last number again if it was this node's own. */
+  /** With {@code PAXOS_NUMBER_REUSED}, reuses the last number if it was this node's own. */
   @Override
   long nextNumber(long least) {
     long last = slots().promised();

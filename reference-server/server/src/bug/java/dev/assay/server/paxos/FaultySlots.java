@@ -4,11 +4,11 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.Storage;
 import dev.assay.server.zab.ZabSettings;
 
-/** An acceptor, and what it knows of decisions, with seeded bugs. */
+/** An acceptor and learner with seeded bugs. */
 final class FaultySlots extends Slots {
   private final ZabSettings settings;
 
-  /** A promise that is not written down. */
+  /** A promise that is not persisted. */
   private long said;
 
   FaultySlots(Storage.Opened opened, ZabSettings settings, Shown shown) {
@@ -49,7 +49,7 @@ final class FaultySlots extends Slots {
         || (number > 0 && has(SeededBug.PAXOS_LEARNS_ANY_NUMBER));
   }
 
-  /** With one bug, a slot that is missing here is taken for one without an entry. */
+  /** With {@code PAXOS_GAP_SKIPPED}, a missing slot is treated as a no-op. */
   @Override
   boolean learnNext(long number) {
     long next = chosen() + 1;

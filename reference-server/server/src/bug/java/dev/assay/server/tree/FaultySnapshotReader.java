@@ -37,7 +37,7 @@ final class FaultySnapshotReader extends SnapshotReader {
     return forgotten;
   }
 
-  /** With one bug nobody asks whether all has come. */
+  /** With {@code SNAPSHOT_CUT_OFF}, an incomplete snapshot is accepted. */
   private State readAll() {
     try {
       return super.read();
@@ -55,7 +55,7 @@ final class FaultySnapshotReader extends SnapshotReader {
     begun = true;
   }
 
-  /** As if the children of each node had been created at once with it. */
+  /** Resets each znode's child metadata as if its children had been created along with it. */
   private static Tree childrenForgotten(Tree tree) {
     Tree forgotten = tree;
     for (Map.Entry<String, Znode> entry : tree.entries()) {

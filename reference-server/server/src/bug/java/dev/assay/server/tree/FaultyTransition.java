@@ -13,7 +13,7 @@ final class FaultyTransition extends Transition {
     this.bugs = bugs;
   }
 
-  /** Creates an ephemeral node though its session has ended. */
+  /** With {@code EPHEMERAL_AFTER_CLOSE}, creates an ephemeral znode for an ended session. */
   @Override
   Applied afterItsEnd(Envelope envelope) {
     boolean known = envelope.session() > 0 && envelope.session() < state().nextSession();

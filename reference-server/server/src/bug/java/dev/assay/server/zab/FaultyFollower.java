@@ -7,13 +7,13 @@ import java.util.List;
 /** A follower with seeded bugs. */
 final class FaultyFollower extends Follower {
 
-  /** What is not logged yet. */
+  /** Proposals that are not logged yet. */
   private final List<Message.Proposal> unlogged = new ArrayList<>();
 
-  /** Whether a part of a snapshot has come, and not its end. */
+  /** Whether a snapshot is partly received. */
   private boolean receiving;
 
-  /** What clients have asked for before UPTODATE. */
+  /** Client requests that arrived before UPTODATE. */
   private final List<Message> early = new ArrayList<>();
 
   FaultyFollower(Zab zab, int leader) {
@@ -72,7 +72,7 @@ final class FaultyFollower extends Follower {
     super.install();
   }
 
-  /** With one bug the end of the link is taken for the end of the snapshot. */
+  /** With {@code SNAPSHOT_CUT_OFF}, a lost link counts as the end of the snapshot. */
   @Override
   void linkDown(long which) {
     if (receiving && has(SeededBug.SNAPSHOT_CUT_OFF)) {
@@ -82,7 +82,7 @@ final class FaultyFollower extends Follower {
     }
   }
 
-  /** With one bug, what comes before UPTODATE is logged after it. */
+  /** With {@code NEWLEADER_ACK_EARLY}, proposals before UPTODATE are logged only after it. */
   @Override
   void proposed(Message.Proposal proposal) {
     if (!serving() && has(SeededBug.NEWLEADER_ACK_EARLY)) {

@@ -28,7 +28,7 @@ final class FaultyLeader extends Leader {
     return new FaultySynchroniser(this);
   }
 
-  /** With one bug a leader serves while it waits for its first followers. */
+  /** With {@code ESTABLISHED_ALONE}, the leader serves while awaiting its first followers. */
   @Override
   boolean followed() {
     return super.followed()

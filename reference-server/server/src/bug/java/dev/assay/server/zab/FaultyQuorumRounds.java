@@ -10,7 +10,7 @@ final class FaultyQuorumRounds extends QuorumRounds {
   private final Leader leader;
   private final Zab zab;
 
-  /** When the latest rounds began, by the wall clock. */
+  /** Wall-clock start times of the latest rounds. */
   private final TreeMap<Long, Long> begunMillis = new TreeMap<>();
 
   FaultyQuorumRounds(Leader leader) {
@@ -43,8 +43,8 @@ final class FaultyQuorumRounds extends QuorumRounds {
   }
 
   /**
-   * A lease: a quorum has answered a ping that is so young that its nodes cannot have given this
-   * leader up meanwhile. A wall clock that is set back makes the ping younger than it is.
+   * Whether the leader holds a lease: a quorum answered a ping too recently to have abandoned this
+   * leader since. Setting the wall clock back makes the ping look more recent than it is.
    */
   private boolean leased() {
     if (!FaultyZab.has(zab, SeededBug.LEASE_BY_WALL_CLOCK)) {

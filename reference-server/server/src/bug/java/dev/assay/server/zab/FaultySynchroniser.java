@@ -23,7 +23,7 @@ final class FaultySynchroniser extends Synchroniser {
     return new FaultyFollowerFeed(leader, learner, epoch, from);
   }
 
-  /** What a follower is sent with seeded bugs. */
+  /** A follower feed with seeded bugs. */
   private static final class FaultyFollowerFeed extends FollowerFeed {
     private final Zab zab;
     private final Learner learner;
@@ -39,7 +39,7 @@ final class FaultySynchroniser extends Synchroniser {
       return FaultyZab.has(zab, SeededBug.SNAPSHOT_SENT_AT_ONCE) || super.open();
     }
 
-    /** What is proposed between NEWLEADER and its acknowledgement is left out. */
+    /** With {@code SYNC_FORWARD_GAP}, skips proposals made between NEWLEADER and its ack. */
     @Override
     boolean sendEntry() {
       if (FaultyZab.has(zab, SeededBug.SYNC_FORWARD_GAP)

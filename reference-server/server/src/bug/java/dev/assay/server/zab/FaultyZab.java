@@ -18,7 +18,6 @@ final class FaultyZab extends Zab {
     this.bugs = settings.bugs();
   }
 
-  /** Of the settings of a node that has seeded bugs. */
   static boolean has(Zab zab, SeededBug bug) {
     return zab.settings().bugs().contains(bug);
   }
@@ -39,7 +38,7 @@ final class FaultyZab extends Zab {
     super.begin(opened);
   }
 
-  /** A node that does not know of the others any more has none. */
+  /** With {@code OTHERS_IGNORED}, a restarted node has no peers. */
   @Override
   ZabSettings settings() {
     ZabSettings all = super.settings();
@@ -58,7 +57,7 @@ final class FaultyZab extends Zab {
         : all;
   }
 
-  /** With one bug observers vote, and as many make a quorum as without them. */
+  /** With {@code OBSERVER_VOTES}, observers vote but the quorum size stays the same. */
   @Override
   List<Integer> voters() {
     List<Integer> all = new ArrayList<>(super.voters());
@@ -76,7 +75,7 @@ final class FaultyZab extends Zab {
     return anything ? storage().history().base() : super.unalterable();
   }
 
-  /** What is committed may not be here, and nothing notices. */
+  /** With some bugs, a committed entry can be missing here without being detected. */
   private boolean entryMissing() {
     return !storage().history().reachesAbove(applied());
   }

@@ -6,41 +6,38 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Delivers entries in one order on every node. Serial: called from the node's loop, and calls its
- * {@link Application} from there.
+ * Delivers entries in the same order on every node. Single-threaded: it is called from the node's
+ * loop, and calls its {@link Application} there.
  *
- * <p>A node is active between {@link Application#active} and {@link Application#inactive}. What was
- * submitted and is still open when it becomes inactive may be delivered later, or never.
+ * <p>A node is active between {@link Application#active} and {@link Application#inactive}. Requests
+ * still pending when it becomes inactive may be delivered later, or never.
  */
 public interface AtomicBroadcast {
   /** Recovers from disk, restores the application, and joins the ensemble. Called once. */
   void start();
 
-  /** Hands in whatever is not of the clients: links, datagrams, timers, the disk. */
+  /** Handles any non-client event: links, datagrams, timers, the disk. */
   void on(Event event);
 
   /**
-   * Submits a request from this node; the leader seals it and fixes its order. Ignored when not
-   * active. Requests of one node that are delivered while it stays active keep their order.
+   * Submits a request from this node; the leader seals and orders it. Ignored when not active.
+   * Requests of one node that are delivered while it stays active keep their order.
    */
   void submit(byte[] request);
 
   /**
-   * A quorum round: {@link Application#barrierReached} follows once every entry that was committed
-   * anywhere before this call has been delivered here, or never, when the node becomes inactive.
+   * Starts a quorum round. {@link Application#barrierReached} follows once every entry committed
+   * anywhere before this call has been delivered here; never, if the node becomes inactive first.
    */
   void barrier(long token);
 
-  /** Sends to the leader's {@link Application#fromNode}, unreplicated, at best once. */
+  /** Sends to the leader's {@link Application#fromNode}, unreplicated, at most once. */
   void toLeader(byte[] message);
 
-  /**
-   * Shows what this node has written down behind the last delivered entry, in its order, with the
-   * positions. It may be delivered later, or never.
-   */
+  /** Visits the logged but undelivered entries in order. They may never be delivered. */
   void open(ObjLongConsumer<byte[]> each);
 
-  /** On an active leader, the newest level that all nodes are known to understand; else 1. */
+  /** On an active leader, the highest feature level all nodes are known to support; else 1. */
   default int commonLevel() {
     return 1;
   }
@@ -53,32 +50,27 @@ public interface AtomicBroadcast {
     return Followers.NONE;
   }
 
-  /** What sits on the broadcast. */
+  /** The replicated application on top of the broadcast. */
   interface Application {
-    /** The newest level of the language of requests that it understands; 1 is the first. */
+    /** The highest feature level of requests that it supports; the first is 1. */
     int level();
 
     /**
-     * On the leader, before the order is fixed: completes a request with the leader's time.
-     *
-     * @param level the newest level that all nodes of the ensemble understand
+     * Called on the leader before ordering: stamps a request with the leader's time. {@code level}
+     * is the highest feature level that all nodes support.
      */
     byte[] seal(byte[] request, int level);
 
-    /**
-     * A committed entry, in order, once in this incarnation.
-     *
-     * @param position grows from entry to entry and is otherwise opaque
-     */
+    /** Delivers a committed entry, in order, once per incarnation. Opaque positions increase. */
     void deliver(long position, byte[] entry);
 
     /**
-     * The state at the last delivered position, in bounded chunks. The iterator shows that exact
-     * state although entries are delivered while it is read.
+     * The state at the last delivered position, in bounded chunks. The iterator is unaffected by
+     * entries delivered while it is read.
      */
     Iterator<byte[]> snapshot();
 
-    /** Replaces the state; throws {@link IllegalArgumentException} when the bytes make no sense. */
+    /** Replaces the state; throws {@link IllegalArgumentException} on malformed bytes. */
     void restore(long position, Iterator<byte[]> chunks);
 
     /** The lineage of the delivered entries. */
@@ -91,29 +83,26 @@ public interface AtomicBroadcast {
       return 0;
     }
 
-    /** This node serves, in this epoch, as leader or not. */
+    /** This node starts serving in the given epoch. */
     void active(boolean leader, long epoch);
 
-    /** This node does not serve any more. */
+    /** This node has stopped serving. */
     void inactive();
 
     void barrierReached(long token);
 
-    /** On the leader: a message of {@link #toLeader}, this node's own ones too. */
+    /** On the leader: receives a {@link #toLeader} message, including its own. */
     void fromNode(int node, byte[] message);
   }
 
   /**
-   * Where a node stands.
-   *
-   * @param mode {@code leader}, {@code follower}, {@code observer}, {@code standalone}, {@code
-   *     looking} or {@code read-only}
-   * @param epoch the epoch that is, or was last, followed
-   * @param position the last delivered one
+   * A node's mode, its current or last epoch, and its last delivered position. The mode is {@code
+   * leader}, {@code follower}, {@code observer}, {@code standalone}, {@code looking} or {@code
+   * read-only}.
    */
   record Status(String mode, long epoch, long position) {}
 
-  /** At a leader: how many nodes are linked, which have caught up, how many barriers wait. */
+  /** On a leader: the number of linked nodes, the synced ones, and the pending barriers. */
   record Followers(int linked, List<Integer> synced, int pendingSyncs) {
     public static final Followers NONE = new Followers(0, List.of(), 0);
   }

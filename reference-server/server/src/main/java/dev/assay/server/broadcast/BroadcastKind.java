@@ -2,7 +2,7 @@ package dev.assay.server.broadcast;
 
 import java.util.Locale;
 
-/** The broadcasts that there are; all nodes of an ensemble have the same. */
+/** The available broadcast protocols. All nodes of an ensemble must use the same one. */
 public enum BroadcastKind {
   ZAB,
   PAXOS;
@@ -10,12 +10,12 @@ public enum BroadcastKind {
   /** The name of the setting. */
   public static final String KEY = "broadcast";
 
-  /** Its name in a configuration. */
+  /** The value of the setting. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Throws {@link IllegalArgumentException} with the names that there are. */
+  /** Parses the setting; the {@link IllegalArgumentException} lists the valid names. */
   public static BroadcastKind of(String word) {
     for (BroadcastKind kind : values()) {
       if (kind.word().equals(word)) {

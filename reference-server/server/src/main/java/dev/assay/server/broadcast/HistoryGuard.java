@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps nodes apart whose committed histories conflict: neither is the beginning of the other.
+ * Keeps nodes apart whose committed histories conflict: neither is a prefix of the other.
  *
  * <p>Election messages, and the first messages of a follower, are tagged with the sender's {@link
  * Lineage} and committed position. A message whose tag conflicts never reaches the protocol, so the
@@ -114,7 +114,7 @@ public final class HistoryGuard {
     conflicting.clear();
   }
 
-  /** Why this node stops instead of joining other nodes, and what to do, in one line. */
+  /** A one-line message on why this node stops instead of joining, and what to do. */
   public String refusal(String others, Lineage theirs) {
     String own = application.lineage().identity();
     String problem =

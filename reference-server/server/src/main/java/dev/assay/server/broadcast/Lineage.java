@@ -9,21 +9,15 @@ import java.util.List;
  * Identifies a committed history. Each leader commits an entry with a random token, which begins a
  * <em>term</em>. The first token is the identity of the ensemble. Later ones distinguish histories
  * that have forked, as after a restore: their positions may be equal, but their tokens are not.
- *
- * @param terms the first term and the newest ones, at most {@link #MAX_TERMS} in all
+ * {@code terms} holds the first term and the newest ones, at most {@link #MAX_TERMS} in all.
  */
 public record Lineage(List<Term> terms) {
-  /** Of a history without a term: it is empty, or older than feature level 4. */
+  /** The lineage of a history without terms: empty, or older than feature level 4. */
   public static final Lineage NONE = new Lineage(List.of());
 
   static final int MAX_TERMS = 64;
 
-  /**
-   * The beginning of a term.
-   *
-   * @param number how many terms came before
-   * @param after the position of the last entry before it
-   */
+  /** A term, which follows {@code number} earlier terms and the entry at {@code after}. */
   public record Term(long number, long token, long after) {}
 
   public Lineage {
@@ -40,7 +34,7 @@ public record Lineage(List<Term> terms) {
     return identified() ? Long.toHexString(terms.getFirst().token()) : "none";
   }
 
-  /** With one more term, which begins after a position. */
+  /** Appends a term that begins after the given position. */
   public Lineage plus(long token, long after) {
     List<Term> longer = new ArrayList<>(terms);
     longer.add(new Term(count(), token, after));
@@ -54,7 +48,7 @@ public record Lineage(List<Term> terms) {
     return identified() ? terms.getLast().number() + 1 : 0;
   }
 
-  /** False if this history, up to a position, is surely not the beginning of a longer one. */
+  /** False if this history, up to a position, is certainly not a prefix of the longer one. */
   boolean mayLeadTo(long position, Lineage longer) {
     for (Term theirs : longer.terms) {
       boolean overran = theirs.number() == count() && position > theirs.after();
@@ -72,7 +66,7 @@ public record Lineage(List<Term> terms) {
     terms.forEach(term -> out.int64(term.number()).int64(term.token()).int64(term.after()));
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no lineage. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   public static Lineage read(ByteReader in) {
     List<Term> terms = new ArrayList<>();
     for (int left = in.count(3 * Long.BYTES); left > 0; left--) {

@@ -1,6 +1,6 @@
 /**
- * The atomic broadcast that the state machine sits on: one order of entries, the same on every
- * node. No word of a particular protocol is used above it.
+ * The atomic broadcast under the state machine, which orders entries identically on every node.
+ * Code above this package is independent of the protocol.
  */
 @NullMarked
 package dev.assay.server.broadcast;

@@ -6,14 +6,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a {@link ByteWriter} wrote. Every method throws {@link IllegalArgumentException}, with
- * the offset, when the bytes cannot be what was written.
+ * Reads what a {@link ByteWriter} wrote. On malformed input, every method throws {@link
+ * IllegalArgumentException} with the offset.
  */
 public final class ByteReader {
   private final byte[] source;
   private int offset;
 
-  /** Reads from the array itself: do not change it meanwhile. */
+  /** The array is not copied, and must not change while it is read. */
   public ByteReader(byte[] source) {
     this.source = source;
   }
@@ -55,7 +55,7 @@ public final class ByteReader {
     int at = take(length, "text");
     String text = new String(source, at, length, StandardCharsets.UTF_8);
     try {
-      // What is malformed was replaced by this letter, which may also stand for itself.
+      // Malformed input decodes to this character, but valid input may contain it too.
       return text.indexOf('\ufffd') < 0
           ? text
           : StandardCharsets.UTF_8
@@ -69,9 +69,8 @@ public final class ByteReader {
   }
 
   /**
-   * The number of items that follow, bounded by what is left.
-   *
-   * @param smallest the least number of bytes that one item takes, at least 1
+   * Reads the number of items that follow, and checks that they can fit in the remaining bytes.
+   * {@code smallest} is the minimum size of an item in bytes, at least 1.
    */
   public int count(int smallest) {
     return count(smallest, "count");
@@ -87,12 +86,11 @@ public final class ByteReader {
     return count;
   }
 
-  /** How many bytes are left. */
   public int remaining() {
     return source.length - offset;
   }
 
-  /** Throws when something is left over. */
+  /** Throws if bytes remain. */
   public void expectEnd() {
     if (remaining() > 0) {
       throw new IllegalArgumentException(remaining() + " bytes left over at " + offset);

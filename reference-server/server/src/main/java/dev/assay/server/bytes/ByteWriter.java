@@ -53,7 +53,7 @@ public final class ByteWriter {
     return this;
   }
 
-  /** The same, or a length of -1 for null. */
+  /** The length, then the bytes; a length of -1 for null. */
   @CanIgnoreReturnValue
   public ByteWriter nullable(byte @Nullable [] value) {
     return value == null ? int32(-1) : bytes(value);
@@ -70,19 +70,19 @@ public final class ByteWriter {
     return size;
   }
 
-  /** Forgets what was written, and keeps the room. */
+  /** Discards the content and keeps the capacity. */
   @CanIgnoreReturnValue
   public ByteWriter clear() {
     size = 0;
     return this;
   }
 
-  /** All that was written, not copied: it holds until more is written. */
+  /** A view of the content, valid until the next write. */
   public ByteBuffer view() {
     return ByteBuffer.wrap(buffer, 0, size);
   }
 
-  /** A copy of all that was written. */
+  /** A copy of the content. */
   public byte[] toBytes() {
     return Arrays.copyOf(buffer, size);
   }

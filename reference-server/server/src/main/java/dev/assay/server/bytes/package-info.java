@@ -1,7 +1,6 @@
 /**
- * Bytes of what is replicated, stored and sent between nodes: big-endian numbers, and byte strings
- * behind their length. What is read comes from disks and networks, so every length is checked
- * before it is believed.
+ * The encoding of replicated, stored and inter-node data: big-endian numbers and length-prefixed
+ * byte strings. Input comes from disks and networks, so every length is validated before use.
  */
 @NullMarked
 package dev.assay.server.bytes;

@@ -2,16 +2,12 @@ package dev.assay.server.client;
 
 import dev.assay.server.tree.Result;
 
-/** What the server sends to a client. */
+/** A message from the server to a client. */
 public sealed interface ClientReply {
-  /**
-   * The session is open, with the timeout that the server grants.
-   *
-   * @param readOnly whether this server has no quorum, and only answers reads
-   */
+  /** The session is open. {@code readOnly}: the server has no quorum and serves only reads. */
   record Connected(long session, int timeoutMillis, byte[] password, boolean readOnly)
       implements ClientReply {
-    /** At a server that takes writes. */
+    /** For a server that accepts writes. */
     public Connected(long session, int timeoutMillis, byte[] password) {
       this(session, timeoutMillis, password, false);
     }
@@ -20,9 +16,7 @@ public sealed interface ClientReply {
   /** The session is not known, has expired, or the password is wrong. The connection ends. */
   record SessionExpired() implements ClientReply {}
 
-  /**
-   * Answers an {@link ClientRequest.Authenticate}, not in its turn; without proof it is the end.
-   */
+  /** Answers {@link ClientRequest.Authenticate} out of order. Failure ends the connection. */
   record Authenticated(boolean proven) implements ClientReply {}
 
   /** Answers a ping; {@code position}: the newest applied one. */
@@ -31,6 +25,5 @@ public sealed interface ClientReply {
   /** Answers the request with that xid; answers come in the order of the requests. */
   record Answer(int xid, long position, Result result) implements ClientReply {}
 
-  /** A watch fired. */
   record WatchFired(WatchType type, String path, long position) implements ClientReply {}
 }

@@ -4,21 +4,20 @@ import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Request;
 import java.util.List;
 
-/** What a client sends. */
+/** A message from a client to the server. */
 public sealed interface ClientRequest {
-  /** The client's number of the request; 0 where there is none. */
+  /** The client's request number; 0 if the request has none. */
   default int xid() {
     return 0;
   }
 
   /**
-   * Opens a session ({@code session} 0), or takes one up again on this connection.
+   * Opens a session ({@code session} 0), or resumes one on this connection.
    *
    * @param lastPositionSeen the newest position that the client has seen; a server that is behind
    *     it refuses, so that no client goes back in time
-   * @param readOnly whether a server without a quorum will do
-   * @param identities who the client is by its connection (scheme:id): its address, and the subject
-   *     of its certificate
+   * @param readOnly whether the client accepts a server without a quorum
+   * @param identities scheme:id of the client's address and certificate subject
    */
   record Connect(
       long lastPositionSeen,
@@ -35,34 +34,31 @@ public sealed interface ClientRequest {
       identities = List.copyOf(identities);
     }
 
-    /** Only a server with a quorum will do, and the connection says nothing of its client. */
+    /** Requires a server with a quorum, and carries no connection identities. */
     public Connect(long lastPositionSeen, int timeoutMillis, long session, byte[] password) {
       this(lastPositionSeen, timeoutMillis, session, password, false, List.of());
     }
   }
 
-  /** Proves who the client is, in one of ZooKeeper's schemes; holds for what follows. */
+  /** Authenticates with one of ZooKeeper's schemes; applies to later requests. */
   record Authenticate(String scheme, byte[] proof) implements ClientRequest {}
 
-  /** A sign of life. */
+  /** A heartbeat. */
   record Ping() implements ClientRequest {}
 
-  /** A change: replicated, decided when it is applied. */
+  /** A replicated change, whose outcome is decided when it is applied. */
   record Write(int xid, Request request) implements ClientRequest {}
 
   /** A local read. */
   record Read(int xid, ReadRequest request) implements ClientRequest {}
 
-  /** A quorum round, so that a later read on this session sees all that was done before. */
+  /** A quorum round, so that later reads of this session see all earlier writes. */
   record Sync(int xid, String path) implements ClientRequest {}
 
   /** Ends the session. */
   record Close(int xid) implements ClientRequest {}
 
-  /**
-   * Sets the watches of a client again that has reconnected. A watch whose event was missed since
-   * the position fires at once.
-   */
+  /** Restores watches after a reconnect. One that missed an event since the position fires. */
   record SetWatches(
       int xid,
       long position,
@@ -87,27 +83,19 @@ public sealed interface ClientRequest {
     }
   }
 
-  /**
-   * Sets a watch that stays.
-   *
-   * @param recursive for changes of all nodes below, too; then lists of children are not told
-   */
+  /** Adds a persistent watch. A recursive one covers descendants, without child events. */
   record AddWatch(int xid, String path, boolean recursive) implements ClientRequest {}
 
-  /** Takes watches of a kind away, or asks whether there are any. */
+  /** Removes the watches of a kind, or only checks whether any exist. */
   record RemoveWatches(int xid, String path, WatchKind kind, boolean remove)
       implements ClientRequest {}
 
-  /** Asks for the identities that the server knows. */
+  /** Asks for the client's identities as the server knows them. */
   record WhoAmI(int xid) implements ClientRequest {}
 
-  /**
-   * Something that this server cannot do, or not so: answered with the code, in its turn.
-   *
-   * @param last whether the connection ends with that
-   */
+  /** An unsupported or invalid request, answered in order. {@code last} ends the connection. */
   record Rejected(int xid, Code code, boolean last) implements ClientRequest {
-    /** The connection goes on. */
+    /** Keeps the connection open. */
     public Rejected(int xid, Code code) {
       this(xid, code, false);
     }

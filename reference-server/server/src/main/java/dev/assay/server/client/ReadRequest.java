@@ -2,9 +2,9 @@ package dev.assay.server.client;
 
 import java.util.List;
 
-/** What is answered from the local tree. */
+/** A request that is answered from the local tree. */
 public sealed interface ReadRequest {
-  /** {@code watch}: tell the client of the next change, once. */
+  /** Whether to set a one-shot watch. */
   default boolean watch() {
     return false;
   }
@@ -21,7 +21,7 @@ public sealed interface ReadRequest {
   /** The names of the children, and the node's stat. */
   record GetChildren(String path, boolean watch) implements OfNode {}
 
-  /** How many nodes are below this one. */
+  /** Counts the node's descendants. */
   record CountBelow(String path) implements OfNode {}
 
   record GetAcl(String path) implements OfNode {}
@@ -29,10 +29,10 @@ public sealed interface ReadRequest {
   /** The whole record of a node, which another ensemble of a ring can import. */
   record Export(String path) implements OfNode {}
 
-  /** The nodes that end with the session, and whose paths begin so. */
+  /** The session's ephemeral nodes whose paths start with the prefix. */
   record GetEphemerals(String prefix) implements ReadRequest {}
 
-  /** Several reads of one moment; each may fail by itself. */
+  /** Several reads of the same state; each may fail independently. */
   record Several(List<OfNode> reads) implements ReadRequest {
     public Several {
       reads = List.copyOf(reads);

@@ -7,10 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * About how large a reply is on the wire; never more than it really is.
- *
- * @param data the part that is sent from the tree's own array instead of a copy
- * @param position where that data was written
+ * A lower-bound estimate of a reply's size on the wire. {@code data} is the part that is sent from
+ * the tree's own array instead of a copy; it was written at {@code position}.
  */
 public record ReplySize(long bytes, byte @Nullable [] data, long position) {
   /** Data of at least this size is not copied. */

@@ -1,6 +1,6 @@
 package dev.assay.server.client;
 
-/** Which watches on a path are meant, in the order of ZooKeeper's numbers from 1 on. */
+/** Selects watches on a path. In the order of ZooKeeper's numbers, starting at 1. */
 public enum WatchKind {
   CHILDREN,
   DATA,

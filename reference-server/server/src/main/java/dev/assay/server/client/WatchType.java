@@ -1,6 +1,6 @@
 package dev.assay.server.client;
 
-/** What a watch tells, with ZooKeeper's numbers. */
+/** The type of a watch event, with ZooKeeper's numbers. */
 public enum WatchType {
   NODE_CREATED(1),
   NODE_DELETED(2),

@@ -1,6 +1,6 @@
 /**
- * What clients and the server say to each other, without the bytes: the wire codec turns
- * ZooKeeper's records into these and back, the simulator uses them as they are.
+ * The decoded messages between clients and the server. The wire codec converts ZooKeeper's records
+ * to and from these; the simulator uses them directly.
  */
 @NullMarked
 package dev.assay.server.client;

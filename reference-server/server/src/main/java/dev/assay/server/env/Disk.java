@@ -3,43 +3,35 @@ package dev.assay.server.env;
 import java.util.function.Supplier;
 
 /**
- * One flat directory of byte files. Calls take effect in the order in which they are made, for this
- * incarnation; what a crash keeps is another matter: bytes only after {@link #sync}, and creations,
- * renames and deletions only after {@link #syncDirectory}. A failing write is reported as {@link
- * Event.DiskFailed}, after which the node must not go on.
+ * A flat directory of files. Within one incarnation of the node, calls take effect in order. Bytes
+ * survive a crash only after {@link #sync}; creations, renames and deletions only after {@link
+ * #syncDirectory}. A failed write is reported as {@link Event.DiskFailed}, and the node must then
+ * stop.
  */
 public interface Disk extends ReadableDisk {
   /** Appends to a file, creating it when absent. */
   void append(String file, byte[] bytes);
 
   /**
-   * The same, with bytes that are asked for as late as possible: at once, or when the events that
-   * came together with this one are handled, so that one write and one sync serve them all.
+   * Appends bytes that are fetched as late as possible: at once, or after the current batch of
+   * events has been handled, so that the batch shares one write and one sync.
    */
   default void append(String file, Supplier<byte[]> bytes) {
     append(file, bytes.get());
   }
 
-  /** Cuts a file to a size that is not above its present one. */
+  /** Truncates a file; the size must not exceed its current size. */
   void truncate(String file, long size);
 
-  /** Renames, replacing a file of the new name. */
+  /** Renames a file, replacing any existing target. */
   void rename(String from, String to);
 
-  /** Deletes a file; nothing when absent. */
+  /** Deletes a file if it exists. */
   void delete(String file);
 
-  /**
-   * Makes the content of a file durable, as far as it was written before this call.
-   *
-   * @return the token of the {@link Event.Synced} that follows
-   */
+  /** Makes the file's earlier writes durable; returns the token of its {@link Event.Synced}. */
   long sync(String file);
 
-  /**
-   * Makes the names of the directory durable.
-   *
-   * @return the token of the {@link Event.Synced} that follows
-   */
+  /** Makes the directory entries durable; returns the token of its {@link Event.Synced}. */
   long syncDirectory();
 }

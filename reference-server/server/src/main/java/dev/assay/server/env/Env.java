@@ -3,12 +3,12 @@ package dev.assay.server.env;
 import dev.assay.server.client.ClientReply;
 
 /**
- * All that the core can do. Called only from the node's own serial loop; no call blocks (the reads
- * of {@link Disk} excepted), none throws for what the world may do, and none calls back into the
+ * The core's only access to the outside world. Called only from the node's serial loop. No call
+ * blocks (except the reads of {@link Disk}), throws on an external failure, or calls back into the
  * core: every completion is a later {@link Event}.
  */
 public interface Env {
-  /** This node's monotonic clock in nanoseconds; it may drift, and never runs back. */
+  /** This node's monotonic clock in nanoseconds; it may drift. */
   long nanos();
 
   /** Wall clock in milliseconds. Only for the leader when it seals an envelope. */
@@ -21,44 +21,36 @@ public interface Env {
   Disk disk();
 
   /**
-   * The same directory, for snapshots. Its calls are done in their order, beside those of {@link
-   * #disk}: no sync there waits for one of a snapshot. A file is always changed by one of both.
+   * The same directory, for snapshots. Its calls run in order, concurrently with those of {@link
+   * #disk}, whose syncs never wait for a snapshot. A file is only ever changed through one of them.
    */
   Disk snapshotDisk();
 
   /**
-   * Opens a link to a peer. {@link Event.LinkUp} or {@link Event.LinkDown} follows.
-   *
-   * @return the link's id, unique in this incarnation of the node
+   * Opens a link to a peer and returns its id, which is unique in this incarnation of the node.
+   * {@link Event.LinkUp} or {@link Event.LinkDown} follows.
    */
   long connect(int peer);
 
-  /** Sends on a link; silently nothing when the link is down. */
+  /** Sends on a link; does nothing if the link is down. */
   void send(long link, byte[] message);
 
-  /** Ends a link. No event about it follows on this side. */
+  /** Closes a link. No further event about it follows on this side. */
   void closeLink(long link);
 
-  /** Sends an election message to a peer, at best once. */
+  /** Sends an election message to a peer, best effort. */
   void datagram(int peer, byte[] message);
 
-  /**
-   * Sets a timer.
-   *
-   * @return the token of the {@link Event.TimerFired} that follows
-   */
+  /** Sets a timer; returns the token of its {@link Event.TimerFired}. */
   long timer(long delayNanos);
 
-  /** Cancels a timer; its event does not follow. Nothing when it fired already, or is none. */
+  /** Cancels a timer, so that its event does not follow. Ignores fired or unknown timers. */
   void cancelTimer(long token);
 
-  /** Sends to a client; silently nothing when the connection is gone. */
+  /** Sends to a client; does nothing if the connection is gone. */
   void reply(long connection, ClientReply reply);
 
-  /**
-   * How many bytes of replies wait for a client's socket. When that becomes less, {@link
-   * Event.ClientRead} follows.
-   */
+  /** The bytes queued for a client's socket. {@link Event.ClientRead} follows a decrease. */
   default long unsentBytes(long connection) {
     return 0;
   }
@@ -67,13 +59,11 @@ public interface Env {
   void closeClient(long connection);
 
   /**
-   * Ends this node: the disk failed or holds what was never written to it. Nothing is called or
-   * handed in afterwards.
-   *
-   * @param reason what is wrong, where, and what to do, in one line
+   * Stops this node because its disk failed or is corrupt. No calls or events follow. {@code
+   * reason} is one line on what is wrong, where, and what to do.
    */
   void halt(String reason);
 
-  /** A protocol moment went by ({@code "newleader-acked"}): free to ignore. */
+  /** Reports a protocol step ({@code "newleader-acked"}); may be ignored. */
   void trace(String moment, long value);
 }

@@ -3,8 +3,8 @@ package dev.assay.server.env;
 import dev.assay.server.client.ClientRequest;
 
 /**
- * All that can happen to a node. An event reaches only the incarnation of the node that it belongs
- * to: what an earlier one had asked for is dropped by the driver.
+ * An input to a node. The driver delivers an event only to the incarnation that it belongs to, and
+ * drops the completions of earlier incarnations.
  */
 public sealed interface Event {
   /** A link that this node opened is up. */
@@ -16,25 +16,23 @@ public sealed interface Event {
   /** A link ended, or could not be opened. Nothing follows on it. */
   record LinkDown(long link) implements Event {}
 
-  /** A message came on a link. */
   record LinkMessage(long link, byte[] message) implements Event {}
 
-  /** An election message came. */
+  /** An election message arrived. */
   record Datagram(byte[] message) implements Event {}
 
-  /** A timer ran out. */
   record TimerFired(long token) implements Event {}
 
-  /** A sync of a file or of the directory is done. */
+  /** A file or directory sync completed. */
   record Synced(long token) implements Event {}
 
-  /** A write or a sync failed: what is on disk is not known any more. */
+  /** A write or a sync failed, so the disk's content is unknown. */
   record DiskFailed(String reason) implements Event {}
 
-  /** A client sent something; the first one on a connection is a {@link ClientRequest.Connect}. */
+  /** A client request. The first one on a connection is a {@link ClientRequest.Connect}. */
   record FromClient(long connection, ClientRequest request) implements Event {}
 
-  /** A client has read some of the replies that waited for it. */
+  /** A client has read some of its queued replies. */
   record ClientRead(long connection) implements Event {}
 
   /** A client's connection ended. */

@@ -7,12 +7,12 @@ public interface ReadableDisk {
   /** The names of all files, sorted. Only during recovery. */
   List<String> list();
 
-  /** The size of a file in bytes; -1 when absent. As for reads, only of what is durable. */
+  /** The size of a file in bytes, or -1 if absent. Like reads, covers only durable data. */
   long size(String file);
 
   /**
-   * Reads a range; shorter at the end of the file. Of what was not there at the start, only what a
-   * sync has made durable.
+   * Reads a range, shorter at the end of the file. Data written since the start is readable only
+   * once a sync has made it durable.
    */
   byte[] read(String file, long offset, int length);
 }

@@ -1,6 +1,6 @@
 package dev.assay.server.log;
 
-/** What is on disk was damaged after it had been written. The message says what, and where. */
+/** Data on disk was damaged after it was written. The message gives the damage and its place. */
 public final class CorruptionException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -6,18 +6,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a record stands in a file: checksum (4 bytes), length of the body (4), how many bytes of the
- * file were durable when the record was written (8), body. The checksum covers all that follows it.
+ * The file format of a record: checksum (4 bytes), body length (4), the number of bytes of the file
+ * that were durable when the record was written (8), body. The checksum covers all that follows it.
  *
- * <p>The durable length tells a torn tail from corruption. A power loss may keep any part of the
- * bytes that were not synced, so an unreadable record may have a readable one behind it and still
- * be innocent. But when some record says that the bytes up to D were durable before it was written,
- * then whatever is unreadable below D was once safely on disk, and has been damaged since.
+ * <p>The durable length distinguishes a torn tail from corruption. A power loss may keep any part
+ * of the unsynced bytes, so an unreadable record followed by a readable one may still be harmless.
+ * But if some record shows that the bytes up to D were durable before it was written, then anything
+ * unreadable below D was once safely on disk, and has been damaged since.
  */
 record Frame(LogRecord record, long durable, int size) {
   static final int HEADER = 16;
 
-  /** Above any record that the server writes. */
+  /** Larger than any record that the server writes. */
   static final int MAX_BODY = 16 << 20;
 
   static byte[] encode(LogRecord record, long durable) {
@@ -31,11 +31,10 @@ record Frame(LogRecord record, long durable, int size) {
   }
 
   /**
-   * The frame that begins there, or null when there is no whole and sound one.
+   * Decodes the frame at an offset; null if it is incomplete or invalid. {@code checked} verifies
+   * the checksum, and is false only with a seeded bug.
    *
-   * @param end where the file ends
-   * @param checked whether the checksum must be right; false only with a seeded bug
-   * @throws IllegalArgumentException when its body is no record
+   * @throws IllegalArgumentException if the body is not a record
    */
   static @Nullable Frame decode(byte[] file, int offset, int end, boolean checked) {
     int size = end - offset < HEADER ? -1 : size(file, offset);
@@ -50,7 +49,7 @@ record Frame(LogRecord record, long durable, int size) {
     return new Frame(record, bytes.getLong(offset + 8), size);
   }
 
-  /** Like {@link #decode}, but null too when the body is no record. */
+  /** Like {@link #decode}, but also returns null if the body is not a record. */
   static @Nullable Frame tryDecode(byte[] file, int offset, int end, boolean checked) {
     try {
       return decode(file, offset, end, checked);
@@ -59,7 +58,7 @@ record Frame(LogRecord record, long durable, int size) {
     }
   }
 
-  /** How long the frame says that it is, of which the header is there; -1 if it cannot be one. */
+  /** The frame size according to the header at the offset; -1 if it is invalid. */
   static int size(byte[] file, int offset) {
     int length = ByteBuffer.wrap(file).getInt(offset + 4);
     return length <= 0 || length > MAX_BODY ? -1 : HEADER + length;

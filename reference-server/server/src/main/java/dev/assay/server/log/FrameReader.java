@@ -3,7 +3,7 @@ package dev.assay.server.log;
 import dev.assay.server.env.ReadableDisk;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one file of frames, a block at a time, and tells a torn tail from corruption. */
+/** Reads a file of frames block by block, and distinguishes a torn tail from corruption. */
 final class FrameReader {
   private static final int BLOCK = 256 << 10;
   private final ReadableDisk disk;
@@ -23,7 +23,7 @@ final class FrameReader {
     this.looksBehind = checksums && checks.tails();
   }
 
-  /** The next sound frame; null behind the last one. */
+  /** The next valid frame; null after the last one. */
   @Nullable Frame next() throws CorruptionException {
     Frame frame = frameAt(sound);
     if (frame != null) {
@@ -32,20 +32,17 @@ final class FrameReader {
     return frame;
   }
 
-  /** How many bytes from the start are sound, as far as it was read. */
+  /** The length of the valid prefix read so far. */
   long soundBytes() {
     return sound;
   }
 
-  /** The bytes behind them. */
+  /** The number of bytes after that prefix. */
   long tornBytes() {
     return end - sound;
   }
 
-  /**
-   * What is behind the last sound frame may be the torn tail of a crash; throws when a record in it
-   * says that it was safely on disk.
-   */
+  /** Throws if a record in the tail shows that the damaged bytes were once durable. */
   void expectOnlyTorn() throws CorruptionException {
     if (tornBytes() == 0 || !looksBehind) {
       return;

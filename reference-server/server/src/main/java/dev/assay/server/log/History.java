@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The newest part of a node's history: the entries after a base. What is not above the base is
- * committed, and stands in the snapshot. The newest payloads are in memory, so many bytes of them;
- * older ones are read back from the log when they are asked for.
+ * The newest part of a node's history: the entries after a base. Entries up to the base are
+ * committed and covered by the snapshot. The newest payloads are kept in memory, up to a byte
+ * limit; older ones are read back from the log on demand.
  */
 public final class History {
   private final List<KeptEntry> entries = new ArrayList<>();
@@ -18,17 +18,14 @@ public final class History {
   private final PayloadReader recall;
   private long base;
 
-  /** So many entries, the oldest ones, have no payload in memory. */
+  /** The number of oldest entries whose payload is not in memory. */
   private int released;
 
   private long held;
 
   /**
-   * An empty one.
-   *
-   * @param holes whether entries may be missing; only with a seeded bug
-   * @param memoryBytes so much of it is kept in memory
-   * @param recall reads the rest
+   * Creates an empty history that keeps {@code memoryBytes} in memory and reads the rest through
+   * {@code recall}. Only seeded bugs allow {@code holes}.
    */
   History(long base, boolean holes, long memoryBytes, PayloadReader recall) {
     this.base = base;
@@ -55,10 +52,7 @@ public final class History {
     return follows(last(), zxid, holes);
   }
 
-  /**
-   * Whether nothing that is committed up to there is missing here; a seeded bug leaves this check
-   * out.
-   */
+  /** Whether the history extends to a committed zxid. Seeded bugs skip this check. */
   public boolean reaches(long zxid) {
     return holes || zxid <= last();
   }
@@ -76,7 +70,7 @@ public final class History {
     return recovered(entry);
   }
 
-  /** Appends what was found in the log, whose order was checked when it was read. */
+  /** Appends an entry from the log, whose order was checked when it was read. */
   KeptEntry recovered(LogEntry entry) {
     KeptEntry kept = new KeptEntry(entry);
     entries.add(kept);
@@ -84,12 +78,12 @@ public final class History {
     return kept;
   }
 
-  /** Lets go of the oldest payloads that the log has, as long as there is too much in memory. */
+  /** Drops the oldest durable payloads from memory until the limit is met. */
   void release() {
     release(memoryBytes, Long.MAX_VALUE);
   }
 
-  /** The same down to so many bytes, and only of entries up to a zxid. */
+  /** The same, down to {@code keptBytes} and only for entries up to a zxid. */
   void release(long keptBytes, long through) {
     while (held > keptBytes
         && released < entries.size()
@@ -126,18 +120,17 @@ public final class History {
     entries.subList(from, to).clear();
   }
 
-  /** Whether there is an entry above a zxid. */
   public boolean reachesAbove(long zxid) {
     return !entries.isEmpty() && entries.getLast().zxid() > zxid;
   }
 
-  /** The position of the entry right below one, or the base. */
+  /** The zxid of the entry before the given one, or the base. */
   public long before(long zxid) {
     int index = after(zxid) - 1;
     return index < 1 ? base : entries.get(index - 1).zxid();
   }
 
-  /** The entry right above a zxid; there must be one. */
+  /** The first entry after a zxid; there must be one. */
   public LogEntry next(long zxid) {
     return entries.get(after(zxid)).entry(recall);
   }
@@ -150,11 +143,10 @@ public final class History {
   }
 
   /**
-   * The newest position that another history has too, or -1 when none is known. Two histories that
-   * share an entry share all before it; within one epoch both hold a prefix of what its one leader
-   * proposed. So the newest common entry of an epoch is the smaller of both ends, and comparing
-   * only the last zxids would be wrong: 2.1 below 3.1 says nothing of whether the other one has
-   * 2.1.
+   * The newest position shared with another history, or -1 if none is known. Histories that share
+   * an entry share all entries before it, and within an epoch both hold a prefix of its one
+   * leader's proposals. So the newest common entry of an epoch is the smaller of the two ends.
+   * Comparing only the last zxids would be wrong: a history that ends at 3.1 need not contain 2.1.
    */
   public long commonWith(long otherBase, List<Long> otherEnds) {
     List<Long> ours = epochEnds();
@@ -192,7 +184,7 @@ public final class History {
 
   private int index(long zxid) {
     int high = entries.size() - 1;
-    // Within the last epoch the distance of the zxids is that of the places.
+    // Within the last epoch, zxids are consecutive, so the index can be computed.
     long guess = high - (last() - zxid);
     if (guess >= 0 && guess <= high && entries.get((int) guess).zxid() == zxid) {
       return (int) guess;

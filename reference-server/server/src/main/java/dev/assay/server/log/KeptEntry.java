@@ -2,9 +2,9 @@ package dev.assay.server.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** An entry of the history: its payload is in memory, or read back from where the log has it. */
+/** A history entry whose payload is either in memory or read back from the log. */
 final class KeptEntry {
-  /** What an entry takes besides its payload, roughly. */
+  /** Approximate bytes per entry besides its payload. */
   private static final int OVERHEAD = 100;
 
   private static final long NOWHERE = -1;
@@ -26,7 +26,7 @@ final class KeptEntry {
     return zxid;
   }
 
-  /** How much room it takes while its payload is in memory. */
+  /** Its memory use in bytes while the payload is in memory. */
   int size() {
     return size;
   }

@@ -3,22 +3,16 @@ package dev.assay.server.log;
 import dev.assay.server.env.ReadableDisk;
 import java.util.function.Consumer;
 
-/**
- * What the files of a node's data directory say, for tests and tools that look at them from outside
- * and want to know what the node would find in them. Changes nothing, and asks no node.
- */
+/** Read-only access to a node's data files, as the node would see them, for tests and tools. */
 public final class LogBytes {
-  /** What is returned for the name of another kind of file. */
+  /** Returned for the name of another kind of file. */
   public static final long NONE = -1;
 
   private LogBytes() {}
 
   /**
-   * Hands over the sound records from an offset on, up to the first place where none begins.
-   *
-   * @param from where a record begins
-   * @param end the bytes from here on do not count
-   * @return the offset behind the last record that was handed over
+   * Visits the valid records from the record boundary {@code from} up to the first invalid one or
+   * {@code end} (exclusive). Returns the offset after the last one visited.
    */
   public static int read(byte[] file, int from, int end, Consumer<LogRecord> each) {
     int sound = from;
@@ -34,12 +28,12 @@ public final class LogBytes {
     var _ = LogRecovery.read(disk, 0, Checks.ALL);
   }
 
-  /** The number of the segment of the log that a file of this name is, or {@link #NONE}. */
+  /** The segment number in a log file's name, or {@link #NONE}. */
   public static long segment(String name) {
     return name.startsWith(Wal.PREFIX) ? Long.parseLong(name.substring(Wal.PREFIX.length())) : NONE;
   }
 
-  /** The position of the snapshot that a file of this name is, or {@link #NONE}. */
+  /** The position in a snapshot file's name, or {@link #NONE}. */
   public static long snapshot(String name) {
     try {
       return name.startsWith(SnapshotFile.PREFIX) ? SnapshotFile.position(name) : NONE;

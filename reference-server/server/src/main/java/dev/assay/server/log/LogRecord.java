@@ -5,7 +5,7 @@ import dev.assay.server.bytes.ByteWriter;
 
 /** A record of the write-ahead log. */
 public sealed interface LogRecord {
-  /** Begins a segment, and repeats what is in force there, so that older ones may be deleted. */
+  /** Begins a segment, and repeats the log's state so that older segments can be deleted. */
   record Segment(long number, long lastZxid, long acceptedEpoch, long currentEpoch)
       implements LogRecord {}
 
@@ -14,7 +14,7 @@ public sealed interface LogRecord {
   /** Every entry after this one is void. */
   record Truncate(long zxid) implements LogRecord {}
 
-  /** A snapshot of another node was installed at this position; every entry before is void. */
+  /** Another node's snapshot was installed at this position; all earlier entries are void. */
   record Base(long zxid) implements LogRecord {}
 
   record Epochs(long acceptedEpoch, long currentEpoch) implements LogRecord {}
@@ -51,7 +51,7 @@ public sealed interface LogRecord {
     return out.toBytes();
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no record. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   static LogRecord of(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int type = in.int8();

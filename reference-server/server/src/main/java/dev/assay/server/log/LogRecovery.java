@@ -4,9 +4,9 @@ import dev.assay.server.env.ReadableDisk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what is on disk at the start of a node. It changes nothing. */
+/** Reads a node's log and snapshots at startup, without changing them. */
 final class LogRecovery {
-  /** Beyond it there would be no room for an epoch in a zxid. */
+  /** The largest epoch that fits in a zxid. */
   private static final long MOST_EPOCHS = Integer.MAX_VALUE;
 
   private final ReadableDisk disk;
@@ -28,11 +28,7 @@ final class LogRecovery {
     this.history = history(disk, 0, memoryBytes, checks);
   }
 
-  /**
-   * Reads all that is there.
-   *
-   * @param memoryBytes so much of the history is kept in memory
-   */
+  /** Reads the data directory, keeping up to {@code memoryBytes} of the history in memory. */
   static Recovered read(ReadableDisk disk, long memoryBytes, Checks checks)
       throws CorruptionException {
     LogRecovery recovery = new LogRecovery(disk, memoryBytes, checks);
@@ -41,7 +37,6 @@ final class LogRecovery {
     return recovery.result();
   }
 
-  /** A history without entries. */
   static History history(ReadableDisk disk, long base, long memoryBytes, Checks checks) {
     return new History(base, !checks.order(), memoryBytes, new PayloadReader(disk, checks));
   }
@@ -79,8 +74,8 @@ final class LogRecovery {
   }
 
   /**
-   * The numbers of the segments, from the newest back to the first gap. Deleted segments may come
-   * back after a power loss, in any selection; what is behind a gap was to be deleted.
+   * The segment numbers from the newest back to the first gap. Any subset of the deleted segments
+   * may reappear after a power loss; those before a gap were meant to be deleted.
    */
   private List<Long> newestRun() {
     List<Long> numbers = new ArrayList<>();

@@ -1,11 +1,9 @@
 package dev.assay.server.log;
 
 /**
- * What the log says, up to some record.
- *
- * @param lastZxid the last entry (or the position of the snapshot that stands for it)
- * @param acceptedEpoch the last epoch of which a NEWEPOCH was accepted (f.p in the ZAB paper)
- * @param currentEpoch the last epoch of which a NEWLEADER was accepted (f.a)
+ * The state of the log after some record: the last entry (or the snapshot position that replaces
+ * it), and the epochs of the last accepted NEWEPOCH ({@code acceptedEpoch}, f.p in the ZAB paper)
+ * and NEWLEADER ({@code currentEpoch}, f.a).
  */
 public record LogState(long lastZxid, long acceptedEpoch, long currentEpoch) {
   static final LogState EMPTY = new LogState(0, 0, 0);

@@ -1,20 +1,18 @@
 package dev.assay.server.log;
 
 /**
- * How many bytes a node may hold besides its state, and how many of its log it may have to read
- * again.
+ * Byte limits on a node's memory besides its state, and on the log that it may have to replay.
  *
- * @param historyBytes so much of the history is kept in memory; the rest is read from the log
- * @param pieceBytes so much of a snapshot is written, and so much is sent to a follower, before it
- *     is asked whether that has arrived
- * @param snapshotAfterBytes a snapshot is due when so many bytes were applied since the last one,
- *     and more than that one has
+ * @param historyBytes history kept in memory; the rest is read from the log
+ * @param pieceBytes snapshot data written, or data sent to a follower, between confirmations
+ * @param snapshotAfterBytes bytes applied since the last snapshot after which the next is due, or
+ *     the size of the last snapshot if that is larger
  */
 public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfterBytes) {
   private static final int LEAST_PIECE = 4 << 10;
   private static final int MOST_PIECE = 1 << 20;
 
-  /** So many pieces may be on their way to a follower. */
+  /** The number of pieces that may be in flight to a follower. */
   private static final int WINDOW = 4;
 
   public MemoryBudget {
@@ -25,21 +23,21 @@ public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfter
     }
   }
 
-  /** For a node that has so much memory in all. */
+  /** The budget of a node with the given total memory. */
   public static MemoryBudget of(long memoryBytes, long snapshotAfterBytes) {
     long piece = Math.clamp(memoryBytes / 256, LEAST_PIECE, MOST_PIECE);
     return new MemoryBudget(memoryBytes / 8, (int) piece, snapshotAfterBytes);
   }
 
   /**
-   * So much is kept of what is applied and sent to all followers. More would outlive the young
-   * generation of the heap, and only full collections would free it.
+   * The bytes kept of entries that are applied and sent to all followers. More would outlive the
+   * heap's young generation, and only full collections would free it.
    */
   long spentBytes() {
     return historyBytes / 128;
   }
 
-  /** So many bytes may be on their way to one follower, and what the last message has beyond. */
+  /** The limit on bytes in flight to one follower; the last message may exceed it. */
   public long windowBytes() {
     return (long) WINDOW * pieceBytes;
   }

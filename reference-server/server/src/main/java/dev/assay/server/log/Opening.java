@@ -5,7 +5,7 @@ import dev.assay.server.env.Env;
 import java.util.Collections;
 import java.util.Set;
 
-/** How a node takes up what is on its disk. */
+/** Opens a node's storage from its data directory. */
 class Opening {
   private final Env env;
   private final long segmentBytes;
@@ -17,7 +17,7 @@ class Opening {
     this.budget = budget;
   }
 
-  /** The right one, or one with the seeded bugs that are switched on. */
+  /** The correct implementation, or one with the enabled seeded bugs. */
   static Opening of(Env env, long segmentBytes, MemoryBudget budget, Set<SeededBug> bugs) {
     return bugs.isEmpty()
         ? new Opening(env, segmentBytes, budget)

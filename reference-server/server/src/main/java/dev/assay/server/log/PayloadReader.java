@@ -3,7 +3,7 @@ package dev.assay.server.log;
 import dev.assay.server.env.ReadableDisk;
 import org.jspecify.annotations.Nullable;
 
-/** Reads payloads back that are not kept in memory, from what is durable of the log. */
+/** Reads payloads that are no longer in memory back from the durable log. */
 final class PayloadReader {
   private static final int BLOCK = 256 << 10;
   private final ReadableDisk disk;
@@ -17,12 +17,12 @@ final class PayloadReader {
     this.checksums = checks.checksums();
   }
 
-  /** The payload of an entry whose record is there; throws {@link IllegalStateException}. */
+  /** Reads the payload at a log location; throws {@link IllegalStateException} if damaged. */
   byte[] payload(long zxid, long inSegment, long offset, int length) {
     boolean known = inSegment == segment && offset >= blockStart;
     byte[] payload = known ? find(zxid, offset, length) : null;
     if (payload == null) {
-      // What is around is wanted next, most of the time.
+      // Read ahead: the following records are usually needed next.
       segment = inSegment;
       blockStart = offset;
       block = disk.read(Wal.file(inSegment), offset, Math.max(BLOCK, length));

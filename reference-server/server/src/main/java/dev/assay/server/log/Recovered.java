@@ -3,15 +3,14 @@ package dev.assay.server.log;
 import java.util.List;
 
 /**
- * What was found on disk.
+ * The result of recovery.
  *
  * @param snapshot position of the newest snapshot, 0 for none
- * @param snapshots positions of all snapshots
  * @param history the entries after the snapshot
- * @param standing what the log says at its end
+ * @param standing the state at the end of the log
  * @param segments the segments on disk, oldest first
- * @param size sound bytes of the last segment
- * @param tornBytes bytes behind them, left by a crash in the middle of a write
+ * @param size valid bytes of the last segment
+ * @param tornBytes bytes after them, left by a crash in the middle of a write
  * @param committed the newest position that the log records as committed, 0 for none
  */
 record Recovered(

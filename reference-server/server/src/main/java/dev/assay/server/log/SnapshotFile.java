@@ -7,8 +7,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot on disk: a begin, chunks, an end that counts them. It is written under another name,
- * synced and renamed, so that a file of this name is whole, or damaged.
+ * A snapshot on disk: a begin record, chunks, and an end record with their count. It is written
+ * under a temporary name, synced and renamed, so a file with this name is complete or corrupt.
  */
 final class SnapshotFile {
   static final String PREFIX = "snapshot.";
@@ -27,7 +27,7 @@ final class SnapshotFile {
     }
   }
 
-  /** Reads all of it, and keeps none; throws when it is not a whole snapshot of its position. */
+  /** Scans the file, and throws unless it is a complete snapshot of the position in its name. */
   static void check(ReadableDisk disk, String name, Checks checks) throws CorruptionException {
     FrameReader reader = new FrameReader(disk, name, checks);
     Frame first = reader.next();
@@ -55,8 +55,8 @@ final class SnapshotFile {
   }
 
   /**
-   * The chunks of a snapshot that is whole, read while they are asked for; a file that is damaged
-   * meanwhile makes them end in an {@link IllegalArgumentException}.
+   * Lazily reads the chunks of a complete snapshot. If the file has been damaged meanwhile,
+   * iteration ends in an {@link IllegalArgumentException}.
    */
   static Iterator<byte[]> chunks(ReadableDisk disk, String name, Checks checks) {
     return new Chunks(new FrameReader(disk, name, checks));

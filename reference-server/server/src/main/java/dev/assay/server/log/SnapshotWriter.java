@@ -3,10 +3,7 @@ package dev.assay.server.log;
 import dev.assay.server.env.Disk;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One snapshot on its way to disk, a piece at a time: pieces, sync, rename, sync of the names. It
- * is this node's own or a leader's, and is never whole in memory.
- */
+/** Streams this node's or a leader's snapshot to disk: pieces, sync, rename, directory sync. */
 public final class SnapshotWriter {
   private static final long NONE = -1;
   private final Disk disk;
@@ -28,7 +25,6 @@ public final class SnapshotWriter {
     append(new LogRecord.SnapshotBegin(zxid));
   }
 
-  /** The position that it shows. */
   public long zxid() {
     return zxid;
   }
@@ -37,21 +33,19 @@ public final class SnapshotWriter {
     return temporary;
   }
 
-  /** How many bytes it has. */
+  /** The size so far, in bytes. */
   long size() {
     return size;
   }
 
-  /** Whether a whole piece was written since the last sync was asked for. */
+  /** Whether a full piece was written since the last sync request. */
   boolean hasPiece() {
     return size - synced >= pieceBytes;
   }
 
   /**
-   * Takes the next chunk of a leader's snapshot.
-   *
-   * @param later is run when the disk has caught up, if it has to
-   * @return whether the next chunk may come at once; else only when {@code later} is run
+   * Adds the next chunk of a leader's snapshot. Returns true if the next one may follow at once;
+   * otherwise the caller waits for {@code later}, which runs when the disk has caught up.
    */
   public boolean add(byte[] chunk, Runnable later) {
     add(chunk);
@@ -79,7 +73,7 @@ public final class SnapshotWriter {
     await(disk.sync(temporary), action);
   }
 
-  /** No chunk follows: runs an action when the snapshot is durable under its own name. */
+  /** Ends the snapshot, and runs an action when it is durable under its final name. */
   void finish(Runnable action) {
     append(new LogRecord.SnapshotEnd(chunks));
     whenSynced(() -> {
@@ -93,7 +87,7 @@ public final class SnapshotWriter {
     then = action;
   }
 
-  /** Hands in a completed sync; nothing when it is not this writer's. */
+  /** Handles a completed sync; ignores those of other writers. */
   void synced(long done) {
     if (done == token) {
       token = NONE;

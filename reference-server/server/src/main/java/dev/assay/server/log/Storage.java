@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The durable state of a node: its history, both epochs, and snapshots. Serial; every effect goes
- * through the {@link Env}.
- */
+/** A node's durable history, epochs and snapshots. Single-threaded; all IO uses {@link Env}. */
 public class Storage {
   private static final long MOST_SEGMENTS_FOR_FOLLOWERS = 64;
   private final Env env;
@@ -45,12 +42,9 @@ public class Storage {
     this.snapshotBytes = Math.max(0, env.disk().size(SnapshotFile.name(recovered.snapshot())));
   }
 
-  /**
-   * What a node finds at its start. {@code chunks}: its newest snapshot, read while they are asked
-   * for; none when it has none.
-   */
+  /** The recovered storage, and the newest snapshot's lazily read chunks (empty for none). */
   public record Opened(Storage storage, long snapshot, Iterator<byte[]> chunks) {
-    /** Why a broadcast must not go on with these data, in one line; null if it may. */
+    /** A one-line reason why this broadcast protocol must not use the data; null if it may. */
     public @Nullable String refusal(boolean paxos) {
       long last = storage.history().last();
       return (last == 0 || paxos == (last >= Zxid.PAXOS))
@@ -85,17 +79,17 @@ public class Storage {
     return wal.standing().currentEpoch();
   }
 
-  /** Runs once all that was changed before is durable. */
+  /** Runs an action once all earlier changes are durable. */
   public void whenDurable(Runnable action) {
     wal.whenDurable(action);
   }
 
-  /** Where the log ended when its last sync was asked for that is done. */
+  /** The last zxid covered by a completed sync. */
   public long durableZxid() {
     return wal.durableZxid();
   }
 
-  /** Whether the disk is so far behind that what it has not written takes too much memory. */
+  /** Whether the entries that are not yet durable exceed the memory budget. */
   public boolean diskBehind() {
     return wal.behind() > budget.historyBytes();
   }
@@ -111,13 +105,13 @@ public class Storage {
     release();
   }
 
-  /** Lets go of what is in memory beyond its budget. */
+  /** Drops payloads from memory that exceed the budget. */
   void release() {
     history.release();
     history.release(budget.spentBytes(), Math.min(applied, lowestNeeded()));
   }
 
-  /** The node has applied all entries up to here, and will not ask for them again itself. */
+  /** The node has applied all entries up to here, and no longer needs them itself. */
   public void applied(long zxid) {
     applied = zxid;
   }
@@ -140,7 +134,7 @@ public class Storage {
     return recordedCommit;
   }
 
-  /** Takes back all entries above a zxid. */
+  /** Discards all entries after a zxid. */
   public void truncate(long zxid) {
     history.truncate(zxid);
     wal.append(new LogRecord.Truncate(zxid));
@@ -154,33 +148,26 @@ public class Storage {
     wal.append(new LogRecord.Epochs(acceptedEpoch(), epoch));
   }
 
-  /**
-   * Who still has to read the history from some zxid on: it is kept for him beyond what a snapshot
-   * makes superfluous, as long as that is not too much for the disk.
-   */
+  /** Keeps the history after a zxid for followers, despite snapshots, up to a disk limit. */
   public void keepAbove(LongSupplier lowest) {
     needed = lowest;
   }
 
-  /** Only the node itself needs it. */
+  /** Stops keeping history for followers. */
   public void keepForNobody() {
     needed = () -> Long.MAX_VALUE;
   }
 
-  /** Whether a snapshot is due when so many bytes were applied since the last one. */
+  /** Whether a snapshot is due, given the bytes applied since the last one. */
   public boolean snapshotDue(long appliedBytes) {
     return appliedBytes >= Math.max(budget.snapshotAfterBytes(), snapshotBytes);
   }
 
-  /** Whether a snapshot is being written. */
   public boolean snapshotting() {
     return writer != null;
   }
 
-  /**
-   * Writes a snapshot of this node's own state, a piece at a time, then forgets what it makes
-   * superfluous: of the log what the snapshot before it covered.
-   */
+  /** Writes a snapshot piece by piece, then drops the log that the previous snapshot covers. */
   public void snapshot(long zxid, Iterator<byte[]> chunks) {
     SnapshotWriter own =
         new SnapshotWriter(snapshotDisk(), "incomplete.own", zxid, budget.pieceBytes());
@@ -207,7 +194,7 @@ public class Storage {
     }
   }
 
-  /** Whether there is enough to be synced before more is written. */
+  /** Whether to sync before writing more. */
   boolean hasPiece(SnapshotWriter own) {
     return own.hasPiece();
   }
@@ -232,7 +219,7 @@ public class Storage {
     return tooMuch ? Long.MAX_VALUE : needed.getAsLong();
   }
 
-  /** Begins to take a leader's snapshot; what the node has stays as it is until the end. */
+  /** Starts receiving a leader's snapshot. The node's data is unchanged until it is complete. */
   public SnapshotWriter install(long zxid) {
     installation =
         new SnapshotWriter(env.snapshotDisk(), "incomplete.leader", zxid, budget.pieceBytes());
@@ -240,21 +227,20 @@ public class Storage {
   }
 
   /**
-   * Replaces all history by a leader's snapshot, of which all has come. Its file is durable before
-   * the log says so: until then the old log stays, with all that was acknowledged from it.
-   *
-   * @param done gets the state, read from the disk
+   * Replaces all history with a fully received leader's snapshot, and passes its chunks, read from
+   * disk, to {@code done}. The file is durable before the log refers to it; until then the old log
+   * stays, with all entries acknowledged from it.
    */
   public void finish(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
     whole.finish(() -> installed(whole, done));
   }
 
-  /** Takes a leader's snapshot as if it were this node's own: what the log has above it stays. */
+  /** Adopts a leader's snapshot as this node's own, keeping the log entries after it. */
   @SuppressWarnings("ReferenceEquality") // This very one: it may have been given up.
   public void adopt(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
     wal.whenDurable(() -> {
       if (installation == whole) {
-        // One of this node's own is older, and may be about to get the same name.
+        // This node's own snapshot is older, and may be about to get the same name.
         if (writer != null) {
           env.snapshotDisk().delete(SnapshotFile.name(writer.zxid()));
           writer = null;
@@ -270,8 +256,8 @@ public class Storage {
   }
 
   /**
-   * Gives an installation up. Its file may have its final name already, and then counts at the next
-   * start: what it shows is committed, and what the log has above it still follows.
+   * Abandons an installation. If its file already has its final name, the next start uses it. That
+   * is safe: its state is committed, and the log entries after it still follow from it.
    */
   public void cancelInstall() {
     installation = null;
@@ -279,8 +265,7 @@ public class Storage {
 
   private void installed(SnapshotWriter leaders, Consumer<Iterator<byte[]>> done) {
     installation = null;
-    // A snapshot of this node's own is older, and would hold on to a state that is no longer
-    // needed.
+    // This node's own snapshot is older, and would retain a state that is no longer needed.
     writer = null;
     long zxid = leaders.zxid();
     history.reset(zxid);
@@ -298,7 +283,7 @@ public class Storage {
     done.accept(chunks(SnapshotFile.name(zxid)));
   }
 
-  /** Hands in a completed sync. */
+  /** Handles a completed sync. */
   public void synced(long token) {
     if (wal.synced(token)) {
       release();

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log with group commit: one batch is written and synced at a time, and what is
- * appended meanwhile makes up the next ones.
+ * The append-only log with group commit: one batch is written and synced at a time, and records
+ * appended meanwhile form the next batches.
  */
 class Wal {
-  /** So many bytes make up a batch; the record that reaches them is the last one. */
+  /** A batch ends with the record that reaches this size. */
   private static final int BATCH_BYTES = 4 << 20;
 
   private final Disk disk;
@@ -30,7 +30,7 @@ class Wal {
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** How many records were appended, handed to the disk, and are durable. */
+  /** The number of records appended, handed to the disk, and durable. */
   private long appendedCount;
 
   private long writtenCount;
@@ -39,19 +39,19 @@ class Wal {
   /** The last zxid of the durable records. */
   private long durableZxid;
 
-  /** How much room the entries take that are not durable. */
+  /** The memory use in bytes of the entries that are not yet durable. */
   private long behind;
 
   private final TreeSet<Long> syncs = new TreeSet<>();
   long size;
 
-  /** The newest segment may not be durable yet, nor its name. */
+  /** Whether the newest segment, or its name, may not be durable yet. */
   private boolean beginning = true;
 
-  /** What holds after all records that were appended. */
+  /** The state after all appended records. */
   private LogState appended;
 
-  /** What holds after all records that were handed to the disk. */
+  /** The state after all records handed to the disk. */
   private LogState written;
 
   record Segment(long number, long lastZxid, String file) {
@@ -60,13 +60,13 @@ class Wal {
     }
   }
 
-  /** A record that was not handed to the disk yet; {@code kept} if it is an entry. */
+  /** A record not yet handed to the disk; {@code kept} is set if it is an entry. */
   private record Appended(LogRecord record, @Nullable KeptEntry kept) {}
 
-  /** What is to be done when so many records are durable. */
+  /** An action to run once {@code count} records are durable. */
   private record Waiting(long count, Runnable action) {}
 
-  /** Continues what recovery found, once it is repaired. */
+  /** Continues the recovered log, which must be repaired before use. */
   Wal(Disk disk, long segmentBytes, Recovered recovered) {
     this.disk = disk;
     this.segmentBytes = segmentBytes;
@@ -83,8 +83,8 @@ class Wal {
   }
 
   /**
-   * What a process crash left in the page cache counts only once it is synced. Until the repairs
-   * are durable, nothing is written.
+   * Repairs the log after recovery. Data that a process crash left in the page cache counts only
+   * once it is synced. Nothing is written until the repairs are durable.
    */
   void repair(Recovered recovered) {
     if (segments.isEmpty()) {
@@ -106,17 +106,16 @@ class Wal {
     }
   }
 
-  /** Takes the end of a write away that a crash has torn. */
+  /** Cuts off the torn tail. */
   void cutTail(long tornBytes) {
     disk.truncate(file(segments.getLast().number()), size);
   }
 
-  /** How many segments are on disk. */
   int segments() {
     return segments.size();
   }
 
-  /** What holds once all that was appended is durable. */
+  /** The state after all appended records, durable or not. */
   LogState standing() {
     return appended;
   }
@@ -147,12 +146,12 @@ class Wal {
     return durableZxid;
   }
 
-  /** How many bytes of entries the disk is behind. */
+  /** The bytes of entries that are not yet durable. */
   long behind() {
     return behind;
   }
 
-  /** Runs once all that was appended before is durable; at once when it is. */
+  /** Runs an action once all earlier appends are durable; at once if they already are. */
   void whenDurable(Runnable action) {
     if (busy()) {
       waiting.add(new Waiting(appendedCount, action));
@@ -165,7 +164,7 @@ class Wal {
     return !syncs.isEmpty();
   }
 
-  /** A sync is done. Returns whether it was the log's own. */
+  /** Handles a completed sync. Returns whether it was the log's own. */
   boolean synced(long token) {
     if (!syncs.remove(token)) {
       return false;
@@ -223,7 +222,7 @@ class Wal {
     return bytes.array();
   }
 
-  /** Begins the next segment; all of the one before is durable. */
+  /** Begins the next segment; the previous one is fully durable. */
   private void roll() {
     begin(segments.isEmpty() ? 1 : segments.getLast().number() + 1);
   }
@@ -241,16 +240,15 @@ class Wal {
     syncName();
   }
 
-  /** A segment whose name a loss of power takes away is lost with all in it. */
+  /** If a power loss drops a segment's directory entry, all of its content is lost. */
   void syncName() {
     syncs.add(disk.syncDirectory());
   }
 
   /**
-   * Deletes the segments that hold nothing after a position that a durable snapshot has.
-   *
-   * <p>While the newest segment's name is not durable, the one before it stays: a power loss may
-   * keep the deletions and not the creation, and would leave no log at all.
+   * Deletes the segments that hold nothing after a durable snapshot's position. While the newest
+   * segment's name is not durable, the one before it stays: a power loss may keep the deletions but
+   * not the creation, which would leave no log at all.
    */
   void purgeThrough(long zxid) {
     while (segments.size() > (beginning ? 2 : 1)) {

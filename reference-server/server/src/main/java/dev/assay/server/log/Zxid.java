@@ -4,7 +4,7 @@ package dev.assay.server.log;
 public final class Zxid {
   private static final long COUNTER = 0xffffffffL;
 
-  /** From here on Multi-Paxos counts what it writes. ZAB gets there after a billion elections. */
+  /** The first zxid that Multi-Paxos writes. ZAB would need a billion elections to reach it. */
   public static final long PAXOS = of(1L << 30, 1);
 
   private Zxid() {}
@@ -26,7 +26,7 @@ public final class Zxid {
     return counter(zxid) == COUNTER;
   }
 
-  /** Whether an entry may stand right behind another one (0: at the very beginning). */
+  /** Whether an entry may directly follow another one (0: the start of the history). */
   public static boolean follows(long before, long zxid) {
     return epoch(zxid) == epoch(before)
         ? zxid == before + 1

@@ -16,9 +16,9 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out who clients are, and makes of the ACLs that they ask for what is stored. */
+/** Authenticates clients, and converts the ACLs that they request to their stored form. */
 class Authentication {
-  /** The schemes that prove something, for which {@code auth} stands in an ACL. */
+  /** The schemes that authenticate a client, and to which {@code auth} expands in an ACL. */
   private static final List<String> PROVING = List.of("digest", "x509", "key");
 
   private final Flags flags;
@@ -26,10 +26,10 @@ class Authentication {
   private final MessageDigest digest;
   private final List<String> schemes = new ArrayList<>(List.of("ip"));
 
-  /** By one of these all clients must authenticate; none: they need not. */
+  /** Clients must authenticate with one of these schemes; empty if that is not required. */
   private final List<String> required;
 
-  /** Throws {@link IllegalArgumentException} when the flags ask for what is not offered. */
+  /** Throws {@link IllegalArgumentException} if the flags ask for an unsupported feature. */
   Authentication(Flags flags) {
     this.flags = flags;
     routers = new TrustedRouters(flags.texts(TrustedRouters.FLAG));
@@ -63,7 +63,7 @@ class Authentication {
     }
   }
 
-  /** Who a client is that has proven nothing but what its connection says. */
+  /** A client's identities before it authenticates, derived from its connection. */
   List<String> initial(List<String> byConnection) {
     List<String> identities = new ArrayList<>(routers.resolve(byConnection));
     // A certificate may have an empty subject, which must not match an unset superuser.
@@ -78,15 +78,15 @@ class Authentication {
     return identities;
   }
 
-  /** Whether a client may ask for anything. */
+  /** Whether these identities meet the authentication requirement. */
   boolean suffices(List<String> identities) {
     return required.isEmpty()
         || identities.stream().anyMatch(known -> required.contains(scheme(known)));
   }
 
   /**
-   * Adds what a client proves to its identities. AUTH_FAILED: it proves nothing; BAD_ARGUMENTS: it
-   * looks for another ensemble, and hears no answer, so that it goes on looking.
+   * Adds the proven identity to the connection. Returns AUTH_FAILED if the proof fails, and
+   * BAD_ARGUMENTS if the client wants another ensemble; it then gets no answer, and keeps looking.
    */
   Code authenticate(Connection connection, ClientRequest.Authenticate request, State state) {
     String scheme = request.scheme();
@@ -112,17 +112,17 @@ class Authentication {
         boolean ours = proof.isEmpty() || names.isEmpty() || names.contains(proof);
         yield ours ? Code.OK : Code.BAD_ARGUMENTS;
       }
-      // The connection has said it already, or cannot.
+      // These schemes are proven by the connection itself, or not at all.
       default -> known ? Code.OK : Code.AUTH_FAILED;
     };
   }
 
-  /** Of what a client proves, the part that is hashed: all of it. */
+  /** The part of the credentials that is hashed: all of it. */
   String hashed(String userAndPassword) {
     return userAndPassword;
   }
 
-  /** ZooKeeper's example of a scheme: a multiple of the number in the node {@code /key}. */
+  /** ZooKeeper's example scheme: the proof is a multiple of the number in {@code /key}. */
   private static Code key(Connection connection, String proof, byte @Nullable [] key) {
     try {
       int number = key == null ? 0 : Integer.parseInt(new String(key, StandardCharsets.UTF_8));
@@ -136,7 +136,7 @@ class Authentication {
     return Code.AUTH_FAILED;
   }
 
-  /** A change as it is replicated, or refused: the ACLs in it are those that are stored. */
+  /** Validates a change and resolves its ACLs for replication; an invalid one is refused. */
   Request.Single prepared(Request.Single request, List<String> identities) {
     if (request instanceof Request.SetAcl(String path, Acl asked, int version)) {
       Acl acl = stored(asked, identities);
@@ -165,7 +165,7 @@ class Authentication {
         : new Request.Create(create.path(), create.data(), mode, create.stat(), acl, ttl);
   }
 
-  /** Without entries when it makes no sense. The scheme {@code auth} stands for whoever asks. */
+  /** The ACL to store, with {@code auth} expanded to the caller; empty if it is invalid. */
   private Acl stored(Acl asked, List<String> identities) {
     if (asked.equals(Acl.OPEN)) {
       return Acl.OPEN;

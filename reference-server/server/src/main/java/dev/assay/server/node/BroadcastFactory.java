@@ -2,7 +2,7 @@ package dev.assay.server.node;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
 
-/** Makes the broadcast that a node sits on; must not call the application yet. */
+/** Creates a node's broadcast; must not call the application yet. */
 public interface BroadcastFactory {
   AtomicBroadcast create(AtomicBroadcast.Application application);
 }

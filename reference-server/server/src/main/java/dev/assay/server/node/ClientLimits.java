@@ -1,13 +1,11 @@
 package dev.assay.server.node;
 
 /**
- * What clients may ask of one node.
+ * The limits that one node puts on its clients.
  *
- * @param connections open at the same time
- * @param pendingPerConnection requests of a connection that are not answered yet; one that goes
- *     beyond is ended
- * @param watchBytes the memory that the watches of all connections take; beyond it no more are set
- * @param replyBytes the budget of responses that clients have not read, and the largest one
+ * @param pendingPerConnection unanswered requests beyond which a connection is closed
+ * @param watchBytes the memory of all watches beyond which no more are set
+ * @param replyBytes the budget of responses that clients have not read, and the largest response
  * @param treeBytes the memory of the tree beyond which a leader refuses growth
  */
 public record ClientLimits(

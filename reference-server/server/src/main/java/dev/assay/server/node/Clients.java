@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The clients of this node: opens, moves and ends their connections. */
 class Clients {
-  /** Ours have 16 bytes; what is much longer was never given out. */
+  /** Issued passwords have 16 bytes, so a much longer one cannot be valid. */
   private static final int MAX_PASSWORD_BYTES = 64;
 
-  /** While memory is exhausted, a client that reads nothing for so long loses its connection. */
+  /** While memory is exhausted, a client that reads nothing for this long is disconnected. */
   private static final long STALL_NANOS = 3_000_000_000L;
 
-  /** After so long, a client that waits for the server and reads nothing is in a deadlock. */
+  /** A client that waits for the server and reads nothing for this long is deadlocked. */
   private static final long DEADLOCK_NANOS = 10_000_000_000L;
 
   private final Env env;
@@ -43,7 +43,7 @@ class Clients {
 
   private final ReplyMemory replies;
 
-  /** The connections whose next request waits for {@link ReplyMemory}, the longest first. */
+  /** The connections whose next request waits for {@link ReplyMemory}, longest wait first. */
   private final ArrayDeque<Connection> waiting = new ArrayDeque<>();
 
   private boolean active;
@@ -113,7 +113,7 @@ class Clients {
     }
   }
 
-  /** Half a tick has gone by. */
+  /** Called every half tick. */
   void beat() {
     if (!waiting.isEmpty()) {
       endStalled();
@@ -129,7 +129,7 @@ class Clients {
           || (connection.waiting && stalled > DEADLOCK_NANOS)) {
         table.endSlow(connection);
       } else if (connection.waiting && stalled < STALL_NANOS) {
-        // It waits for this server, which may not be reading its pings.
+        // The client is waiting for this server, which may not be reading its pings.
         touches.add(connection.session());
       }
     }
@@ -149,7 +149,7 @@ class Clients {
     }
   }
 
-  /** The node serves: what was open when it ceased to is asked for again, then what came since. */
+  /** Resumes service: resubmits the pending requests, then takes those queued since. */
   void activate() {
     active = true;
     pipeline.askAgain();
@@ -157,15 +157,15 @@ class Clients {
   }
 
   /**
-   * The node has lost its leader or its quorum. Open sessions keep their connections, and what they
-   * ask for waits until {@link #activate} or {@link #deactivate}.
+   * Called when the node loses its leader or quorum. Open sessions keep their connections, and
+   * their requests wait until {@link #activate} or {@link #deactivate}.
    */
   void suspend() {
     active = false;
     table.all().stream().filter(connection -> !connection.open()).forEach(table::end);
   }
 
-  /** Ends all connections: what they wait for may never come. */
+  /** Closes all connections, since their pending requests may never complete. */
   void deactivate() {
     active = false;
     table.all().forEach(table::end);
@@ -173,7 +173,7 @@ class Clients {
     pipeline.clear();
   }
 
-  /** What does not fit together, one sentence each. */
+  /** The violated invariants, one sentence each. */
   List<String> inconsistencies() {
     return table.inconsistencies(machine.state());
   }
@@ -208,7 +208,7 @@ class Clients {
     }
   }
 
-  /** Here its session would go back in time. */
+  /** Whether the client has seen a newer state, so that its session would go back in time. */
   boolean hasSeenMore(ClientRequest.Connect connect) {
     return connect.lastPositionSeen() > machine.position();
   }
@@ -235,7 +235,7 @@ class Clients {
             machine.state().level()));
   }
 
-  /** The opening with that nonce was delivered; it may be another node's. */
+  /** Handles a delivered session creation or attachment, which may be another node's. */
   private void opened(long nonce, Envelope envelope, Result result) {
     @Nullable Connection connection = table.takeOpening(nonce);
     if (result instanceof Result.SessionCreated(long session, int timeout, long attachment)) {
@@ -254,8 +254,8 @@ class Clients {
   }
 
   /**
-   * A session went to another connection, here or elsewhere. What the one here still waits for
-   * stands behind that in the order, and will be refused when it is delivered: say so at once.
+   * A session moved to another connection, here or elsewhere. The old connection's pending requests
+   * are ordered after the move and will be refused on delivery, so they are refused at once.
    */
   void moved(long session) {
     Connection older = table.ofSession(session);
@@ -265,7 +265,7 @@ class Clients {
     }
   }
 
-  /** Whether only reads are served, of which clients are told. */
+  /** Whether only reads are served; reported to clients when they connect. */
   boolean readOnly() {
     return false;
   }

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A client's connection: new, then opening (its session's opening is submitted), then open, then
- * ended. What the client sends while it is opening, during an election, or while memory is short,
- * is kept for later.
+ * A client's connection: new, opening (its session request is submitted), open, then ended.
+ * Requests are queued while it is opening, during an election, or while memory is short.
  */
 final class Connection {
   final long id;
@@ -18,13 +17,13 @@ final class Connection {
   /** Whether its next request waits for {@link ReplyMemory}. */
   boolean waiting;
 
-  /** What came while it could not be taken, in its order. */
+  /** Requests that could not be processed yet, in order. */
   final ArrayDeque<ClientRequest> early = new ArrayDeque<>();
 
-  /** What is not answered yet, in its order. */
+  /** Unanswered requests, in order. */
   final ArrayDeque<PendingRequest> pending = new ArrayDeque<>();
 
-  /** The writes that are submitted and not delivered yet, in their order. */
+  /** Writes that are submitted but not yet delivered, in order. */
   final ArrayDeque<PendingRequest.Write> submitted = new ArrayDeque<>();
 
   private List<String> identities;
@@ -36,11 +35,7 @@ final class Connection {
   private boolean open;
   private boolean ended;
 
-  /**
-   * @param nonce of the request that opens or attaches the session
-   * @param password of the session
-   * @param identities who the client is by its connection
-   */
+  /** The {@code nonce} identifies the request that creates or attaches the session. */
   Connection(long id, long nonce, byte[] password, List<String> identities) {
     this.identities = List.copyOf(identities);
     this.id = id;
@@ -48,12 +43,12 @@ final class Connection {
     this.password = password;
   }
 
-  /** Who the client has proven to be (scheme:id). */
+  /** The client's identities (scheme:id). */
   List<String> identities() {
     return identities;
   }
 
-  /** The client has proven to be someone else, too. */
+  /** Adds an authenticated identity. */
   void identify(String identity) {
     if (!identities.contains(identity)) {
       List<String> more = new ArrayList<>(identities);
@@ -93,7 +88,6 @@ final class Connection {
     writesHeld = 0;
   }
 
-  /** The number that the next write gets. */
   long nextSequence() {
     return sequence + 1;
   }
@@ -110,12 +104,12 @@ final class Connection {
     syncs--;
   }
 
-  /** Whether a sync waits for its answer. */
+  /** Whether a sync is unanswered. */
   boolean syncing() {
     return syncs > 0;
   }
 
-  /** Writes more, or less, that are held back behind a sync. */
+  /** Adjusts the count of writes held back behind a sync. */
   void held(int more) {
     writesHeld += more;
   }
@@ -124,7 +118,7 @@ final class Connection {
     return writesHeld > 0;
   }
 
-  /** What is counted wrong, each as the end of a sentence about this connection. */
+  /** The violated invariants, each as the end of a sentence about this connection. */
   List<String> miscounts() {
     List<String> found = new ArrayList<>();
     int waiting = 0;

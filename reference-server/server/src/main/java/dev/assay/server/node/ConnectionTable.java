@@ -22,7 +22,7 @@ final class ConnectionTable {
           Comparator.comparingLong(Attachment::session).thenComparingLong(Attachment::number));
   private final TreeMap<Long, Connection> byNonce = new TreeMap<>();
 
-  /** A session, and which of its connections. */
+  /** Identifies one connection of a session. */
   private record Attachment(long session, long number) {
     static Attachment of(Connection connection) {
       return new Attachment(connection.session(), connection.attachment());
@@ -43,7 +43,7 @@ final class ConnectionTable {
     return connections.get(id);
   }
 
-  /** All connections, a copy, in the order in which they came. */
+  /** A copy of all connections, in order of arrival. */
   List<Connection> all() {
     return new ArrayList<>(connections.values());
   }
@@ -54,7 +54,6 @@ final class ConnectionTable {
     return newest == null || newest.getKey().session() != session ? null : newest.getValue();
   }
 
-  /** The open connection of an attachment. */
   @Nullable Connection of(long session, long attachment) {
     return byAttachment.get(new Attachment(session, attachment));
   }
@@ -64,7 +63,7 @@ final class ConnectionTable {
     byNonce.put(connection.nonce, connection);
   }
 
-  /** The connection that waits for the opening with that nonce; it does not wait any more. */
+  /** Removes and returns the connection that awaits the session request with this nonce. */
   @Nullable Connection takeOpening(long nonce) {
     return byNonce.remove(nonce);
   }
@@ -74,7 +73,7 @@ final class ConnectionTable {
     byAttachment.put(Attachment.of(connection), connection);
   }
 
-  /** Sends a reply. If that overflows the memory of responses, some connections end. */
+  /** Sends a reply. If the reply memory overflows, closes the connections of slow readers. */
   void reply(Connection connection, ClientReply reply) {
     if (!connection.ended()) {
       replies.send(connection, reply);
@@ -84,13 +83,13 @@ final class ConnectionTable {
     }
   }
 
-  /** Ends the connection of a client that does not read its responses. Its session goes on. */
+  /** Disconnects a client that does not read its responses. Its session survives. */
   void endSlow(Connection connection) {
     env.trace("slow-reader-closed", connection.session());
     end(connection);
   }
 
-  /** Ends a connection from this side. */
+  /** Closes a connection from the server's side. */
   void end(Connection connection) {
     if (!connection.ended()) {
       forget(connection);
@@ -98,7 +97,7 @@ final class ConnectionTable {
     }
   }
 
-  /** Forgets a connection that is gone; its watches die with it. */
+  /** Removes a closed connection and its watches. */
   void forget(Connection connection) {
     connections.remove(connection.id);
     byNonce.remove(connection.nonce, connection);
@@ -108,7 +107,7 @@ final class ConnectionTable {
     connection.end();
   }
 
-  /** What does not fit together, one sentence each. */
+  /** The violated invariants, one sentence each. */
   List<String> inconsistencies(State state) {
     List<String> found = new ArrayList<>();
     TreeSet<Long> open = new TreeSet<>();

@@ -4,13 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/**
- * What ZooKeeper takes from its flags, {@code -Dzookeeper.NAME=VALUE}.
- *
- * @param values in the order of {@link #NAMES}; empty for a flag that is not given
- */
+/** ZooKeeper's {@code -Dzookeeper.NAME=VALUE} flags, ordered as {@link #NAMES}; empty if unset. */
 public record Flags(List<String> values) {
-  /** All that have an effect; the last one stands for the classes of all {@code authProvider.N}. */
+  /** The supported flags. The last one holds the classes of all {@code authProvider.N}. */
   public static final List<String> NAMES =
       List.of(
           "skipACL",
@@ -34,7 +30,7 @@ public record Flags(List<String> values) {
     values = List.copyOf(values);
   }
 
-  /** Reads them, each by its name; {@link IllegalArgumentException} when one makes no sense. */
+  /** Looks up each flag by name; throws {@link IllegalArgumentException} if one is invalid. */
   public static Flags of(UnaryOperator<String> flag) {
     Flags flags = new Flags(NAMES.stream().map(flag).toList());
     var _ = new Authentication(flags);
@@ -51,7 +47,7 @@ public record Flags(List<String> values) {
     return text(name, otherwise).equalsIgnoreCase("true");
   }
 
-  /** Texts with commas between them. */
+  /** Splits a comma-separated value. */
   List<String> texts(String name) {
     return Arrays.stream(text(name, "").split(",", -1))
         .map(String::strip)

@@ -6,15 +6,14 @@ import dev.assay.server.tree.State;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** What a process drives, one call after the other. */
+/** A server node as a process drives it, one call at a time. */
 public interface Node {
   /** Recovers, and joins the ensemble. Called once, before any event. */
   void start();
 
-  /** Hands in what happened. */
   void on(Event event);
 
-  /** Where the node stands; the mode may be {@code read-only}. */
+  /** The node's status; the mode may be {@code read-only}. */
   AtomicBroadcast.Status status();
 
   /** For metrics; empty unless this node leads. */

@@ -5,7 +5,7 @@ import dev.assay.server.env.Env;
 import dev.assay.server.tree.StateMachine;
 import java.util.function.LongSupplier;
 
-/** Makes the parts of a node. */
+/** A factory for the components of a node. */
 class Parts {
   private final Env env;
   private final ServerSettings settings;
@@ -15,7 +15,7 @@ class Parts {
     this.settings = settings;
   }
 
-  /** The right ones, or those with the seeded bugs that are switched on. */
+  /** The correct components, or those with the enabled seeded bugs. */
   static Parts of(Env env, ServerSettings settings) {
     return settings.bugs().isEmpty() ? new Parts(env, settings) : new FaultyParts(env, settings);
   }
@@ -33,7 +33,7 @@ class Parts {
     return new SessionExpiry(settings);
   }
 
-  /** The clock of the deadlines of sessions, in nanoseconds. */
+  /** The clock for session deadlines, in nanoseconds. */
   LongSupplier sessionClock() {
     return env::nanos;
   }

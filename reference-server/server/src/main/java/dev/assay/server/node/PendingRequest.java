@@ -5,23 +5,21 @@ import dev.assay.server.tree.Result;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client's request that waits for its turn, and for a result, to be answered. */
+/** A client request that is answered once it has a result and all earlier ones are answered. */
 class PendingRequest {
   final int xid;
   final boolean last;
   private @Nullable Supplier<Result> result;
 
-  /** What other nodes decide with. */
+  /** For a request whose result depends on other nodes. */
   private PendingRequest(int xid) {
     this.xid = xid;
     this.last = false;
   }
 
   /**
-   * What is answered without other nodes.
-   *
-   * @param result finds the answer when the turn comes, from the state of that moment
-   * @param last whether the connection ends with it
+   * For a local request. {@code result} is evaluated when the request's turn comes, on the state at
+   * that time. {@code last} ends the connection after the answer.
    */
   PendingRequest(int xid, Supplier<Result> result, boolean last) {
     this.xid = xid;
@@ -45,7 +43,7 @@ class PendingRequest {
     result = () -> decision;
   }
 
-  /** A ping, answered in its turn too. */
+  /** A ping, which is also answered in order. */
   static final class Ping extends PendingRequest {
     Ping() {
       super(0, Result.Checked::new, false);
@@ -70,7 +68,7 @@ class PendingRequest {
   static class Write extends PendingRequest {
     final Request request;
 
-    /** Its number on the attachment; 0 as long as it is not submitted. */
+    /** Its sequence number within the attachment; 0 until it is submitted. */
     long sequence;
 
     Write(int xid, Request request) {

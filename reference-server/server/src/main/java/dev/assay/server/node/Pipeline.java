@@ -18,11 +18,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Answers the requests of open connections, each connection's in its order.
+ * Answers the requests of open connections, in order per connection.
  *
- * <p>Writes are submitted as they come. But behind a sync that waits they are held back: in {@code
- * sync, read, write} the read is made when the sync is answered, and would otherwise see the write
- * that the client sent after it.
+ * <p>Writes are submitted on arrival, except behind a pending sync: in {@code sync, read, write}
+ * the read executes when the sync is answered, and would otherwise see the later write.
  */
 class Pipeline {
   private static final int MOST_IDENTITY_CHARS = 16 << 10;
@@ -54,7 +53,6 @@ class Pipeline {
     this.authentication = authentication;
   }
 
-  /** Takes a request of an open connection. */
   void accept(Connection connection, ClientRequest request) {
     if (request instanceof ClientRequest.Authenticate proof) {
       authenticate(connection, proof);
@@ -71,7 +69,7 @@ class Pipeline {
     }
   }
 
-  /** Answered at once, as ZooKeeper does: clients know the answer by its own number. */
+  /** Answers out of order, as ZooKeeper does: clients recognise the answer by its special xid. */
   private void authenticate(Connection connection, ClientRequest.Authenticate proof) {
     Code code = authentication.authenticate(connection, proof, machine.state());
     if (connection.identities().stream().mapToInt(String::length).sum() > MOST_IDENTITY_CHARS) {
@@ -115,7 +113,7 @@ class Pipeline {
     connection.pending.add(new PendingRequest(xid, () -> new Result.Failed(code), last));
   }
 
-  /** A request of a client was delivered: answers it if it came from here. */
+  /** Handles a delivered client request, and answers it if it came from this node. */
   void decided(Envelope envelope, Result result) {
     Connection connection = table.of(envelope.session(), envelope.attachment());
     if (connection == null) {
@@ -137,7 +135,7 @@ class Pipeline {
     }
   }
 
-  /** The session is not this connection's any more: whatever waits is refused. */
+  /** Fails the pending requests of a connection that has lost its session, and closes it. */
   void refuse(Connection connection, Code code) {
     for (PendingRequest pending : new ArrayList<>(connection.pending)) {
       boolean decided = pending instanceof PendingRequest.Write && pending.ready();
@@ -147,8 +145,8 @@ class Pipeline {
   }
 
   /**
-   * Asks a new leader for all that the old one has not answered. A write keeps its number, so if
-   * both have ordered it, the second one is out of turn and does nothing.
+   * Resubmits all unanswered requests to a new leader. A write keeps its sequence number, so if
+   * both leaders order it, the second copy is out of sequence and has no effect.
    */
   void askAgain() {
     for (Connection connection : table.all()) {
@@ -161,12 +159,12 @@ class Pipeline {
     open.forEach(round -> confirm(round.connection(), round.sync()));
   }
 
-  /** Forgets the quorum rounds: they will not be done. */
+  /** Discards the pending quorum rounds, which will not complete. */
   void clear() {
     rounds.clear();
   }
 
-  /** A read waits for its turn. */
+  /** A read that executes when its turn comes. */
   PendingRequest pendingRead(Connection connection, int xid, ReadRequest read) {
     return new PendingRequest(xid, () -> read(connection, read), false);
   }
@@ -182,7 +180,7 @@ class Pipeline {
     List<Request.Single> prepared = new ArrayList<>(parts.size());
     for (int index = 0; index < parts.size(); index++) {
       prepared.add(authentication.prepared(parts.get(index), connection.identities()));
-      // In a multi, what is refused waits for its turn, where all nodes understand that.
+      // In a multi, a refused part fails at its place in the order, if all nodes support that.
       Code code = EnvelopeCodec.obstacle(prepared.get(index), machine.state().level(), multi);
       if (code != Code.OK) {
         Result refusal =
@@ -230,7 +228,7 @@ class Pipeline {
     return EnvelopeCodec.draft(envelope, machine.state().level());
   }
 
-  /** The write is answered when it is delivered. */
+  /** Defers the answer until the write is delivered. */
   void await(Connection connection, PendingRequest.Write write) {
     connection.submitted.add(write);
   }
@@ -242,7 +240,7 @@ class Pipeline {
     confirm(connection, sync);
   }
 
-  /** Asks a quorum, whose answer the sync waits for. */
+  /** Starts the quorum round that the sync waits for. */
   void confirm(Connection connection, PendingRequest.Sync sync) {
     lastToken++;
     rounds.put(lastToken, new Round(connection, sync));
@@ -260,7 +258,7 @@ class Pipeline {
     } while (submitHeld(connection));
   }
 
-  /** Submits what was held back behind a sync that is answered now. */
+  /** Submits the writes that were held behind a sync that is now answered. */
   private boolean submitHeld(Connection connection) {
     if (!connection.holding()) {
       return false;
@@ -292,7 +290,7 @@ class Pipeline {
     }
   }
 
-  /** After these the session is over, or not this connection's. */
+  /** Whether a result means that the session has ended or left this connection. */
   private static boolean lastAnswer(Result result) {
     return result instanceof Result.SessionClosed
         || (result instanceof Result.Failed(Code code)
@@ -318,7 +316,7 @@ class Pipeline {
         connection.identities().stream().filter(id -> !id.equals(Caller.HELD_TO_QUOTAS)).toList());
   }
 
-  /** The state that a read is made on. */
+  /** The state that a read executes on. */
   State seenBy(ReadRequest read) {
     return machine.state();
   }

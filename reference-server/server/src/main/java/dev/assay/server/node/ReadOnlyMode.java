@@ -16,13 +16,12 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the broadcast while the node knows of no quorum, if it is set up so: clients that
- * have said that reads are enough are served. As in ZooKeeper their sessions are this node's own
- * and end with their connections, and a session of the ensemble is not taken up here. They see all
- * that the node has written down; whether a quorum has it is not known.
+ * If enabled, replaces the broadcast while the node has no quorum, and serves clients that accept
+ * read-only mode. As in ZooKeeper, their sessions are local and end with their connections, and an
+ * ensemble session cannot be resumed. They see everything this node has logged, committed or not.
  */
 class ReadOnlyMode implements AtomicBroadcast {
-  /** An election is over before, when nothing is wrong; ZooKeeper waits as long. */
+  /** The delay before read-only mode, as in ZooKeeper. A healthy election ends sooner. */
   private static final long PATIENCE_NANOS = 2_000_000_000L;
 
   private static final long NO_TIMER = Long.MIN_VALUE;
@@ -53,12 +52,12 @@ class ReadOnlyMode implements AtomicBroadcast {
     this.offered = offered;
   }
 
-  /** The clients that are served so; null while none are. */
+  /** The read-only clients; null while the mode is inactive. */
   @Nullable Clients readers() {
     return readers;
   }
 
-  /** There is no quorum: begins in a while, and anew if it is under way. */
+  /** Called without a quorum: starts the mode after a delay, ending it first if it is active. */
   void await() {
     end();
     if (offered) {
@@ -70,7 +69,7 @@ class ReadOnlyMode implements AtomicBroadcast {
     return token == timer;
   }
 
-  /** The node belongs to a quorum. */
+  /** Leaves read-only mode. */
   void end() {
     env.cancelTimer(timer);
     if (readers != null) {
@@ -97,7 +96,7 @@ class ReadOnlyMode implements AtomicBroadcast {
     return connect.readOnly() && connect.session() == 0;
   }
 
-  /** What needs a quorum is refused, each in its turn. */
+  /** Replaces a request that needs a quorum with a rejection, answered in order. */
   ClientRequest allowed(ClientRequest request) {
     return switch (request) {
       case ClientRequest.Write(int xid, Request _) ->
@@ -108,7 +107,7 @@ class ReadOnlyMode implements AtomicBroadcast {
     };
   }
 
-  /** Opens and ends sessions of this node alone; their numbers are none of the ensemble's. */
+  /** Opens and closes local sessions, whose ids never collide with the ensemble's. */
   Applied decide(StateMachine here, Envelope envelope) {
     Result result =
         envelope.request() instanceof Request.CreateSession create

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * Bounds the memory of responses that clients have not read. Large data is sent from the tree's own
  * array, and counts once however many clients wait for it.
  *
- * <p>Below half of the budget every request is admitted. Above, a client with a backlog waits until
- * it has read that, and the second half is for clients without one. Small responses to those are
+ * <p>Below half of the budget every request is admitted. Above that, a client with a backlog waits
+ * until it has read it, and the second half is for clients without one, whose small responses are
  * always admitted. Notifications cannot wait, so at twice the budget the largest backlog is cut.
  */
 class ReplyMemory {
-  /** What the objects around a response take. */
+  /** Bytes of object overhead per response. */
   private static final long OVERHEAD = 256;
 
   private final Env env;
@@ -166,7 +166,7 @@ class ReplyMemory {
             .map(account -> account.connection);
   }
 
-  /** For how long a client has read nothing of its backlog; 0 without a backlog. */
+  /** How long a client has read nothing of its backlog; 0 without a backlog. */
   long stalledNanos(long connection) {
     Account account = accounts.get(connection);
     return account == null || account.unsent.isEmpty() ? 0 : env.nanos() - account.progressNanos;

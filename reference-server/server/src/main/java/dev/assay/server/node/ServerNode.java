@@ -20,15 +20,12 @@ import java.util.SortedSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One node of the server, serial and pure: all that happens to it comes through {@link #on}, all
- * that it does goes through its {@link Env}.
- */
+/** One server node. Single-threaded and pure: input is {@link #on}, output is {@link Env}. */
 public final class ServerNode implements Node {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long NO_TIMER = Long.MIN_VALUE;
 
-  /** So many are deleted at once; the others are found the next time. */
+  /** The most containers deleted per check; the next check finds the rest. */
   private static final int MOST_CONTAINERS = 10_000;
 
   /** Clients wait through an election for half a tick, and no longer than this. */
@@ -58,10 +55,8 @@ public final class ServerNode implements Node {
   private boolean olderCommit;
 
   /**
-   * A node that does nothing yet.
-   *
-   * @param readOnlyMode whether it serves reads while there is no quorum, to clients that want that
-   * @param factory makes the broadcast below this node; called once, here
+   * Creates an unstarted node. {@code readOnlyMode} offers reads to consenting clients while there
+   * is no quorum. {@code factory} is called once, here.
    */
   public ServerNode(
       Env env, ServerSettings settings, boolean readOnlyMode, BroadcastFactory factory) {
@@ -116,7 +111,7 @@ public final class ServerNode implements Node {
     served().resume();
   }
 
-  /** The clients of a member of a quorum, or those that put up with reads. */
+  /** The read-only clients while that mode is active, otherwise the regular ones. */
   private Clients served() {
     Clients readers = readOnly.readers();
     return readers == null ? clients : readers;
@@ -153,8 +148,8 @@ public final class ServerNode implements Node {
   }
 
   /**
-   * What does not fit together inside this node, one sentence each; empty when all is well. Must be
-   * empty between any two events. Walks over all nodes, sessions, connections and watches.
+   * The violated invariants, one sentence each; must be empty between any two events. Walks over
+   * all znodes, sessions, connections and watches.
    */
   public List<String> inconsistencies() {
     List<String> found = new ArrayList<>(machine.state().inconsistencies(machine.position()));
@@ -163,10 +158,7 @@ public final class ServerNode implements Node {
     return found;
   }
 
-  /**
-   * Twice in a tick: the leader hears of signs of life, and ends the sessions that gave none, and
-   * the containers and TTL nodes whose time is over.
-   */
+  /** Twice per tick: reports touches; the leader expires sessions, containers and TTL nodes. */
   private void beat() {
     timer = env.timer(beatNanos);
     beginTerm();
@@ -177,14 +169,14 @@ public final class ServerNode implements Node {
     if (expiry.leading() && env.nanos() - containersSeen >= containerNanos) {
       containersSeen = env.nanos();
       long wallMillis = Math.max(env.wallMillis(), machine.state().lastTimeMillis());
-      // Whether it is still due is decided in the order of all requests.
+      // Whether it is still due is checked again when the request is applied.
       machine.state().over(wallMillis).stream()
           .limit(MOST_CONTAINERS)
           .forEach(path -> submit(0, new Request.DeleteContainer(path)));
     }
   }
 
-  /** A leader records its term as soon as all nodes understand that. */
+  /** A leader records its term as soon as all nodes support terms. */
   private void beginTerm() {
     if (termDue
         && (machine.state().lineage().identified()
@@ -194,13 +186,13 @@ public final class ServerNode implements Node {
     }
   }
 
-  /** Asks for something that no client has asked for. */
+  /** Submits a request on the server's own behalf. */
   private void submit(long session, Request request) {
     Envelope envelope = new Envelope(session, 0, 0, List.of(), 0, 0, request);
     broadcast.submit(EnvelopeCodec.draft(envelope, machine.state().level()));
   }
 
-  /** The envelope of an entry; null when the node must stop there, and apply nothing behind it. */
+  /** Decodes an entry; null if the node must stop there and apply nothing further. */
   private @Nullable Envelope understood(long position, byte[] entry) {
     String where = "the entry at position " + position;
     try {
@@ -223,7 +215,7 @@ public final class ServerNode implements Node {
     env.halt(reason);
   }
 
-  /** What an applied request says about the life of its session. */
+  /** Updates the session's deadline after a request was applied. */
   private void watchLife(Envelope envelope, Result result) {
     if (result instanceof Result.SessionCreated(long session, int _, long _)) {
       alive(session);
@@ -241,7 +233,7 @@ public final class ServerNode implements Node {
     }
   }
 
-  /** What the broadcast calls. */
+  /** The broadcast's callbacks. */
   private final class Upcalls implements AtomicBroadcast.Application {
     @Override
     public int level() {
@@ -250,12 +242,11 @@ public final class ServerNode implements Node {
 
     @Override
     public byte[] seal(byte[] request, int common) {
-      // A request that gets its place in the order is a sign of life: what its server says of the
-      // session beside it may be lost.
+      // An ordered request counts as a touch, since its server's separate report may be lost.
       alive(EnvelopeCodec.client(request));
       long last = Math.max(lastSealMillis, machine.state().lastTimeMillis());
       lastSealMillis = Math.max(last, env.wallMillis());
-      // What one entry of the history needs, all that follow may use.
+      // Once one entry has needed a level, all later entries may use it.
       int needed = machine.state().full() ? machine.state().level() : 1;
       return EnvelopeCodec.sealed(
           treeLimit.admitted(request, machine.state()),
@@ -282,11 +273,11 @@ public final class ServerNode implements Node {
 
     @Override
     public void restore(long position, Iterator<byte[]> chunks) {
-      // What it replaces is of no use any more, and there may be no room for both.
+      // The read-only state is obsolete, and memory may not hold both.
       if (readOnly.readers() != null) {
         readOnly.await();
       }
-      // Their watches would miss what has changed, and their writes may be in it.
+      // The clients' watches would miss changes, and the snapshot may contain their writes.
       clients.deactivate();
       machine.forget();
       machine.restore(position, chunks);

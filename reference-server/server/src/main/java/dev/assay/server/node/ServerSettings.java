@@ -9,15 +9,10 @@ import java.util.Set;
 /**
  * The settings of a node.
  *
- * @param tickMillis the unit of the node's timing
  * @param minTimeoutMillis the shortest session timeout that is granted
- * @param maxTimeoutMillis the longest one
- * @param limits what clients may ask
- * @param featureLevel the newest level of the language of requests that it understands: less than
- *     {@link StateMachine#FEATURE_LEVEL} makes an older version of it
- * @param bugs the seeded bugs that are switched on
- * @param flags what ZooKeeper takes from its flags
- * @param members what clients read in {@code /zookeeper/config}; empty for a server alone
+ * @param featureLevel the highest level of requests that the node supports; a value below {@link
+ *     StateMachine#FEATURE_LEVEL} emulates an older version
+ * @param members the content of {@code /zookeeper/config}; empty for a standalone server
  */
 public record ServerSettings(
     int tickMillis,
@@ -67,7 +62,7 @@ public record ServerSettings(
         tickMillis, minTimeoutMillis, maxTimeoutMillis, other, featureLevel, bugs, flags, members);
   }
 
-  /** An older version, when the level is not the newest. */
+  /** A level below the newest emulates an older version. */
   public ServerSettings withFeatureLevel(int level) {
     return new ServerSettings(
         tickMillis, minTimeoutMillis, maxTimeoutMillis, limits, level, bugs, flags, members);

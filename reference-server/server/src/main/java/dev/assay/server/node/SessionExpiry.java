@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's deadlines of sessions, on its own monotonic clock. A session gets one tick more than
- * its timeout: its last sign of life may lie on another node for half a tick, and then travels. A
- * new leader gives every session its full time again.
+ * The leader's session deadlines, on its monotonic clock. A session gets its timeout plus one tick,
+ * since its last touch may wait on another node for half a tick and must then reach the leader. A
+ * new leader gives every session its full timeout again.
  */
 class SessionExpiry {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -39,7 +39,7 @@ class SessionExpiry {
     return leading;
   }
 
-  /** A sign of life; null: there is no such session, or not yet here. */
+  /** Renews a deadline. Ignores null, a session that is unknown or not yet applied here. */
   void alive(@Nullable Session session, long now) {
     if (leading && session != null) {
       deadlines.put(session.id(), now + session.timeoutMillis() * NANOS_PER_MILLI + graceNanos);
@@ -50,7 +50,7 @@ class SessionExpiry {
     deadlines.remove(session);
   }
 
-  /** Sessions whose time is over. They are named again after a tick, should their end get lost. */
+  /** The expired sessions. Each is returned again a tick later, in case its close is lost. */
   List<Long> expired(long now) {
     List<Long> expired = new ArrayList<>();
     deadlines.forEach((session, deadline) -> {
@@ -66,7 +66,7 @@ class SessionExpiry {
     deadlines.put(session, now + graceNanos);
   }
 
-  /** What does not fit together, one sentence each. */
+  /** The violated invariants, one sentence each. */
   List<String> inconsistencies(State state) {
     List<String> found = new ArrayList<>();
     for (long session : deadlines.keySet()) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** The sessions that showed a sign of life on this node, until the leader is told. */
+/** The sessions touched on this node that are not yet reported to the leader. */
 final class SessionTouches {
   private static final int BATCH = 1000;
 
@@ -22,7 +22,7 @@ final class SessionTouches {
     sessions.add(session);
   }
 
-  /** Tells the leader. */
+  /** Reports them to the leader. */
   void flush() {
     while (!sessions.isEmpty()) {
       int count = Math.min(BATCH, sessions.size());
@@ -38,7 +38,7 @@ final class SessionTouches {
     sessions.clear();
   }
 
-  /** The sessions of a message of {@link #flush}. */
+  /** Decodes a message sent by {@link #flush}. */
   static List<Long> read(byte[] message) {
     ByteReader reader = new ByteReader(message);
     List<Long> sessions =

@@ -15,7 +15,7 @@ import java.util.List;
  * by a refusal before it is ordered, so all replicas agree, whatever their own limit.
  */
 final class TreeLimit {
-  /** A request adds at most so many times its own size: the smallest node costs that much. */
+  /** The most that a request adds, as a multiple of its size; set by the smallest znode. */
   private static final int MOST_GROWTH = 8;
 
   private static final String RING = "/zookeeper/ring/";
@@ -23,7 +23,7 @@ final class TreeLimit {
   private final Env env;
   private final long most;
 
-  /** What each request that is ordered and not yet applied may add. */
+  /** The possible growth of each ordered but unapplied request. */
   private final ArrayDeque<Long> ordered = new ArrayDeque<>();
 
   private long orderedBytes;
@@ -34,7 +34,7 @@ final class TreeLimit {
     this.most = mostBytes;
   }
 
-  /** On the leader: the draft of an envelope, or that of its refusal. */
+  /** On the leader: returns the draft envelope, or the draft of its refusal. */
   byte[] admitted(byte[] draft, State state) {
     long room = most - state.footprint() - orderedBytes;
     long growth = (long) MOST_GROWTH * draft.length;
@@ -60,7 +60,7 @@ final class TreeLimit {
     return result;
   }
 
-  /** A ring's own nodes have a reserve: a full ensemble must admit sessions and give keys away. */
+  /** Ring znodes have a reserve: a full ensemble must admit sessions and hand over keys. */
   private static boolean ofRing(Request.Single part) {
     return switch (part) {
       case Request.Create create ->
@@ -79,7 +79,7 @@ final class TreeLimit {
     };
   }
 
-  /** The error is that of data that is too large: clients before ZooKeeper 3.7 know no other. */
+  /** Uses the error for oversized data, since clients before ZooKeeper 3.7 know no other. */
   private static byte[] refusal(Envelope of, List<Request.Single> parts, State state) {
     Request.Refused refused = new Request.Refused(Code.BAD_ARGUMENTS);
     List<Request.Single> rest = new ArrayList<>(parts);
@@ -95,7 +95,7 @@ final class TreeLimit {
     orderedBytes -= ordered.isEmpty() ? 0 : ordered.remove();
   }
 
-  /** This node has ceased to lead. */
+  /** This node has stopped leading. */
   void clear() {
     ordered.clear();
     orderedBytes = 0;

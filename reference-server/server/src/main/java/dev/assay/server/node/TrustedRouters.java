@@ -10,7 +10,7 @@ final class TrustedRouters {
 
   private final Acl trusted;
 
-  /** Throws {@link IllegalArgumentException} for an entry that is no address and no range. */
+  /** Throws {@link IllegalArgumentException} unless each entry is an address or a range. */
   TrustedRouters(List<String> ranges) {
     for (String range : ranges) {
       if (Acl.addressBits(range).isEmpty()) {

@@ -12,15 +12,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The watches of all connections of a node. As in ZooKeeper there are two tables: one for changes
- * of nodes themselves ({@code exists} and {@code getData}), and one for those of the list of
- * children. Persistent watches are in both, recursive ones in the first.
+ * The watches of all connections of a node. As in ZooKeeper, there is a table for data watches
+ * ({@code exists} and {@code getData}) and one for child watches. Persistent watches are in both,
+ * recursive ones in the first.
  */
 final class WatchTable {
-  /** What a watch takes beside its path: its places in two trees. */
+  /** The memory of a watch besides its path: its entries in two trees. */
   private static final long WATCH_BYTES = 200;
 
-  // How long a watch waits, and for what; one connection may have several on a path.
+  // Watch modes, as bit flags; a connection may have several on one path.
   private static final int STANDARD = 1;
   private static final int PERSISTENT = 2;
   private static final int RECURSIVE = 4;
@@ -38,7 +38,7 @@ final class WatchTable {
     children.add(connection, path, STANDARD);
   }
 
-  /** Adds a watch that stays. */
+  /** Adds a persistent watch. */
   void add(long connection, String path, boolean recursive) {
     data.add(connection, path, recursive ? RECURSIVE : PERSISTENT);
     if (!recursive) {
@@ -62,11 +62,7 @@ final class WatchTable {
     return children.find(connection, path, modes, remove) || found;
   }
 
-  /**
-   * Who watches for a change; each once, in the order of connections.
-   *
-   * @param use whether one-shot watches are used up with it
-   */
+  /** The connections watching a change, in id order. {@code use} consumes one-shot watches. */
   SortedSet<Long> watching(Change change, boolean use) {
     return switch (change.type()) {
       case NODE_CREATED, NODE_DATA_CHANGED -> data.watching(change.path(), use);
@@ -79,7 +75,7 @@ final class WatchTable {
     };
   }
 
-  /** What does not fit together; {@code open}: the connections that may watch. */
+  /** The violated invariants; {@code open} holds the connections that may have watches. */
   List<String> inconsistencies(Set<Long> open) {
     List<String> found = new ArrayList<>();
     data.check(open, "data", found);
@@ -87,12 +83,11 @@ final class WatchTable {
     return found;
   }
 
-  /** How much memory all watches take. */
+  /** The memory of all watches. */
   long bytes() {
     return bytes;
   }
 
-  /** What a connection watches. */
   SortedSet<String> paths(long connection) {
     SortedSet<String> all = new TreeSet<>(data.paths.getOrDefault(connection, new TreeSet<>()));
     all.addAll(children.paths.getOrDefault(connection, new TreeSet<>()));
@@ -104,7 +99,7 @@ final class WatchTable {
     children.remove(connection);
   }
 
-  /** Who watches which path, from both sides, and in which modes. */
+  /** Indexes watches by path, with their modes, and by connection. */
   private final class Table {
     private final TreeMap<String, TreeMap<Long, Integer>> watchers = new TreeMap<>();
     private final TreeMap<Long, TreeSet<String>> paths = new TreeMap<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Sets the watches that clients ask for, and tells their clients when they fire. */
+/** Sets the watches that clients request, and notifies the clients when they fire. */
 class Watches {
   private final Env env;
   private final StateMachine machine;
@@ -36,7 +36,7 @@ class Watches {
     this.mostBytes = settings.limits().watchBytes();
   }
 
-  /** Tells the watchers; before anything is answered from the new state. */
+  /** Notifies the watchers. Must run before any answer from the new state. */
   void fire(List<Change> changes) {
     for (Change change : changes) {
       for (long id : fired(change)) {
@@ -48,30 +48,30 @@ class Watches {
     }
   }
 
-  /** The connections that a change is told to; their one-shot watches are gone. */
+  /** The connections to notify of a change; their one-shot watches are removed. */
   SortedSet<Long> fired(Change change) {
     return table.watching(change, true);
   }
 
-  /** As in ZooKeeper, only those who may read a node hear of it. */
+  /** As in ZooKeeper, only clients that may read a znode are notified. */
   boolean mayHear(Connection connection, Change change) {
     return change.acl().allows(Acl.READ, connection.identities());
   }
 
   /**
-   * Whether there is no room for another watch. Who asks for one is refused; who brings watches
-   * from another connection is told of a change, so that it looks again, and is refused then.
+   * Whether the watch memory is used up. New watches are then refused. A one-shot watch restored
+   * after a reconnect fires instead, so that its client reads again and is refused then.
    */
   boolean full() {
     return table.bytes() >= mostBytes;
   }
 
-  /** Whether persistent watches that clients brought along take as much again. */
+  /** Whether restored persistent watches have pushed the memory to twice the limit. */
   boolean overfull() {
     return table.bytes() >= 2 * mostBytes;
   }
 
-  /** A read was made: sets the watch that it asks for, if there is what it waits for. */
+  /** Sets the watch that a read requested, if the read's result allows one. */
   void set(long connection, ReadRequest read, Result result) {
     if (!read.watch()) {
       return;
@@ -87,7 +87,7 @@ class Watches {
     }
   }
 
-  /** Sets the watches of a client that has reconnected; what it has missed is told at once. */
+  /** Restores the watches of a reconnected client; missed events fire at once. */
   void setAgain(long connection, ClientRequest.SetWatches request) {
     TreeSet<String> deleted = new TreeSet<>();
     for (String path : request.data()) {
@@ -124,7 +124,7 @@ class Watches {
     request.recursive().forEach(path -> table.add(connection, path, true));
   }
 
-  /** Sets a watch that stays. */
+  /** Adds a persistent watch. */
   Result add(long connection, ClientRequest.AddWatch request) {
     if (full()) {
       return new Result.Failed(Code.THROTTLED);
@@ -133,7 +133,7 @@ class Watches {
     return new Result.WatchesSet();
   }
 
-  /** Removes watches, or only looks for them. */
+  /** Removes watches, or only checks that they exist. */
   Result remove(long connection, ClientRequest.RemoveWatches request) {
     return table.find(connection, request.path(), request.kind(), request.remove())
         ? new Result.WatchesSet()

@@ -1,10 +1,9 @@
 /**
- * One node of the server: the state machine on an atomic broadcast, and the clients' connections in
- * front of it.
+ * One server node: the state machine on top of an atomic broadcast, and the client connections.
  *
- * <p>Glossary: a <em>connection</em> is one incarnation of a client's link to this node; an
- * <em>attachment</em> is a session's count of its connections; a session is <em>touched</em> when
- * its client shows a sign of life.
+ * <p>A <em>connection</em> is one incarnation of a client's link to this node. An
+ * <em>attachment</em> numbers the successive connections of a session. A session is
+ * <em>touched</em> by any activity of its client.
  */
 @NullMarked
 package dev.assay.server.node;

@@ -2,18 +2,12 @@ package dev.assay.server.paxos;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accepts proposals for one decision. What it says must be durable before anybody hears it; that is
- * the part of who asks it.
- */
+/** A single-decree acceptor. The caller must make its state durable before sending any reply. */
 final class Acceptor<V> {
   private long promised;
   private @Nullable Proposal<V> accepted;
 
-  /**
-   * Phase 1: promises to accept nothing below a number, unless it has promised more. Who prepares
-   * the same number again is told the same again.
-   */
+  /** Phase 1: promises a number, unless a higher one was promised. May be repeated. */
   boolean promise(long number) {
     if (number < promised) {
       return false;
@@ -31,7 +25,7 @@ final class Acceptor<V> {
     return true;
   }
 
-  /** What it has accepted last; with a promise, the proposer must hear of it. */
+  /** The last accepted proposal, which must be reported with a promise. */
   @Nullable Proposal<V> accepted() {
     return accepted;
   }

@@ -4,26 +4,24 @@ import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 
 /**
- * What nodes without a link say to each other, at best once.
- *
- * @param number the one that is prepared, or that the sender has promised
- * @param chosen the sender knows all decisions up to this slot
+ * A best-effort datagram between nodes without a link. {@code number} is the one being prepared, or
+ * the sender's promise. The sender knows all decisions up to slot {@code chosen}.
  */
 record Call(Kind kind, int node, long number, long chosen) {
-  /** The log has no room for greater ones; they count elections. */
+  /** The largest proposal number that the log can hold; numbers count elections. */
   private static final long MOST = Integer.MAX_VALUE / 2;
 
   enum Kind {
-    /** Would you follow me? Nothing is promised by the answer. */
+    /** Pre-vote: asks whether the receiver would follow. The answer is not a promise. */
     ASK(100),
-    /** I would: I have no leader. */
+    /** Grants a pre-vote: the sender has no leader. */
     FREE(101),
-    /** Phase 1: promise, and come to me with what you have accepted. */
+    /** Phase 1: asks the receiver to promise, connect, and report what it has accepted. */
     PREPARE(102),
-    /** I do not: I have promised more, know more, or have a leader. */
+    /** The sender has promised a higher number, knows more decisions, or has a leader. */
     REFUSE(103);
 
-    /** Sets these messages apart from those of ZAB, too. */
+    /** The type byte, which also distinguishes these messages from ZAB's. */
     private final int type;
 
     Kind(int type) {
@@ -44,7 +42,7 @@ record Call(Kind kind, int node, long number, long chosen) {
     return new ByteWriter().int8(kind.type).int32(node).int64(number).int64(chosen).toBytes();
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no call. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   static Call of(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     Call call = new Call(Kind.of(in.int8()), in.int32(), in.int64(), in.int64());

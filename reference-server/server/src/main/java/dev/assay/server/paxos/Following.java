@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has promised a number to its leader. What it lacks it asks for, a piece at a time: then nothing
- * piles up here or there, however long it was away.
+ * The role of a node that has promised a number to its leader. It fetches missing slots one piece
+ * at a time, so nothing piles up on either side, however long it was away.
  */
 final class Following implements Role {
   private static final long NO_LINK = -1;
@@ -29,15 +29,15 @@ final class Following implements Role {
   /** Everything up to here is chosen or accepted under this leader's number. */
   private long complete;
 
-  /** The last slot that the leader has named. */
+  /** The last slot that the leader has announced. */
   private long last;
 
-  /** What must be known before this node serves. */
+  /** The slot that must be learned before this node serves. */
   private long target = UNKNOWN;
 
   private boolean serving;
 
-  /** The slot that it has asked for, until that comes, or a snapshot instead. */
+  /** The requested slot, until it or a snapshot arrives. */
   private long asked = UNKNOWN;
 
   private @Nullable SnapshotWriter incoming;
@@ -71,7 +71,7 @@ final class Following implements Role {
     return node == leader && prepared == number;
   }
 
-  /** Whether a snapshot comes in. */
+  /** Whether a snapshot is being received. */
   boolean installing() {
     return incoming != null;
   }
@@ -94,7 +94,7 @@ final class Following implements Role {
     return env.nanos() - since;
   }
 
-  /** Not while the leader is well; one that is slow to begin may be replaced. */
+  /** False while the leader is healthy; a leader that is slow to start may be replaced. */
   @Override
   public boolean free() {
     long limit = paxos.settings().syncLimit() * paxos.settings().tickNanos();
@@ -157,7 +157,7 @@ final class Following implements Role {
     }
   }
 
-  /** Phase 2 at an acceptor. It answers always, so that the leader knows that there is room. */
+  /** Phase 2 at an acceptor. Every batch is answered, which frees the leader's window. */
   private void accept(Message.Accept accept) {
     if (!accept.values().isEmpty()) {
       long slot = accept.first();
@@ -182,8 +182,8 @@ final class Following implements Role {
   }
 
   /**
-   * The leader has named what is chosen. Only what was accepted under its number is that for sure;
-   * the rest is asked for, and comes under its number.
+   * Learns the slots up to {@code chosen}. Only values accepted under the leader's number are
+   * certainly the chosen ones; the others are requested, and arrive under that number.
    */
   private void learn(long chosen) {
     paxos.learn(number, chosen);
@@ -228,7 +228,7 @@ final class Following implements Role {
           chunks -> {
             incoming = null;
             asked = UNKNOWN;
-            // A snapshot fires no watch and answers no request: clients must connect anew.
+            // A snapshot fires no watch and answers no request: clients must reconnect.
             serving = false;
             paxos.deactivate();
             paxos.restore(shown, chunks);

@@ -15,11 +15,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** The proposer of a number, for all slots; once it has a quorum's promise, the leader. */
+/** The proposer of one number for all slots; the leader once a quorum has promised. */
 class Leading implements Role {
   private static final long UNKNOWN = -1;
 
-  /** Gaps lie within a leader's window, and none has so many slots. */
+  /** Gaps lie within a leader's window, and no window has this many slots. */
   private static final long MOST_GAPS = 1 << 18;
 
   private final Paxos paxos;
@@ -31,20 +31,20 @@ class Leading implements Role {
   private final long number;
   private final TreeMap<Long, Peer> peers = new TreeMap<>();
 
-  /** Links on which nobody has said anything yet. */
+  /** Links on which no message has arrived yet. */
   private final TreeSet<Long> strangers = new TreeSet<>();
 
   private final TreeMap<Integer, Integer> levels = new TreeMap<>();
 
-  /** What is proposed and not chosen. */
+  /** The slots that are proposed but not chosen. */
   private final TreeMap<Long, Learner> undecided = new TreeMap<>();
 
-  /** What is to be proposed. */
+  /** The values to be proposed. */
   private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
 
   private long waitingBytes;
 
-  /** What is proposed and not chosen, by its size. */
+  /** The size of the values that are proposed but not chosen. */
   private final Window proposed;
 
   /** The last slot that has a proposal. */
@@ -92,7 +92,7 @@ class Leading implements Role {
     });
   }
 
-  /** Calls those who are not there; observers only once they cannot have to go again. */
+  /** Sends PREPARE to unconnected voters, and to observers once this leader is established. */
   private void prepare() {
     List<Integer> called = new ArrayList<>(settings.voters());
     if (established) {
@@ -110,14 +110,14 @@ class Leading implements Role {
     boolean more = call.number() > number && paxos.votes(call.node());
     boolean wiser = call.chosen() > slots.chosen() && inherited == UNKNOWN;
     if (call.kind() == Call.Kind.REFUSE && (more || wiser)) {
-      // It will never follow this number, or should lead itself.
+      // That node will never follow this number, or should lead itself.
       paxos.fail();
     } else if (call.kind() == Call.Kind.ASK && promised) {
       lookedFor(call.node());
     }
   }
 
-  /** A node looks for a leader; if it was here, it is gone, and its link may not know. */
+  /** A node is looking for a leader, so a silent link to it is dead, even if it seems up. */
   private void lookedFor(int node) {
     long silent = env.nanos() - settings.tickNanos();
     dropAll(peer -> peer.node == node && peer.lastHeard < silent);
@@ -145,7 +145,7 @@ class Leading implements Role {
     peer.behindIn = rounds.round;
   }
 
-  /** One who was here before may have accepted this leader's proposals, and his answer was lost. */
+  /** Counts a returning peer's acceptances under this number, whose answers may have been lost. */
   private void back(Peer peer, List<Message.Open> had) {
     for (Message.Open open : had) {
       if (peer.votes && open.proposal().number() == number) {
@@ -163,9 +163,9 @@ class Leading implements Role {
   }
 
   /**
-   * A quorum has promised: for each slot in which anything may have been chosen, its proposer says
-   * what to propose. Where nobody has accepted anything that is nothing at all: such a gap cannot
-   * be left, since slots behind it may be chosen.
+   * Once a quorum has promised, proposes a value for each slot in which one may have been chosen. A
+   * slot without any accepted value gets a no-op: it cannot stay a gap, since later slots may be
+   * chosen.
    */
   private void propose() {
     if (inherited != UNKNOWN || !promised) {
@@ -216,7 +216,7 @@ class Leading implements Role {
     return highest;
   }
 
-  /** Those who have promised this number, and what each had accepted by then. */
+  /** The nodes that have promised this number, and what each had accepted by then. */
   SortedMap<Integer, List<Message.Open>> promises() {
     SortedMap<Integer, List<Message.Open>> promises = new TreeMap<>();
     promises.put(paxos.self(), slots.open());
@@ -240,7 +240,7 @@ class Leading implements Role {
 
   // Phase 2.
 
-  /** Requests that came together are proposed together: the timer fires behind them. */
+  /** Requests that arrive together are proposed together, since the timer fires after them. */
   @Override
   public void submit(byte[] request) {
     if (waiting.isEmpty()) {
@@ -250,8 +250,8 @@ class Leading implements Role {
   }
 
   /**
-   * The newest level that every node understands. One that has not been heard of may not have been
-   * upgraded; but an ensemble is new under its first numbers, as long as nothing was inherited.
+   * The highest level that every node supports. A node not yet heard from may not be upgraded,
+   * unless the ensemble is new: it is under one of its first numbers, and nothing was inherited.
    */
   int commonLevel() {
     boolean first = number <= settings.voters().size() && inherited == 0;
@@ -297,7 +297,7 @@ class Leading implements Role {
     Message.Accept accept = new Message.Accept(slots.chosen(), from, batch);
     byte[] bytes = accept.toBytes();
     for (Peer peer : peers.values()) {
-      // One that does not keep up is left out, and asks for what it lacks.
+      // A lagging peer is skipped, and asks for what it lacks.
       if (peer.unanswered.open()) {
         peer.send(accept, bytes);
       }
@@ -331,7 +331,7 @@ class Leading implements Role {
     }
   }
 
-  /** Says what is chosen, unless a batch has; one that is left out hears it when it answers. */
+  /** Announces the chosen slot unless a batch has. A lagging peer gets it when it answers. */
   private void tell(Peer peer) {
     if (peer.told < slots.chosen() && peer.unanswered.open()) {
       Message.Accept nothing = new Message.Accept(slots.chosen(), last + 1, List.of());
@@ -348,7 +348,7 @@ class Leading implements Role {
     return lowest;
   }
 
-  /** A node lacks something: it gets the next piece of the log, or of the state. */
+  /** Sends a lagging node the next piece of the log or of a snapshot. */
   private void missing(Peer peer, long slot) {
     peer.behindIn = rounds.round;
     if (peer.snapshot == null) {
@@ -418,7 +418,7 @@ class Leading implements Role {
     return new Message.Ping(round, slots.chosen(), last, established);
   }
 
-  /** How many voters have answered a ping of that round or later; this node is one of them. */
+  /** The number of voters, including this node, that answered that ping round or a later one. */
   long confirmedBy(long round) {
     return 1 + voters().stream().filter(peer -> peer.round >= round).count();
   }
@@ -508,7 +508,7 @@ class Leading implements Role {
     flush();
   }
 
-  /** One that has no quorum yet makes way for a greater number. */
+  /** A leader that is not yet established yields to a greater number. */
   @Override
   public boolean free() {
     return !established;

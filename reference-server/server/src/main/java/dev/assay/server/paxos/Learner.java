@@ -2,7 +2,7 @@ package dev.assay.server.paxos;
 
 import java.util.TreeSet;
 
-/** Learns one decision: a proposal is chosen when a majority has accepted that very one. */
+/** A single-decree learner: a proposal is chosen when a majority has accepted the same one. */
 final class Learner {
   private final int quorum;
   private final TreeSet<Integer> acceptors = new TreeSet<>();
@@ -12,7 +12,7 @@ final class Learner {
     this.quorum = quorum;
   }
 
-  /** An acceptor has accepted the proposal of a number. Of several, the highest one counts. */
+  /** Records an acceptance. Only those of the highest proposal number count. */
   void accepted(int acceptor, long proposal) {
     if (proposal > number) {
       number = proposal;

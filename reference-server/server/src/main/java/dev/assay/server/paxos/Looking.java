@@ -5,9 +5,9 @@ import dev.assay.server.zab.Timers;
 import java.util.TreeMap;
 
 /**
- * Has no leader. After a random time it asks whether the others would follow it, and stands for
- * leader when a majority would: so a node that is cut off does not disturb the rest with ever
- * greater numbers. Proposers that got in each other's way wait longer each time.
+ * The role of a node without a leader. After a random delay it asks whether the others would follow
+ * it (pre-vote), and runs for leader only if a majority would, so an isolated node does not disturb
+ * the rest with ever greater numbers. Competing proposers back off further each time.
  */
 final class Looking implements Role {
   private static final int LONGEST = 3;
@@ -18,7 +18,7 @@ final class Looking implements Role {
   private final TreeMap<Integer, Long> willing = new TreeMap<>();
   private boolean asking;
 
-  /** Whom it has said that it would follow, and until when it says so to nobody else. */
+  /** The node that was granted a pre-vote, and until when no other node gets one. */
   private int preferred;
 
   private long preferredUntil;
@@ -49,13 +49,13 @@ final class Looking implements Role {
         });
   }
 
-  /** An eighth to a quarter of a tick, and twice as much after each failure. */
+  /** An eighth to a quarter of a tick, doubled after each failure. */
   private long patience() {
     long longest = (paxos.settings().tickNanos() / 4) << Math.min(paxos.failures(), LONGEST);
     return longest / 2 + Math.floorMod(env.random(), longest / 2 + 1);
   }
 
-  /** An observer asks too: a leader hears then that it is there. */
+  /** Observers ask too, which announces them to a leader. */
   private void ask() {
     if (env.nanos() - preferredUntil < 0) {
       return;

@@ -6,47 +6,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a leader and a node that has promised it a number say to each other. The link is FIFO and
- * made for that number, so no message repeats it.
+ * A message between a leader and a node that has promised its number. The link is FIFO and belongs
+ * to that number, so later messages do not repeat it.
  */
 sealed interface Message {
-  /**
-   * Node: I have promised this number, and had accepted this.
-   *
-   * @param level the newest level of the language of requests that my application understands
-   * @param accepted what is open here
-   */
+  /** From a node: its promise, its highest feature level, and its open accepted proposals. */
   record Promise(int node, long number, int level, List<Open> accepted) implements Message {
     public Promise {
       accepted = List.copyOf(accepted);
     }
   }
 
-  /** What was accepted for a slot of which no decision is known. */
+  /** A proposal accepted for a slot whose decision is unknown. */
   record Open(long slot, Proposal<byte[]> proposal) {}
 
-  /**
-   * Leader: accept these values, from a slot on.
-   *
-   * @param chosen all up to here is chosen; with no values, that is all it says
-   */
+  /** From the leader: values for the slots from {@code first} on, and the last chosen slot. */
   record Accept(long chosen, long first, List<byte[]> values) implements Message {
     public Accept {
       values = List.copyOf(values);
     }
   }
 
-  /** Node: I have accepted from there to there; nothing if that is an empty range. */
+  /** From a node: it has accepted this range of slots, which may be empty. */
   record Accepted(long first, long last) implements Message {}
 
-  /** Node: I lack this slot, or the next piece of the snapshot. */
+  /** From a node: requests this slot, or the next piece of the snapshot. */
   record Missing(long slot) implements Message {}
 
   /**
-   * Leader: the log does not reach back to what you lack: a piece of the state.
-   *
-   * @param slot the last one that it shows
-   * @param position what the application calls its last entry
+   * From the leader, if its log lacks the requested slot: a piece of a snapshot. {@code slot} is
+   * the last one that the snapshot covers, and {@code position} is that of its last entry.
    */
   record Snapshot(long slot, long position, List<byte[]> chunks, boolean last) implements Message {
     public Snapshot {
@@ -55,29 +44,27 @@ sealed interface Message {
   }
 
   /**
-   * Leader: are you still with me?
-   *
-   * @param last the last slot that has a proposal
-   * @param established whether nodes may serve that know all up to {@code chosen}
+   * From the leader: a heartbeat. {@code last} is the last slot with a proposal. If {@code
+   * established}, a node may serve once it knows all slots up to {@code chosen}.
    */
   record Ping(long round, long chosen, long last, boolean established) implements Message {}
 
-  /** Node: I am. */
+  /** From a node: the answer to a ping. */
   record Pong(long round) implements Message {}
 
-  /** Node: a client's request. */
+  /** From a node: a client's request. */
   record Submit(byte[] request) implements Message {}
 
-  /** Node: a quorum round, please. */
+  /** From a node: requests a quorum round. */
   record Barrier(long token) implements Message {}
 
-  /** Leader: done; all that had been chosen when you asked is at or below this slot. */
+  /** From the leader: the round is done; {@code chosen} covers all slots chosen before it. */
   record BarrierDone(long token, long chosen) implements Message {}
 
-  /** Node: something for the leader's application, not replicated. */
+  /** From a node: an unreplicated message for the leader's application. */
   record Aside(byte[] message) implements Message {}
 
-  /** The message's bytes; no type is one of ZAB's. */
+  /** Encodes the message; the type bytes differ from ZAB's. */
   default byte[] toBytes() {
     ByteWriter out = new ByteWriter();
     switch (this) {
@@ -107,7 +94,7 @@ sealed interface Message {
     values.forEach(out::bytes);
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no message. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   static Message of(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int type = in.int8();

@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node of Multi-Paxos: what all roles share, and the change from one role to the next. */
+/** One Multi-Paxos node: the state shared by all roles, and the transitions between them. */
 public class Paxos implements AtomicBroadcast {
   private final Env env;
   private final ZabSettings settings;
@@ -26,7 +26,7 @@ public class Paxos implements AtomicBroadcast {
   /** The greatest number that this node has heard of. */
   private long greatest;
 
-  /** So many attempts to lead have failed since the node last served. */
+  /** The failed attempts to lead since the node last served. */
   private int failures;
 
   private long appliedSinceSnapshot;
@@ -42,7 +42,7 @@ public class Paxos implements AtomicBroadcast {
         new HistoryGuard(env, settings.self(), settings.voters(), settings::knows, application);
   }
 
-  /** A node that does nothing yet, with the seeded bugs that are switched on. */
+  /** Creates an unstarted node with the enabled seeded bugs. */
   public static Paxos of(Env env, ZabSettings settings, Application application) {
     return settings.bugs().isEmpty()
         ? new Paxos(env, settings, application)
@@ -149,8 +149,8 @@ public class Paxos implements AtomicBroadcast {
   }
 
   /**
-   * Phase 1 at an acceptor. It may turn any proposer down, and so does one whose leader is well, or
-   * who knows of decisions that the proposer does not: that one would have to be told all of them.
+   * Phase 1 at an acceptor. Refusing is always safe. It also refuses if its leader is healthy, or
+   * if it knows decisions that the proposer lacks, since it would have to send them all.
    */
   private void prepare(Call call) {
     boolean follows = role instanceof Following to && to.follows(call.node(), call.number());
@@ -219,12 +219,12 @@ public class Paxos implements AtomicBroadcast {
     return role instanceof Leading leader ? leader.progress() : Followers.NONE;
   }
 
-  /** How many bytes of the log, and of what is to be proposed, are in memory. */
+  /** The bytes in memory of the log and of the values to be proposed. */
   public long heldBytes() {
     return slots == null ? 0 : slots().storage().history().heldBytes() + role.heldBytes();
   }
 
-  // What the roles use.
+  // Used by the roles.
 
   Env env() {
     return env;
@@ -242,7 +242,7 @@ public class Paxos implements AtomicBroadcast {
     return guard;
   }
 
-  /** Called periodically: an idle node writes down what it has learned, to protect it. */
+  /** Called periodically: an idle node records the chosen slot to protect what it has learned. */
   void recordChosen() {
     if (application.lineage().identified()) {
       slots().recordChosen();
@@ -269,7 +269,7 @@ public class Paxos implements AtomicBroadcast {
     return failures;
   }
 
-  /** An attempt to lead has come to nothing. */
+  /** An attempt to lead has failed. */
   void fail() {
     failures++;
     look();
@@ -283,7 +283,7 @@ public class Paxos implements AtomicBroadcast {
     become(leading(nextNumber(Math.max(slots().promised(), greatest) + 1)));
   }
 
-  /** The next number that no other node uses; it has not used it itself if it is above its word. */
+  /** This node's first own number from {@code least} on; unused if above its promise. */
   long nextNumber(long least) {
     long own = settings.voters().indexOf(self());
     return least + Math.floorMod(own - least, (long) settings.voters().size());
@@ -338,7 +338,7 @@ public class Paxos implements AtomicBroadcast {
     }
   }
 
-  /** Replaces the state by a leader's. */
+  /** Replaces the state with a leader's snapshot. */
   void restore(Shown shown, Iterator<byte[]> chunks) {
     position = shown.position();
     appliedSinceSnapshot = 0;
@@ -346,12 +346,12 @@ public class Paxos implements AtomicBroadcast {
     application.restore(position, chunks);
   }
 
-  /** What a snapshot of now shows. */
+  /** The header of a snapshot taken now. */
   Shown shown() {
     return new Shown(slots().chosen(), position);
   }
 
-  /** Until what was found on the disk is durable, a node says nothing. */
+  /** The initial role: a node sends nothing until its recovered data is durable. */
   private static final class Starting implements Role {
     @Override
     public void begin() {}

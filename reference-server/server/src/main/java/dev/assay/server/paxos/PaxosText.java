@@ -1,15 +1,15 @@
 package dev.assay.server.paxos;
 
-/** What nodes say to each other, in few words, for those who look at a run from outside. */
+/** Short descriptions of Multi-Paxos messages, for inspecting a run. */
 public final class PaxosText {
   private PaxosText() {}
 
-  /** Whether the bytes are of this protocol, and not of ZAB. */
+  /** Whether the bytes are a Multi-Paxos message rather than a ZAB one. */
   public static boolean knows(byte[] bytes) {
     return bytes.length > 0 && bytes[0] >= 100;
   }
 
-  /** A message on a link; empty if it is a heartbeat. */
+  /** Describes a link message; empty for a heartbeat. */
   public static String ofLink(byte[] bytes) {
     try {
       return text(Message.of(bytes));
@@ -18,7 +18,6 @@ public final class PaxosText {
     }
   }
 
-  /** A message without a link. */
   public static String ofDatagram(byte[] bytes) {
     try {
       Call call = Call.of(bytes);

@@ -5,23 +5,23 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node that has promised a leader its number, as that leader sees it. */
+/** A leader's view of a node that has promised its number. */
 final class Peer {
   final int node;
   final boolean votes;
   private final Env env;
   private final long link;
 
-  /** What it had accepted, until the leader has made its proposals. */
+  /** Its accepted proposals, kept until the leader has made its own. */
   List<Message.Open> accepted;
 
-  /** The messages with values that it has not answered. */
+  /** The batches that it has not answered. */
   final Window unanswered;
 
-  /** It was told that all up to here is chosen. */
+  /** The last chosen slot announced to it. */
   long told;
 
-  /** It lacks what is in this slot, and may ask for it. */
+  /** The first slot that it lacks and may ask for. */
   long needed = Long.MAX_VALUE;
 
   long lastHeard;
@@ -30,7 +30,7 @@ final class Peer {
   /** The latest ping at the time when it joined, or last asked for missing slots. */
   long behindIn;
 
-  /** The rest of the state that it is sent; null when it is sent none. */
+  /** The rest of the snapshot being sent to it; null if there is none. */
   @Nullable Iterator<byte[]> snapshot;
 
   Shown shown = new Shown(0, 0);
@@ -54,7 +54,7 @@ final class Peer {
     env.send(link, message.toBytes());
   }
 
-  /** Values, or only what is chosen. */
+  /** Sends values, or only the last chosen slot. */
   void send(Message.Accept accept, byte[] bytes) {
     if (!accept.values().isEmpty()) {
       unanswered.add(accept.first(), accept.values());

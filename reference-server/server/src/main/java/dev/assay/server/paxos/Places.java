@@ -2,7 +2,7 @@ package dev.assay.server.paxos;
 
 import java.util.Arrays;
 
-/** Where the log has the decisions of slots that follow one another. */
+/** The log positions of the decisions of consecutive slots. */
 final class Places {
   static final long GONE = 0;
   private long[] places = new long[64];
@@ -10,14 +10,14 @@ final class Places {
   private int begin;
   private int end;
 
-  /** Knows none, and the one of a slot comes next. */
+  /** Clears all positions; the next one added belongs to the given slot. */
   void reset(long slot) {
     first = slot;
     begin = 0;
     end = 0;
   }
 
-  /** The place of the next slot. */
+  /** Adds the log position of the next slot. */
   void add(long place) {
     if (end == places.length) {
       int size = end - begin;
@@ -30,14 +30,14 @@ final class Places {
     places[end++] = place;
   }
 
-  /** The place of a slot, or {@link #GONE}. */
+  /** The log position of a slot, or {@link #GONE}. */
   long of(long slot) {
     return slot >= first && slot - first < end - begin
         ? places[begin + (int) (slot - first)]
         : GONE;
   }
 
-  /** The log has nothing any more up to there. */
+  /** Drops the positions up to the log's base. */
   void dropThrough(long base) {
     while (begin < end && places[begin] <= base) {
       begin++;

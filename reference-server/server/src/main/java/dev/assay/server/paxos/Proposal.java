@@ -1,4 +1,4 @@
 package dev.assay.server.paxos;
 
-/** A value under a number. */
+/** A value with its proposal number. */
 record Proposal<V>(long number, V value) {}

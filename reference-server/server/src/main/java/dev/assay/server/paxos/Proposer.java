@@ -3,24 +3,20 @@ package dev.assay.server.paxos;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one proposal for one decision. */
+/** A single-decree proposer, which makes one proposal. */
 class Proposer<V> {
   private final long number;
   private final int quorum;
   private final TreeSet<Integer> promised = new TreeSet<>();
   private @Nullable Proposal<V> highest;
 
-  /**
-   * Has heard of no promise yet.
-   *
-   * @param number of this proposer alone, and never used before
-   */
+  /** The number must be unique to this proposer and never used before. */
   Proposer(long number, int quorum) {
     this.number = number;
     this.quorum = quorum;
   }
 
-  /** Phase 1: an acceptor has promised, and says what it had accepted. */
+  /** Phase 1: records an acceptor's promise and the proposal that it had accepted. */
   void promised(int acceptor, @Nullable Proposal<V> accepted) {
     promised.add(acceptor);
     if (accepted != null && (highest == null || accepted.number() > highest.number())) {
@@ -28,14 +24,13 @@ class Proposer<V> {
     }
   }
 
-  /** Whether a majority has promised. */
   boolean mayPropose() {
     return promised.size() >= quorum;
   }
 
   /**
-   * Phase 2: the value of the highest proposal that any of the majority had accepted, since that
-   * one may be chosen; its own value only if there is none (P2c).
+   * Phase 2 (P2c): the value of the highest proposal reported by the majority, since it may be
+   * chosen; {@code own} only if there is none.
    */
   Proposal<V> proposal(V own) {
     if (!mayPropose()) {

@@ -1,25 +1,23 @@
 package dev.assay.server.paxos;
 
-/**
- * What a node is doing besides accepting: {@link Looking}, {@link Following} or {@link Leading}.
- */
+/** A node's role besides accepting: {@link Looking}, {@link Following} or {@link Leading}. */
 interface Role {
   void begin();
 
-  /** Releases links and timers. What it had under way finds it ended. */
+  /** Releases links and timers. Pending callbacks find the role ended. */
   void end();
 
-  /** A call that is no PREPARE. */
+  /** Handles any call but PREPARE. */
   void called(Call call);
 
-  /** Whether it would promise something to another proposer. */
+  /** Whether it would make a promise to another proposer. */
   boolean free();
 
   void fired(long token);
 
   default void linkUp(long link) {}
 
-  /** Returns whether it wants the link. */
+  /** Returns whether to keep the link. */
   default boolean linkAccepted(long link) {
     return false;
   }
@@ -34,14 +32,14 @@ interface Role {
 
   default void aside(byte[] message) {}
 
-  /** The disk has done something that may have been waited for. */
+  /** Called after each completed sync. */
   default void diskWorked() {}
 
-  /** What it holds in memory for others. */
+  /** The bytes that it holds in memory for other nodes. */
   default long heldBytes() {
     return 0;
   }
 
-  /** What {@link dev.assay.server.broadcast.AtomicBroadcast.Status} says. */
+  /** The mode for {@link dev.assay.server.broadcast.AtomicBroadcast.Status}. */
   String mode();
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks a quorum whether it still follows this leader. It does if it answers a ping that was sent
- * after the question; then no other leader was established before that, and this one knows of all
- * that was chosen until then. Many questions share a ping.
+ * Confirms that a quorum still follows this leader, by its answers to a ping sent after the
+ * request. Then no other leader was established before the request, and this one knows all that was
+ * chosen until then. Many requests share a ping.
  */
 class Rounds {
   private final Leading leader;
@@ -43,7 +43,7 @@ class Rounds {
     return asked.size() + next.size();
   }
 
-  /** Someone has answered a ping. */
+  /** Called when a node has answered a ping. */
   void answered() {
     while (!asked.isEmpty() && leader.confirmedBy(askedIn) >= leader.quorum()) {
       List<Runnable> done = asked;

@@ -4,17 +4,15 @@ import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 
 /**
- * What a snapshot shows: its first chunk.
- *
- * @param slot the last decision that is in it
- * @param position of the last entry that is in it; slots behind it may have none
+ * The first chunk of a snapshot: its last decided slot, and the position of its last entry. Slots
+ * after that position may hold no entry.
  */
 public record Shown(long slot, long position) {
   byte[] toBytes() {
     return new ByteWriter().int64(slot).int64(position).toBytes();
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are not that. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   public static Shown of(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     Shown shown = new Shown(in.int64(), in.int64());

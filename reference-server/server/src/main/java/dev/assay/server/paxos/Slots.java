@@ -15,15 +15,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acceptor of a node, for all slots, and the decisions that the node knows.
+ * A node's acceptor for all slots, and the decisions that the node knows.
  *
- * <p>Its word is in the log: promises as epochs, and each {@link Vote} as an entry, in the order of
- * writing. A slot that is accepted again gets another entry, and the last one counts. A snapshot is
- * named by the last entry that nobody needs beside it, so that what is accepted and not decided
- * stays behind it.
+ * <p>Its state is in the log: promises as epochs, and each {@link Vote} as an entry, in write
+ * order. A slot that is accepted again gets another entry, and the last one counts. A snapshot is
+ * tagged with the last log position that it makes redundant, so undecided votes stay in the log.
  */
 class Slots {
-  /** Is proposed where there must be a decision and nobody has anything to say. */
+  /** The no-op, proposed for a slot that needs a decision but has no value. */
   static final byte[] NOTHING = {};
 
   private final Storage storage;
@@ -38,20 +37,16 @@ class Slots {
   /** All decisions up to here were known before the last start. */
   private long recorded;
 
-  /** The newest vote written since the start says that all decisions up to here are known. */
+  /** The chosen slot in the newest vote written since the start. */
   private long written;
 
-  /** The newest snapshot. */
+  /** The log position of the newest snapshot. */
   private long snapshot;
 
-  /** Where the log has a vote. */
+  /** A vote's log position, and the size of its value. */
   private record Place(long position, int bytes) {}
 
-  /**
-   * Takes up what is on the disk.
-   *
-   * @param shown what the newest snapshot shows
-   */
+  /** Recovers from the log; {@code shown} is the header of the newest snapshot. */
   Slots(Storage.Opened opened, MemoryBudget budget, Shown shown) {
     this.storage = opened.storage();
     this.budget = budget;
@@ -73,7 +68,7 @@ class Slots {
     }
   }
 
-  /** Writes an empty vote if no vote says yet how far the decisions are known. */
+  /** Writes an empty vote if no vote records the current chosen slot. */
   void recordChosen() {
     if (chosen > Math.max(recorded, written)) {
       write(new Vote(0, 0, chosen, NOTHING));
@@ -104,7 +99,7 @@ class Slots {
     return storage;
   }
 
-  /** Runs once all that was said before is durable. */
+  /** Runs an action once all earlier promises and votes are durable. */
   void whenDurable(Runnable action) {
     storage.whenDurable(action);
   }
@@ -118,7 +113,7 @@ class Slots {
     return storage.acceptedEpoch();
   }
 
-  /** Promises, for all slots, to accept nothing below a number; there must be no greater one. */
+  /** Promises, for all slots, to accept nothing below a number; no greater one may be promised. */
   void promise(long number) {
     if (number > promised()) {
       storage.acceptEpoch(number);
@@ -129,12 +124,12 @@ class Slots {
     return chosen;
   }
 
-  /** Whether there is memory for more that is not decided, and the disk follows. */
+  /** Whether there is memory for more undecided values, and the disk keeps up. */
   boolean hasRoom() {
     return openBytes <= 2 * budget.windowBytes() && !storage.diskBehind();
   }
 
-  /** Accepts a value, unless more is promised. What is decided here needs no other word. */
+  /** Accepts a value unless a greater number is promised. A decided slot needs no new vote. */
   boolean accept(long number, long slot, byte[] value) {
     if (slot <= chosen || accepted(slot) == number) {
       return true;
@@ -147,7 +142,7 @@ class Slots {
     return true;
   }
 
-  /** The number under which something is accepted for a slot that is not decided here, or 0. */
+  /** The number of the proposal accepted for a slot that is undecided here, or 0. */
   long accepted(long slot) {
     Acceptor<Place> acceptor = open.get(slot);
     Proposal<Place> accepted = acceptor == null ? null : acceptor.accepted();
@@ -155,8 +150,8 @@ class Slots {
   }
 
   /**
-   * A leader has said that the next slot is decided. That is the value that was accepted here only
-   * if it was accepted under that leader's number; returns whether it is.
+   * Learns the next slot, which the leader of {@code number} reports as decided. The local value is
+   * the decision only if it was accepted under that number; returns whether the slot was learned.
    */
   boolean learnNext(long number) {
     long next = chosen + 1;
@@ -185,7 +180,7 @@ class Slots {
     return accepted.value();
   }
 
-  /** What is accepted for a slot, or decided; null when the log does not have it. */
+  /** The accepted or decided value of a slot; null if the log does not have it. */
   byte @Nullable [] value(long slot) {
     Acceptor<Place> acceptor = open.get(slot);
     Proposal<Place> accepted = acceptor == null ? null : acceptor.accepted();
@@ -195,7 +190,7 @@ class Slots {
         : Vote.of(storage.history().next(place - 1).payload()).value();
   }
 
-  /** All that is accepted and not decided here. */
+  /** All proposals that are accepted but undecided here. */
   List<Message.Open> open() {
     List<Message.Open> all = new ArrayList<>();
     for (long slot : open.keySet()) {
@@ -207,7 +202,7 @@ class Slots {
     return all;
   }
 
-  /** Someone still has to read the log from some slot on. */
+  /** Keeps the log from the given slot on, for peers that still need it. */
   void keepFrom(LongSupplier slot) {
     storage.keepAbove(() -> {
       long place = places.of(slot.getAsLong());
@@ -217,7 +212,7 @@ class Slots {
 
   // Snapshots.
 
-  /** The last position of the log that nobody needs who knows all decisions up to a slot. */
+  /** The last log position that a snapshot of all decisions up to a slot makes redundant. */
   long coveredBy(long slot) {
     long lowest = Long.MAX_VALUE;
     for (Acceptor<Place> acceptor : open.tailMap(slot, false).values()) {
@@ -227,7 +222,7 @@ class Slots {
     return lowest == Long.MAX_VALUE ? storage.history().last() : storage.history().before(lowest);
   }
 
-  /** Writes a snapshot of all decisions that are known, if it would make anything superfluous. */
+  /** Writes a snapshot of all known decisions, if it makes any of the log redundant. */
   boolean snapshot(long position, Supplier<Iterator<byte[]>> chunks) {
     places.dropThrough(storage.history().base());
     long covered = coveredBy(chosen);
@@ -257,14 +252,14 @@ class Slots {
     };
   }
 
-  /** Begins to take a leader's snapshot. */
+  /** Starts receiving a leader's snapshot. */
   SnapshotWriter install(Shown shown) {
     SnapshotWriter begun = storage.install(coveredBy(shown.slot()));
     var _ = begun.add(shown.toBytes(), () -> {});
     return begun;
   }
 
-  /** All of it has come: when it is durable, the decisions that it shows are known. */
+  /** Adopts a fully received snapshot; its decisions count as known once it is durable. */
   void adopt(SnapshotWriter whole, Shown shown, Consumer<Iterator<byte[]>> done) {
     storage.adopt(
         whole,

@@ -3,11 +3,9 @@ package dev.assay.server.paxos;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/**
- * The batches that are on their way, oldest first. More may follow until they have so many bytes.
- */
+/** The batches in flight, oldest first. More may be sent until they reach a byte limit. */
 final class Window {
-  /** What is kept of a value besides its bytes, so that small ones fill the window too. */
+  /** The overhead per value, so that small values fill the window too. */
   private static final int BYTES_BESIDE = 64;
 
   private final long mostBytes;
@@ -24,7 +22,7 @@ final class Window {
     return bytes < mostBytes;
   }
 
-  /** Values are sent, for the slots from one on. */
+  /** Adds a batch for the slots from {@code first} on. */
   void add(long first, List<byte[]> values) {
     long size = 0;
     for (byte[] value : values) {
@@ -40,7 +38,7 @@ final class Window {
     bytes -= oldest == null ? 0 : oldest.bytes();
   }
 
-  /** All up to a slot is chosen. */
+  /** Removes the batches that are chosen up to a slot. */
   void chosen(long slot) {
     while (!batches.isEmpty() && batches.element().lastSlot() <= slot) {
       answered();

@@ -3,7 +3,7 @@ package dev.assay.server.runtime;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 
-/** A host and a port, as they are written: {@code host:port}, {@code [::1]:port}. */
+/** A host and a port, written {@code host:port} or {@code [::1]:port}. */
 record Address(String host, int port) {
   static final int MAX_PORT = 65535;
   static final String LOOPBACK = "127.0.0.1";
@@ -17,7 +17,7 @@ record Address(String host, int port) {
     }
   }
 
-  /** Throws {@link IllegalArgumentException} when the text is no host and port. */
+  /** Throws {@link IllegalArgumentException} on malformed text. */
   static Address parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 0) {
@@ -40,13 +40,13 @@ record Address(String host, int port) {
     }
   }
 
-  /** A name is not looked up yet: the one who connects does that, each time anew. */
+  /** Leaves a host name unresolved, so that each connection attempt resolves it again. */
   InetSocketAddress unresolved() {
     boolean number = NetUtil.createByteArrayFromIpAddressString(host) != null;
     return number ? resolved() : InetSocketAddress.createUnresolved(host, port);
   }
 
-  /** Looked up now, to listen on. */
+  /** Resolves the host now, for listening. */
   InetSocketAddress resolved() {
     return new InetSocketAddress(host, port);
   }

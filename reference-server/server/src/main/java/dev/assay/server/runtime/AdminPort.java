@@ -8,15 +8,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Answers operators' programs by HTTP: {@code /health} is 200 while the node answers, {@code
- * /ready} while it serves, {@code /metrics} are Prometheus' lines, and {@code /commands/ruok} is
- * ZooKeeper's.
+ * The HTTP admin port. {@code /health} is 200 while the node responds and {@code /ready} while it
+ * serves; {@code /metrics} is for Prometheus, and {@code /commands/ruok} is as in ZooKeeper.
  */
 record AdminPort(Monitor monitor) {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
-  /** Answers from now on; throws {@link StartFailure} when the address cannot be had. */
+  /** Starts the server; throws {@link StartFailure} if the address cannot be bound. */
   HttpServer open(Address address) {
     try {
       HttpServer server = HttpServer.create(address.resolved(), 0);

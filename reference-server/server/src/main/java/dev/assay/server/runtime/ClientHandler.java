@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. It is read from only while the client may go on: not between its connect
- * request and the answer, and not with too much outstanding. It is read from even if the client
- * does not read, since a client may finish a write first; the node bounds the responses.
+ * One client connection. Reading pauses between the connect request and its answer, and while too
+ * much is outstanding. It continues even if the client does not read, since a client may finish a
+ * write first; the node bounds the responses.
  */
 final class ClientHandler extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
@@ -35,7 +35,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   /** While memory is short, a larger request must arrive within this time. */
   private static final long FRAME_SECONDS = 10;
 
-  /** A stranger may make the server hold so much. */
+  /** The largest first frame, which bounds the memory of a client without a session. */
   private static final int CONNECT_BYTES = 1_024;
 
   private static final RareLog COMPLAINTS = new RareLog(LOG);
@@ -52,7 +52,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   private final Runnable later = this::readOn;
   private int counted;
 
-  /** The length of a large frame that is counted and has not arrived whole. */
+  /** The length of a large frame that is accounted for but not fully received. */
   private int receiving;
 
   private long frames;
@@ -62,16 +62,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   private boolean wordSeen;
   private boolean reading;
 
-  /** A word in the place of the first frame; {@code argument} is the number behind it, or 0. */
+  /** A four-letter word sent instead of a first frame, and the number after it (or 0). */
   record Asked(FourLetterWord word, long argument) {}
 
-  /**
-   * For one connection.
-   *
-   * @param receiver is told what the client does
-   * @param all what this client and all others have asked for
-   * @param view is told what goes on
-   */
+  /** {@code all} is shared by all clients; {@code view} collects statistics for operators. */
   ClientHandler(
       Clients.Connection receiver,
       Channel channel,
@@ -122,7 +116,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     readOn();
   }
 
-  /** Returns whether there was a whole frame. */
+  /** Returns whether there was a complete frame. */
   private boolean takeFrame() {
     byte[] frame =
         in.next(connectSeen ? limits.frameBytes() : Math.min(limits.frameBytes(), CONNECT_BYTES));
@@ -172,12 +166,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     loop.after(1_000 * FRAME_SECONDS, look);
   }
 
-  /** With what its connection says of the client. */
+  /** Adds the connection's identities: certificate subject and address. */
   private ClientRequest known(ClientRequest.Connect connect) {
     List<String> identities = new ArrayList<>(Tls.identities(channel));
     identities.addAll(connect.identities());
     if (channel.remoteAddress() instanceof InetSocketAddress address) {
-      // Without the interface that an address of IPv6 may name.
+      // Strip the zone of an IPv6 address.
       identities.add("ip:" + address.getAddress().getHostAddress().replaceAll("%.*", ""));
     }
     return new ClientRequest.Connect(
@@ -189,7 +183,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         identities);
   }
 
-  /** A client that sends no more is gone, unless it waits for the answer to a word. */
+  /** Closes on end of input, unless the client awaits the answer to a four-letter word. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent && !wordSeen) {
@@ -237,9 +231,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     all.changed(bytes - before);
   }
 
-  /** Takes the frames that have come, as long as the client may go on. */
+  /** Processes the received frames while the client is within its limits. */
   private void readOn() {
-    // To take a frame may lead here again, as when its answer fills the socket.
+    // Processing a frame may re-enter this method, as when its answer fills the socket.
     if (reading || !channel.isActive()) {
       return;
     }

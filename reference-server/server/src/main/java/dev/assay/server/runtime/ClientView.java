@@ -8,14 +8,14 @@ import java.util.ArrayDeque;
 import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
 
-/** What operators see of one client's connection. Only on the loop's thread. */
+/** The statistics of one client connection, for operators. Loop thread only. */
 final class ClientView {
   private final Channel channel;
   final Traffic own = new Traffic();
   Supplier<String> lastOperation = () -> "NA";
   private final Traffic all;
 
-  /** When each request came that is not answered yet, in nanoseconds. */
+  /** The arrival time of each unanswered request, in nanoseconds. */
   private final ArrayDeque<Long> waiting = new ArrayDeque<>();
 
   private final long established = SystemClock.wallMillis();
@@ -26,7 +26,7 @@ final class ClientView {
   private long lastNanos;
   private long lastMillis;
 
-  /** What one connection, or all, asked and were answered, and after how many milliseconds. */
+  /** Packet counts and latencies in milliseconds, of one connection or of all. */
   static final class Traffic {
     long received;
     long sent;
@@ -44,7 +44,7 @@ final class ClientView {
     this.all = all;
   }
 
-  /** The other side's address, without its port. */
+  /** The remote address, without its port. */
   static String host(Channel channel) {
     return channel.remoteAddress() instanceof InetSocketAddress client
         ? client.getAddress().getHostAddress()
@@ -92,7 +92,7 @@ final class ClientView {
         + ",minlat=%d,avglat=%d,maxlat=%d".formatted(min, (long) own.millis.getAverage(), max);
   }
 
-  /** In the form of ZooKeeper's {@code stat}, or of {@code cons}, which says more. */
+  /** A line in the format of ZooKeeper's {@code stat} (brief) or {@code cons}. */
   String line(boolean brief) {
     String more = brief || session == 0 ? "" : details();
     int reads = channel.config().isAutoRead() ? 1 : 0;

@@ -18,14 +18,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connections of clients. Only on the loop's thread, and events are handed in on it too. */
+/** The client connections. Used only on the loop thread, where it also delivers events. */
 final class Clients {
   private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
   private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final long CLOSE_MILLIS = 5_000;
   private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-  /** So many connections more than there may be are there for the commands for people. */
+  /** Extra connections beyond the limit, reserved for four-letter words. */
   private static final int SPARE = 16;
 
   private final ServerConfig.Limits limits;
@@ -41,12 +41,7 @@ final class Clients {
   private long lastId;
   private long wordBytes;
 
-  /**
-   * Does nothing yet.
-   *
-   * @param events what the node shall hear; called on the loop's thread
-   * @param words answers the commands for people, sooner or later
-   */
+  /** {@code events} runs on the loop thread; {@code words} may answer asynchronously. */
   Clients(
       ServerConfig.Limits limits,
       Network network,
@@ -83,7 +78,7 @@ final class Clients {
     return to == null ? 0 : to.handler.out.unsent();
   }
 
-  /** Closes after what the socket has taken. */
+  /** Closes a connection after the replies that the socket has taken; drops the rest. */
   void close(long connection) {
     Connection ended = known.remove(connection);
     if (ended != null) {
@@ -136,7 +131,7 @@ final class Clients {
         });
   }
 
-  /** What one client does goes from here to the node. */
+  /** Passes one client's events to the node. */
   final class Connection {
     private final long id;
     private final Channel channel;
@@ -163,7 +158,7 @@ final class Clients {
       post(new Event.FromClient(id, request));
     }
 
-    /** The socket has taken replies that had to wait. */
+    /** The socket has taken queued replies. */
     void read() {
       post(new Event.ClientRead(id));
     }
@@ -176,7 +171,7 @@ final class Clients {
       });
     }
 
-    /** How many connections there are. */
+    /** The number of open client connections. */
     int peers() {
       return open.size();
     }
@@ -185,7 +180,7 @@ final class Clients {
       words.accept(word, text -> loop.post(() -> answer(text)));
     }
 
-    /** A long answer, such as that of {@code dump}, is refused while others are not read. */
+    /** A long answer, such as that of {@code dump}, is refused while too many are unread. */
     private void answer(String text) {
       boolean refused = text.length() > ClientHandler.SMALL_BYTES && wordBytes > MOST_BYTES / 2;
       String sent = refused ? "Too many long answers are being sent; try again.\n" : text;

@@ -10,7 +10,7 @@ import dev.assay.server.zab.Zab;
 import dev.assay.server.zab.ZabSettings;
 import java.util.List;
 
-/** The server's core, set up as a configuration says. */
+/** Builds the server's core from a configuration. */
 final class CoreNode {
   private CoreNode() {}
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories that this process alone uses, as long as they are open. The kernel gives the
- * locks back when the process dies. The core's files are in folders of their own, {@code state}.
+ * The data directories, locked exclusively while open. The kernel releases the locks if the process
+ * dies. The core's files are in subfolders named {@code state}.
  */
 final class DataDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
@@ -21,7 +21,7 @@ final class DataDirectory implements AutoCloseable {
   /** Where ZooKeeper keeps its data below the same directory. */
   private static final String ZOOKEEPERS = "version-2";
 
-  /** A file in dataDir that says that the log is in a dataLogDir. */
+  /** A marker file in dataDir that records that the log is in a dataLogDir. */
   private static final String LOG_ELSEWHERE = "log-elsewhere";
 
   private static final String SEGMENT = "log.";
@@ -29,14 +29,14 @@ final class DataDirectory implements AutoCloseable {
   private final List<FileChannel> locks = new ArrayList<>();
   private final Folders folders;
 
-  /** Where the segments of the log lie, and where all else does; often the same. */
+  /** The folder of the log segments and that of all other files; often the same. */
   record Folders(Path log, Path snapshots) {
     Path resolve(String file) {
       return (file.startsWith(SEGMENT) ? log : snapshots).resolve(file);
     }
   }
 
-  /** Creates what is missing and locks; throws {@link StartFailure}. */
+  /** Creates missing directories and locks them; throws {@link StartFailure}. */
   DataDirectory(Path data, Path log) {
     try {
       Path state = take(data);
@@ -52,7 +52,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** A log is never left behind: a node without its log would forget what it acknowledged. */
+  /** Never abandons an existing log: the node would forget what it has acknowledged. */
   private Path logFolder(Path state, Path asked) throws IOException {
     Path folder = asked.resolve("state");
     boolean apart = !folder.equals(state);

@@ -7,12 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Election messages to one peer: a connection that is opened on demand, and again after a pause
- * when it failed. Only on the loop's thread.
+ * Sends election messages to one peer, on a connection that is opened on demand and reopened after
+ * a pause when it fails. Loop thread only.
  *
- * <p>The receiver sends a receipt for each message. Without one in time the connection is given up:
- * TCP itself would notice only after minutes that everything it sends is swallowed, and would then
- * send again too late for an election.
+ * <p>The peer sends a receipt for each message, and a late receipt closes the connection. TCP would
+ * take minutes to notice that its packets are dropped, and retransmit too late for an election.
  */
 final class DatagramSender implements PeerHandler.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(DatagramSender.class);
@@ -37,7 +36,7 @@ final class DatagramSender implements PeerHandler.Receiver {
     this.peer = peer;
   }
 
-  /** Takes a message; the oldest is dropped when too many wait. */
+  /** Queues a message, dropping the oldest if the queue is full. */
   void offer(byte[] message) {
     if (waiting.size() == MAX_WAITING) {
       waiting.poll();
@@ -50,7 +49,7 @@ final class DatagramSender implements PeerHandler.Receiver {
     }
   }
 
-  /** Why nothing reaches the peer, if so. */
+  /** Why the peer is unreachable; empty if it is reachable. */
   Optional<String> problem() {
     return problem;
   }
@@ -89,7 +88,7 @@ final class DatagramSender implements PeerHandler.Receiver {
         });
   }
 
-  /** After a failure: the next attempt a little later, and only when there is something to send. */
+  /** After a failure: backs off, then reconnects only if there is something to send. */
   private void pause() {
     peers.network().loop.after(pauseMillis, this::resume);
     pauseMillis = Math.min(LAST_PAUSE_MILLIS, 2 * pauseMillis);

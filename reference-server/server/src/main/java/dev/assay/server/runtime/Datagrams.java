@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Election messages, at best once, over TCP all the same, so that whatever stands between two nodes
- * treats them as it treats the links. One connection for each direction.
+ * Best-effort election messages. They use TCP, one connection per direction, so that proxies and
+ * firewalls between two nodes treat them like the links.
  */
 final class Datagrams {
   private final PeerNetwork peers;
@@ -20,11 +20,7 @@ final class Datagrams {
     peers.addresses().keySet().forEach(peer -> senders.put(peer, new DatagramSender(peers, peer)));
   }
 
-  /**
-   * Starts to accept messages and returns the port; throws {@link StartFailure}.
-   *
-   * @param events receives the messages, on the loop's thread
-   */
+  /** Listens and returns the port, or throws {@link StartFailure}. Delivers on the loop thread. */
   int listen(Address address, Consumer<Event> events) {
     PeerHandler.Receiver receiver = message -> events.accept(new Event.Datagram(message));
     return peers
@@ -32,7 +28,7 @@ final class Datagrams {
         .listen(address, "election messages", each -> peers.accept(each, receiver));
   }
 
-  /** Sends, at best. On the loop's thread. */
+  /** Sends, best effort. Loop thread only. */
   void send(int peer, byte[] message) {
     DatagramSender sender = senders.get(peer);
     if (sender == null) {
@@ -41,7 +37,7 @@ final class Datagrams {
     sender.offer(message);
   }
 
-  /** The peers that cannot be told anything now, each with the reason. */
+  /** The currently unreachable peers, each with the reason. */
   List<String> unreachable() {
     List<String> found = new ArrayList<>();
     senders.forEach((peer, sender) ->

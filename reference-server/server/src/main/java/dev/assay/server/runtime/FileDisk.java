@@ -31,20 +31,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory of real files. Every change is done by one thread, in the order of the calls, so that
- * the caller never waits for the disk; what is read is what was done so far. After the first
- * failure nothing more is done.
- *
- * <p>Syncs that wait while another one is under way are done together (group commit).
+ * A directory of real files. One thread makes all changes in call order, so the caller never waits
+ * for the disk; reads see the changes made so far. Nothing is done after the first failure. Syncs
+ * that queue up during another one are done together (group commit).
  */
 final class FileDisk implements Disk, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
   private static final int MAX_OPEN_FILES = 8;
 
-  /** So many syncs are done as one at most, ... */
+  /** The most syncs in one group commit. */
   private static final int MAX_WAITING_SYNCS = 256;
 
-  /** ... and so many bytes are written at most before they are done. */
+  /** The bytes written after which the waiting syncs are done. */
   private static final long MAX_BYTES_BEFORE_SYNC = 4 << 20;
 
   /** The last task of the thread. */
@@ -61,17 +59,17 @@ final class FileDisk implements Disk, AutoCloseable {
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Thread thread;
 
-  // Only on the caller's thread: what it has asked for and not handed over.
+  // Caller's thread only: the tasks not yet handed over.
   private final Queue<Supplier<Task>> asked = new ArrayDeque<>();
   private final Runnable handOver = this::handOver;
 
-  // Only on the disk's thread: its open files, and the syncs that wait, by their tokens.
+  // Disk thread only: the open files, and the waiting syncs by token.
   private final Map<String, FileChannel> open = new LinkedHashMap<>();
   private final Map<Long, String> waiting = new LinkedHashMap<>();
   private long bytesSinceSync;
   private boolean ended;
 
-  /** What the thread is asked to do, and what that is called when it fails. */
+  /** A task for the disk thread, with its description for error messages. */
   private record Task(String what, String file, Step step) {}
 
   private interface Step {
@@ -79,14 +77,14 @@ final class FileDisk implements Disk, AutoCloseable {
   }
 
   /**
-   * Opens the directory, which exists.
+   * Opens an existing directory.
    *
-   * @param name what the thread is called
+   * @param name the name of the thread
    * @param directory the one of the folders whose files this disk changes; it reads both
-   * @param tokens gives each sync its own; called on the caller's thread
-   * @param later hands calls over to the disk's thread, in their order, when the caller is done
-   * @param events takes {@link Event.Synced} and {@link Event.DiskFailed}, on the disk's thread
-   * @param backlogLimitBytes so much may wait to be written; more is a failure of the disk
+   * @param tokens supplies a token per sync; called on the caller's thread
+   * @param later hands calls over to the disk thread, in order, when the caller is done
+   * @param events receives {@link Event.Synced} and {@link Event.DiskFailed}, on the disk thread
+   * @param backlogLimitBytes a larger write backlog counts as a disk failure
    */
   FileDisk(
       String name,
@@ -239,7 +237,7 @@ final class FileDisk implements Disk, AutoCloseable {
     }
   }
 
-  /** Does what was asked so far, and ends the thread. */
+  /** Finishes the tasks handed over so far, and ends the thread. */
   @Override
   public void close() {
     queue.add(END);
@@ -260,7 +258,7 @@ final class FileDisk implements Disk, AutoCloseable {
     return file;
   }
 
-  /** Names and sizes change only when what was to be durable before is durable. */
+  /** Queues a change of a name or a size, which waits for all earlier syncs. */
   private void change(String what, String file, Step step) {
     Step inTurn =
         () -> {
@@ -277,7 +275,7 @@ final class FileDisk implements Disk, AutoCloseable {
     }
   }
 
-  /** The thread is woken once, when a write and its sync are both there. */
+  /** Wakes the thread once, when a write and its sync are both queued. */
   private void handOver() {
     while (!asked.isEmpty()) {
       queue.add(asked.remove().get());
@@ -362,8 +360,8 @@ final class FileDisk implements Disk, AutoCloseable {
   }
 
   /**
-   * Closes a file that may be opened again. It is forced first: an error that the kernel meets when
-   * it writes the pages later would not reach a channel that is opened afterwards.
+   * Closes a file that may be reopened. It is forced first, since a later write-back error in the
+   * kernel would not reach a channel that is opened afterwards.
    */
   private void forget(String file) throws IOException {
     FileChannel channel = open.remove(file);

@@ -4,17 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The first frame on a connection between nodes, in both directions: who speaks, to whom, and what
- * for.
- */
+/** The first frame in each direction between two nodes: purpose, sender and recipient. */
 record Hello(Purpose purpose, int from, int to) {
   static final int BYTES = 4 + 1 + 1 + 4 + 4;
 
   private static final int MAGIC = 0x41535359;
   private static final byte VERSION = 1;
 
-  /** By their numbers. */
+  /** Indexed by wire number. */
   private static final List<Purpose> PURPOSES = List.of(Purpose.LINK, Purpose.DATAGRAMS);
 
   enum Purpose {
@@ -32,7 +29,7 @@ record Hello(Purpose purpose, int from, int to) {
         .array();
   }
 
-  /** Empty when the frame is no greeting of this version. */
+  /** Empty if the frame is not a greeting of this version. */
   static Optional<Hello> decode(byte[] frame) {
     ByteBuffer in = ByteBuffer.wrap(frame);
     if (frame.length != BYTES || in.getInt() != MAGIC || in.get() != VERSION) {

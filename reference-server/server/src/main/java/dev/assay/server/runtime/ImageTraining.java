@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is run once when the server, or an image of it, is built: three servers in this process
- * elect a leader, and each takes a session that writes and reads. Java keeps the classes that this
- * loaded and linked ({@code -XX:AOTCacheOutput}, JEP 514), and servers start in half the time.
+ * The training run made when the server or its image is built: three in-process servers elect a
+ * leader, and each serves a session that writes and reads. The JVM saves the loaded and linked
+ * classes in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
  *
- * <p>It also keeps which methods it compiled (JEP 515). Where this is run with {@code
- * -XX:TieredStopAtLevel=2}, a server has quick code for those at once, and optimises them later.
+ * <p>The cache also records the compiled methods (JEP 515). If this runs with {@code
+ * -XX:TieredStopAtLevel=2}, a server compiles those with C1 at once, and optimises them later.
  */
 public final class ImageTraining {
   private static final int SERVERS = 3;
 
-  /** So many reads and writes at each server are enough that Java compiles their paths. */
+  /** Enough reads and writes per server for the JVM to compile their paths. */
   private static final int ROUNDS = 200;
 
   private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -42,9 +42,8 @@ public final class ImageTraining {
   private ImageTraining() {}
 
   /**
-   * Ends with an exception, and another exit code than 0, when no server serves within 30 s.
-   *
-   * @param arguments a folder for the servers' files, which is created, and deleted at the end
+   * Fails with a non-zero exit code if no server serves within 30 s. The one argument is a folder
+   * for the servers' files, which is created, and deleted at the end.
    */
   public static void main(String[] arguments) throws IOException {
     if (arguments.length != 1) {
@@ -84,11 +83,11 @@ public final class ImageTraining {
     }
   }
 
-  /** The file is read too, since servers are started by one. */
+  /** Writes a configuration file, so that the code that reads one is trained too. */
   private static List<String> configuration(int node, Path folder) throws IOException {
     List<String> lines = new ArrayList<>();
     for (int member = 1; member <= SERVERS; member++) {
-      // Each has an address of this machine of its own, so that no port is looked for.
+      // Each server has its own loopback address, so there is no need to find free ports.
       lines.add("server.%1$d=127.88.0.%1$d:2881:2882".formatted(member));
     }
     lines.add("myid=" + node);

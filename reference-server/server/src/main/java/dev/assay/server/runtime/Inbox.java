@@ -10,10 +10,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What has come on one connection and was not taken yet, as frames: four bytes of length, and as
- * many bytes. Only on the loop's thread.
- */
+/** One connection's unprocessed input, as frames with a 4-byte length. Loop thread only. */
 final class Inbox {
   private final ByteBufAllocator memory;
   private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
@@ -27,7 +24,7 @@ final class Inbox {
 
     private final ByteBuf buffer = Unpooled.directBuffer(BYTES, BYTES);
 
-    /** Not behind TLS, which keeps its buffers. One read takes no more than {@code most} bytes. */
+    /** Installs it, except with TLS, which retains its buffers. {@code most} bounds each read. */
     void offer(Channel channel, IntSupplier most) {
       if (!Network.plain(channel)) {
         return;
@@ -54,7 +51,7 @@ final class Inbox {
               });
     }
 
-    /** When the loop has ended. */
+    /** Called when the loop has ended. */
     void release() {
       buffer.release();
     }
@@ -64,7 +61,7 @@ final class Inbox {
     this.memory = memory;
   }
 
-  /** Takes what was read. {@link #keepRest} must follow before anything else is read. */
+  /** Adds received bytes. {@link #keepRest} must follow before any other socket is read. */
   void add(ByteBuf read) {
     if (closed) {
       read.release();
@@ -76,7 +73,7 @@ final class Inbox {
     }
   }
 
-  /** The next whole frame, if there is one; throws when its length is beyond the limit. */
+  /** The next complete frame, or null; throws if its length exceeds the limit. */
   byte @Nullable [] next(int maxBytes) {
     int length = nextLength();
     if (length < 0 || length > maxBytes) {
@@ -96,12 +93,12 @@ final class Inbox {
     return bytes.readableBytes() < Integer.BYTES ? 0 : bytes.getInt(bytes.readerIndex());
   }
 
-  /** All that was not taken, for what is no frame. */
+  /** All unprocessed bytes, for input that is not framed. */
   ByteBuf unread() {
     return bytes;
   }
 
-  /** Gives back the buffer that was read into, and the room of what was taken. */
+  /** Releases the shared read buffer and the space of the processed bytes. */
   void keepRest() {
     if (!bytes.isReadable()) {
       replace(Unpooled.EMPTY_BUFFER);
@@ -112,7 +109,7 @@ final class Inbox {
     }
   }
 
-  /** Drops what is there, and all that still comes. */
+  /** Discards all current and future input. */
   void close() {
     closed = true;
     replace(Unpooled.EMPTY_BUFFER);

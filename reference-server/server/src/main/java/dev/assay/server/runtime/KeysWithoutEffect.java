@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Scanner;
 import java.util.stream.Stream;
 
-/** Keys of ZooKeeper that this server reads over, and what follows from that. */
+/** The ZooKeeper configuration keys that this server ignores, and the consequences. */
 final class KeysWithoutEffect {
-  /** Each line has the starts of keys with commas between them, a bar, and what follows. */
+  /** Each line has comma-separated key prefixes, a bar, and the consequence. */
   private static final String TABLE = "keys-without-effect.txt";
 
   private KeysWithoutEffect() {}
 
-  /** The warning for such a key; also for a key that ZooKeeper does not know. */
+  /** The warning for an ignored or unknown key. */
   static String warning(Setting setting) {
     return consequence(setting.key())
         .map(text -> "%s: %s has no effect: %s".formatted(setting.origin(), setting.key(), text))

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The server as a process: {@code Main zoo.cfg}, or options. It says on its output when it begins
- * and ceases to serve. Exit codes: 64 wrong usage or configuration, 66 the configuration cannot be
- * read, 73 the data directory cannot be written, 75 a port is taken, 70 the server found its files
- * corrupt or failed itself.
+ * The server's entry point: {@code Main zoo.cfg}, or options. It prints a line when it starts or
+ * stops serving. Exit codes: 64 wrong usage or configuration, 66 unreadable configuration, 73
+ * unwritable data directory, 75 port in use, 70 corrupt files or an internal failure.
  */
 public final class Main {
   private static final int FAULT = 70;
@@ -16,7 +15,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
-    // Netty would take stack traces of some of its buffers; tests in one process leave that on.
+    // Netty would record stack traces for some buffers. In-process tests leave that on.
     System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
     int exitCode = FAULT;
     try {

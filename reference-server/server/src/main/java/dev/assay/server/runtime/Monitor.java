@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells operators of a running server, by the commands for people in ZooKeeper's forms, and by
- * metrics. Whoever asks waits on a thread of his own for what the node's loop says.
+ * Reports on a running server through ZooKeeper's four-letter words and through metrics. Each
+ * caller waits on its own thread for the node's loop to answer.
  */
 record Monitor(
     ServerConfig config,
@@ -54,14 +54,12 @@ record Monitor(
       "java.version java.vendor java.home java.class.path java.library.path java.io.tmpdir os.name"
           + " os.arch os.version user.name user.home user.dir";
 
-  /** It is shown and may be set, and nothing depends on it. */
+  /** Can be read and set, but has no effect. */
   private static final AtomicLong TRACE_MASK = new AtomicLong(306);
 
   /**
-   * A moment of the node.
-   *
-   * @param millis it has been as it is
-   * @param line who leads since when, or why the node does not serve
+   * A sample of the node: {@code millis} is how long it has had this status, and {@code line} gives
+   * the leader and since when it leads, or why the node does not serve.
    */
   record Seen(Status status, State state, long millis, String line) {
     boolean serving() {
@@ -134,7 +132,7 @@ record Monitor(
     return metrics;
   }
 
-  /** Answers a command, sooner or later. */
+  /** Answers a four-letter word, possibly asynchronously. */
   void answer(Asked asked, Consumer<String> answer) {
     if (config.words().contains(asked.word())) {
       Thread.ofVirtual().start(() -> answer.accept(answer(asked)));
@@ -203,7 +201,7 @@ record Monitor(
     };
   }
 
-  /** One line for each, in a form that takes the name and the value. */
+  /** One line per entry; {@code form} takes the name and the value. */
   static String lines(Map<String, ?> values, String form) {
     return values.entrySet().stream()
         .map(each -> form.formatted(each.getKey(), each.getValue()))

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Netty, as all of the runtime uses it: on the loop's thread, TCP without delay. */
+/** The runtime's Netty setup: all channels run on the loop thread, with TCP_NODELAY. */
 final class Network implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Network.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
@@ -43,7 +43,7 @@ final class Network implements AutoCloseable {
   final NodeLoop loop;
   private final Lookup lookup = new Lookup();
 
-  /** Netty's thread can end without closing them, and a port is free when this is closed. */
+  /** Netty's thread can end without closing these, but {@code close} must free the ports. */
   private final List<ServerSocketChannel> listening = new CopyOnWriteArrayList<>();
 
   Network(NodeLoop loop) {
@@ -51,10 +51,8 @@ final class Network implements AutoCloseable {
   }
 
   /**
-   * Listens, and returns the port.
-   *
-   * @param pipeline fills the pipeline of each accepted channel
-   * @throws StartFailure when the address cannot be had
+   * Listens and returns the port, or throws {@link StartFailure} if the address cannot be bound.
+   * {@code pipeline} sets up each accepted channel.
    */
   int listen(Address address, String what, Consumer<SocketChannel> pipeline) {
     ServerBootstrap bootstrap =
@@ -89,12 +87,12 @@ final class Network implements AutoCloseable {
             .addListener(done -> Optional.ofNullable(done.cause()).ifPresent(failed));
   }
 
-  /** Whether nothing stands between a connection's one handler and its socket, as TLS does. */
+  /** Whether the connection has only one handler, so none for TLS. */
   static boolean plain(Channel channel) {
     return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
   }
 
-  /** When the loop has ended. */
+  /** Called when the loop has ended. */
   @Override
   public void close() {
     for (ServerSocketChannel each : listening) {
@@ -116,7 +114,7 @@ final class Network implements AutoCloseable {
     }
   }
 
-  /** An address of this machine, whose name may not be known yet when the machine is new. */
+  /** Resolves a local address, with retries: a new machine's name may not be known yet. */
   private static InetSocketAddress own(Address address) {
     InetSocketAddress found = address.resolved();
     Executor inASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
@@ -129,7 +127,7 @@ final class Network implements AutoCloseable {
     return found;
   }
 
-  /** Looks names up beside the thread of the connections, which a slow answer must not hold up. */
+  /** Resolves names off the loop thread, which a slow lookup must not block. */
   private static final class Lookup extends AddressResolverGroup<InetSocketAddress> {
     @Override
     protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {

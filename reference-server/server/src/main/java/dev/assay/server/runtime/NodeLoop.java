@@ -18,15 +18,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread of a node and of all its sockets. It works in turns: it reads what the sockets
- * have, runs the tasks that were posted, in their order, and then writes what they produced, with
- * one call for each socket and one batch for the log.
+ * The single thread of a node and all its sockets. In each turn it reads from the sockets, runs the
+ * posted tasks in order, and then writes their output, with one call per socket and one batch for
+ * the log.
  *
- * <p>Posting never blocks and never loses. The mailbox is bounded because no socket is read before
- * it is empty: TCP holds the senders back.
+ * <p>Posting never blocks or drops a task. The mailbox is bounded because no socket is read until
+ * it is empty, so TCP holds the senders back.
  */
 final class NodeLoop {
-  /** Tasks of one turn at most, so that what the first ones produced does not wait for long. */
+  /** The most tasks per turn, so that the output of the first ones is not delayed for long. */
   private static final int TURN = 2_048;
 
   private static final long END_SECONDS = 30;
@@ -40,7 +40,7 @@ final class NodeLoop {
   private final Queue<Runnable> endOfTurn = new ArrayDeque<>();
   private final Runnable turn = this::turn;
 
-  /** Whether a turn is under way or will come by itself; the first one comes with the start. */
+  /** Whether a turn is running or scheduled; {@code start} schedules the first. */
   private final AtomicBoolean due = new AtomicBoolean(true);
 
   private final AtomicBoolean stopped = new AtomicBoolean();
@@ -55,9 +55,8 @@ final class NodeLoop {
     void afterEach();
 
     /**
-     * Once, when the loop's thread has ended and closed its connections.
-     *
-     * @param crash what a task threw, if that was the end
+     * Called once, after the thread and its connections end. {@code crash} is the exception of a
+     * task, if that ended the loop.
      */
     void ended(@Nullable Throwable crash);
   }
@@ -70,17 +69,17 @@ final class NodeLoop {
             .next();
   }
 
-  /** Where sockets are registered. */
+  /** The event loop on which sockets are registered. */
   EventLoop thread() {
     return thread;
   }
 
-  /** Tasks are run from now on. */
+  /** Starts running tasks. */
   void start() {
     thread.execute(turn);
   }
 
-  /** Hands in a task, from any thread; nothing once the loop has ended. */
+  /** Posts a task, from any thread; does nothing once the loop has ended. */
   void post(Runnable task) {
     if (!stopped.get()) {
       mailbox.add(task);
@@ -88,7 +87,7 @@ final class NodeLoop {
     }
   }
 
-  /** Runs a task behind all that were posted, in the order of these calls; only on the loop. */
+  /** Runs a task after the posted ones, in call order. Loop thread only. */
   void atEndOfTurn(Runnable task) {
     endOfTurn.add(task);
     wake();
@@ -122,7 +121,7 @@ final class NodeLoop {
     return token;
   }
 
-  /** Runs a task of the sockets after a delay, on the loop's thread but outside its turns. */
+  /** Runs a socket task after a delay, on the loop thread but outside its turns. */
   void after(long millis, Runnable task) {
     var _ = thread.schedule(task, millis, TimeUnit.MILLISECONDS);
   }

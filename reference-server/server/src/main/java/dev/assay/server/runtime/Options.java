@@ -23,10 +23,10 @@ final class Options {
           "--id", "myid",
           "--bug", "bug");
 
-  /** Flags of ZooKeeper's Java begin so, ... */
+  /** The prefix of ZooKeeper's system properties. */
   private static final String FLAG = "zookeeper.";
 
-  /** ... but for these. */
+  /** ZooKeeper's system properties that lack the prefix. */
   private static final Set<String> FLAGS =
       Set.of(
           "jute.maxbuffer",
@@ -37,12 +37,12 @@ final class Options {
 
   private Options() {}
 
-  /** Throws {@link StartFailure} when the arguments or what they name make no sense. */
+  /** Throws {@link StartFailure} if the arguments or the files that they name are invalid. */
   static ServerConfig parse(List<String> arguments) {
     return parse(arguments, new Properties());
   }
 
-  /** The same with the properties of this Java, which say less than the file. */
+  /** The same with system properties, which the file overrides. */
   static ServerConfig parse(List<String> arguments, Properties properties) {
     List<Setting> settings = new ArrayList<>();
     for (String name : properties.stringPropertyNames()) {

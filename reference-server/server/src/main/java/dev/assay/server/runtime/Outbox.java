@@ -14,12 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is sent on one connection: each frame behind its length, and the small ones of a turn of the
- * loop in one write. What the socket does not take waits on the heap, uncopied, and only one chunk
- * of it is in direct memory. Only on the loop's thread.
+ * The output of one connection: length-prefixed frames, with the small ones of a loop turn combined
+ * in one write. Bytes that the socket does not take wait on the heap, uncopied; only one chunk is
+ * in direct memory. Loop thread only.
  */
 final class Outbox {
-  /** So much does not wait for the end of the turn. */
+  /** Output of this size is flushed without waiting for the end of the turn. */
   private static final int FULL_BYTES = 16 << 10;
 
   private static final int CHUNK_BYTES = 32 << 10;
@@ -69,7 +69,7 @@ final class Outbox {
     return unsent == 0 || frames == null ? unsent : unsent + frames.size();
   }
 
-  /** Whether more than so many bytes wait for the socket. */
+  /** Whether more than {@code bytes} are waiting for the socket. */
   boolean behind(long bytes) {
     return channel.isOpen() && unsent > bytes;
   }
@@ -118,14 +118,14 @@ final class Outbox {
     progress.run();
   }
 
-  /** Drops what the socket has not taken, but for the chunk that is being written. */
+  /** Drops the unsent bytes, except for the chunk being written. */
   void dropBacklog() {
     flush();
     backlog.forEach(part -> unsent -= part.remaining());
     backlog.clear();
   }
 
-  /** As much as the kernel takes, where neither TLS nor earlier bytes stand in the way. */
+  /** Writes directly to the socket, unless TLS is on or earlier bytes are pending. */
   private void writeAtOnce(ByteBuffer bytes) {
     ChannelOutboundBuffer earlier = channel.unsafe().outboundBuffer();
     if (earlier != null
@@ -142,7 +142,7 @@ final class Outbox {
     }
   }
 
-  /** Ends the connection behind what the kernel takes at once. */
+  /** Closes the connection after writing what the kernel takes at once. */
   void close() {
     dropBacklog();
     var _ = channel.close();

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.StringTokenizer;
 
 /**
- * How long the loop rests after a turn, so that more comes together for the next one. A turn costs
- * nearly the same for one request and for ten, and where no core is free, what is saved so is worth
- * more to everybody than the wait.
+ * Decides how long the loop sleeps after a turn, so that the next turn has a larger batch. A turn
+ * costs nearly the same for one request as for ten, and when no core is free the saved CPU time is
+ * worth more than the delay.
  *
- * <p>So it rests only behind several tasks, which a client that is alone does not bring, and only
- * while the machine's cores are busy. They may be busy with other things, so it compares periods
- * with rests and without, and keeps to the better kind four times as long each time.
+ * <p>The loop sleeps only after a turn of several tasks, which a single client does not cause, and
+ * only while the machine's cores are busy. As they may be busy with other work, it compares periods
+ * with and without sleeping, and stays in the better mode four times as long each time.
  */
 final class Pace {
   static final long PERIOD_NANOS = 200_000_000;
@@ -22,7 +22,7 @@ final class Pace {
   private static final long NANOS_PER_TASK = 250_000;
   private static final long LONGEST_NANOS = 3_000_000;
 
-  /** It goes on or pauses for so many periods at most, before it tries the other. */
+  /** The most periods in one mode before the other is tried. */
   private static final int MOST_PERIODS = 64;
 
   private final Path times;
@@ -36,17 +36,13 @@ final class Pace {
   private long idleTicks;
   private long allTicks;
 
-  /**
-   * Begins without resting.
-   *
-   * @param times Linux's {@code /proc/stat}; where there is none, the loop never rests
-   */
+  /** {@code times} is Linux's {@code /proc/stat}; without it, the loop never sleeps. */
   Pace(Path times, long nowNanos) {
     this.times = times;
     this.periodBegan = nowNanos;
   }
 
-  /** From the beginning of a turn of so many tasks to the earliest one of the next. */
+  /** The minimum time from the start of a turn with this many tasks to the next turn. */
   long nanos(int tasks, long nowNanos) {
     done += tasks;
     if (tasks < SEVERAL) {
@@ -78,10 +74,10 @@ final class Pace {
     }
   }
 
-  /** Whether the cores were idle for less than a tenth of the time since the last look. */
+  /** Whether the cores were idle for less than a tenth of the time since the last check. */
   private boolean crowded() {
     try (var lines = Files.newBufferedReader(times, StandardCharsets.US_ASCII)) {
-      // cpu, user, nice, system, idle, waiting for a disk, two kinds of interrupts, stolen
+      // Columns: cpu, user, nice, system, idle, iowait, irq, softirq, steal.
       StringTokenizer words = new StringTokenizer(String.valueOf(lines.readLine()));
       long idle = -idleTicks;
       long all = -allTicks;

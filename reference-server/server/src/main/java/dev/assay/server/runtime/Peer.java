@@ -1,12 +1,6 @@
 package dev.assay.server.runtime;
 
-/**
- * Where a node of the ensemble is reached by the others.
- *
- * @param quorum takes links
- * @param election takes election messages
- * @param observer it follows and serves, and has no vote
- */
+/** A node's addresses for links and for election messages. An observer serves but has no vote. */
 record Peer(Address quorum, Address election, boolean observer) {
   /** As in a line {@code server.N}. */
   @Override

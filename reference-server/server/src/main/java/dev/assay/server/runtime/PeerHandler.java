@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection between nodes. Both sides greet; only then is it open. Any error, a wrong greeting
- * or none in time closes it. Of election messages the sender is told that they have come.
+ * One connection between nodes. It is open once both sides have sent a greeting. Any error, or a
+ * wrong or late greeting, closes it. Each election message is answered with a receipt.
  */
 final class PeerHandler extends ChannelInboundHandlerAdapter {
   static final int MAX_FRAME_BYTES = 64 << 20;
@@ -24,7 +24,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
   private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final long GREETING_MILLIS = 2_000;
 
-  /** Tells the sender of an election message that it has come. */
+  /** Acknowledges an election message. */
   private static final byte[] RECEIPT = {};
 
   private final PeerNetwork peers;
@@ -35,21 +35,17 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
   private final Outbox out;
   private boolean open;
 
-  /** What happens on an open connection. */
+  /** Receives the events of a connection. */
   interface Receiver {
     default void opened(Outbox out) {}
 
     void message(byte[] message);
 
-    /** The connection ended; once, also when it was never open. */
+    /** Called once when the connection ends, even if it never opened. */
     default void closed() {}
   }
 
-  /**
-   * Notifies the receiver in tasks of the loop.
-   *
-   * @param dialled the peer if this node opened the connection, and so greets first
-   */
+  /** Calls the receiver in loop tasks. If this node dialled the peer, it greets first. */
   PeerHandler(Channel channel, PeerNetwork peers, OptionalInt dialled, Receiver receiver) {
     this.peers = peers;
     this.dialled = dialled;

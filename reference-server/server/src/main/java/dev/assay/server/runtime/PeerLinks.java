@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links to other nodes. Called on the loop's thread; events are handed in on it too. A link
- * ends with its connection, and then exactly one {@link Event.LinkDown} follows, unless this node
- * ended it.
+ * The links to other nodes. Used only on the loop thread, where it also delivers events. When a
+ * link's connection ends, exactly one {@link Event.LinkDown} follows, unless this node closed it.
  */
 final class PeerLinks {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
@@ -26,12 +25,7 @@ final class PeerLinks {
   private long lastId;
   private int dialled;
 
-  /**
-   * Knows the peers, and does nothing yet.
-   *
-   * @param maxUnsentBytes a link with more that the peer has not taken is ended
-   * @param events what the node shall hear; called on the loop's thread
-   */
+  /** A link with more than {@code maxUnsentBytes} unsent is closed. */
   PeerLinks(PeerNetwork peers, long maxUnsentBytes, Consumer<Event> events) {
     this.peers = peers;
     this.maxUnsentBytes = maxUnsentBytes;
@@ -58,7 +52,7 @@ final class PeerLinks {
     return link.id;
   }
 
-  /** The peer that a link was last opened to; a node that follows opens one to its leader alone. */
+  /** The peer last dialled. A follower dials only its leader. */
   int dialled() {
     return dialled;
   }
@@ -87,7 +81,7 @@ final class PeerLinks {
     peers.accept(channel, new Link());
   }
 
-  /** One link, and what happens on its connection. Only on the loop's thread. */
+  /** One link and its connection. Loop thread only. */
   private final class Link implements PeerHandler.Receiver {
     private @Nullable Outbox out;
     private boolean ended;
@@ -106,7 +100,7 @@ final class PeerLinks {
       if (ended) {
         close();
       } else if (id == 0) {
-        // A peer's link: it exists for the node only now that the greeting has come.
+        // An accepted link becomes visible to the node only after the greeting.
         register();
         events.accept(new Event.LinkAccepted(id));
       } else {
@@ -129,7 +123,7 @@ final class PeerLinks {
       }
     }
 
-    /** Sends; closes the connection when the peer does not take what was sent before. */
+    /** Sends, and closes the connection if too many bytes are unsent. */
     void send(byte[] message) {
       if (out == null || ended) {
         return;
@@ -141,7 +135,7 @@ final class PeerLinks {
       }
     }
 
-    /** Closes the connection, now or as soon as it stands. */
+    /** Closes the connection, now or as soon as it opens. */
     void close() {
       ended = true;
       if (out != null) {

@@ -6,12 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/**
- * Opens and accepts the connections between this node and the others, for one purpose.
- *
- * @param addresses where the other nodes accept such connections
- * @param tls how both sides of each connection authenticate
- */
+/** Opens and accepts this node's connections of one purpose to the other nodes. */
 record PeerNetwork(
     Hello.Purpose purpose,
     int node,

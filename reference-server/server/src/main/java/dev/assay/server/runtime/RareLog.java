@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** Warns of the same one at most once a minute: who comes again and again must not fill the log. */
+/** Logs at most one warning per subject and minute, so that repeats cannot fill the log. */
 final class RareLog {
   private static final long PAUSE_NANOS = 60_000_000_000L;
   private static final int MOST = 1_000;
@@ -16,7 +16,7 @@ final class RareLog {
     this.log = log;
   }
 
-  /** From any thread. */
+  /** Thread-safe. */
   synchronized void warn(String about, String what) {
     long now = SystemClock.nanos();
     said.values().removeIf(at -> now - at >= PAUSE_NANOS);

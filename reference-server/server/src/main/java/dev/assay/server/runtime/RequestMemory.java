@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The bytes of all requests that are being received or have not been answered. When there are too
- * many, TCP holds clients back until half of them are answered. Only on the loop's thread.
+ * Counts the bytes of all requests that are being received or are unanswered. Above the limit, TCP
+ * holds clients back until the count falls to half. Loop thread only.
  */
 final class RequestMemory {
   private final long most;
@@ -18,7 +18,7 @@ final class RequestMemory {
     this.most = mostBytes;
   }
 
-  /** A client's own bytes have changed by so many. */
+  /** Adds the change in one client's bytes. */
   void changed(int by) {
     bytes += by;
     if (bytes <= most / 2 && !heldBack.isEmpty()) {
@@ -28,11 +28,7 @@ final class RequestMemory {
     }
   }
 
-  /**
-   * Whether a client may go on.
-   *
-   * @param later is run once when it may again; the same one is remembered once
-   */
+  /** Whether a client may continue. If not, {@code later} runs once when it may. */
   boolean mayGoOn(Runnable later) {
     boolean may = bytes < most && heldBack.isEmpty();
     if (!may) {
@@ -45,12 +41,12 @@ final class RequestMemory {
     return !heldBack.isEmpty();
   }
 
-  /** How much one of so many connections may read ahead of the requests that it may send. */
+  /** How many bytes each connection may read ahead, given the number of connections. */
   int readAhead(int connections) {
     return Math.clamp(most / Math.max(1, connections), ClientHandler.SMALL_BYTES, 1 << 20);
   }
 
-  /** A client is gone, and needs not be told. */
+  /** Removes the callback of a client that is gone. */
   void forget(Runnable later) {
     heldBack.remove(later);
   }

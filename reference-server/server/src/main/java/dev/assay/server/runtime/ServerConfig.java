@@ -10,27 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How one server is set up, with the keys of ZooKeeper's {@code zoo.cfg}.
+ * The configuration of one server, read from the keys of ZooKeeper's {@code zoo.cfg}.
  *
- * @param node this node's number
- * @param dataDirectory created when absent; no other process may use it
+ * @param dataDirectory created if absent; no other process may use it
  * @param logDirectory the same for the log; the data directory unless it has a disk of its own
- * @param client where clients are taken; port 0 for any free one
- * @param secureClient where clients are taken by TLS
- * @param admin where operators are answered by HTTP
- * @param peers all nodes of the ensemble, by number; empty for a server alone
- * @param quorumListen where this node takes links, if not at its own address in {@code peers}: a
- *     proxy may stand between the nodes
+ * @param client the client address; port 0 for any free one
+ * @param secureClient the TLS client address
+ * @param admin the HTTP admin addresses
+ * @param peers all nodes of the ensemble, by id; empty for a standalone server
+ * @param quorumListen where this node accepts links, if not at its own address in {@code peers}, as
+ *     behind a proxy
  * @param electionListen the same for election messages
- * @param limits times and sizes
- * @param words the commands for people that are answered
- * @param readOnlyMode whether reads are served without a quorum, to clients that want that
- * @param clientTls how the server and its clients prove who they are
- * @param peerTls the same among the servers; without it whoever reaches their ports may join
- * @param broadcast how the nodes agree on one order; the same on all of them
- * @param core what the node itself goes by
- * @param warnings what was written and has no effect
- * @param unlikeZooKeeper what is not as in ZooKeeper because no key says it, in one line
+ * @param words the enabled four-letter words
+ * @param readOnlyMode whether reads are served without a quorum, to clients that accept that
+ * @param peerTls TLS among the servers; without it, any host that reaches their ports may join
+ * @param broadcast the replication protocol; the same on all nodes
+ * @param warnings messages about settings that have no effect
+ * @param unlikeZooKeeper one line on the defaults in effect that differ from ZooKeeper's
  */
 public record ServerConfig(
     int node,
@@ -61,16 +57,14 @@ public record ServerConfig(
   /**
    * Times and sizes.
    *
-   * @param tickMillis the unit of the other times
    * @param initTicks how long a node may take to join a leader
-   * @param syncTicks how long leader and follower may not hear of each other
+   * @param syncTicks the longest silence between leader and follower
    * @param snapshotEvery entries between two snapshots
-   * @param snapshotKilobytes a snapshot is due, too, when so much was written since the last one,
-   *     in KiB, and more than that one has
+   * @param snapshotKilobytes KiB written since the last snapshot after which the next is also due,
+   *     or the size of the last snapshot if that is larger
    * @param logKilobytes size at which the log begins a new file, in KiB
-   * @param clientConnections how many there may be at once
-   * @param connectionsPerHost the same of one host
-   * @param strangerMillis a connection that says nothing for so long is ended
+   * @param clientConnections the most concurrent connections, in total
+   * @param strangerMillis how long a connection may wait before its connect request
    * @param frameBytes the largest frame of a client
    */
   public record Limits(
@@ -85,7 +79,7 @@ public record ServerConfig(
       int strangerMillis,
       int frameBytes) {}
 
-  /** The servers that vote, or those that only follow and serve. */
+  /** The sorted ids of the voters, or of the observers. */
   List<Integer> members(boolean observers) {
     return peers.entrySet().stream()
         .filter(each -> each.getValue().observer() == observers)
@@ -94,7 +88,7 @@ public record ServerConfig(
         .toList();
   }
 
-  /** What may be set besides the lines {@code server.N}. */
+  /** The supported keys besides {@code server.N}. */
   public static Set<String> keys() {
     return ServerConfigReader.KNOWN;
   }

@@ -21,13 +21,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes a {@link ServerConfig} of settings; a later setting replaces an earlier one. */
+/** Builds a {@link ServerConfig} from settings; a later setting replaces an earlier one. */
 final class ServerConfigReader {
   private static final String SERVER = "server.";
   private static final int HOUR_MILLIS = 3_600_000;
   static final int MANY = 1_000_000_000;
 
-  /** So many requests of one client may wait in the node; the sockets let through far less. */
+  /** The most pending requests per client in the node; the sockets admit far fewer. */
   private static final int PENDING = 10_000;
 
   private static final String OWN =
@@ -43,7 +43,7 @@ final class ServerConfigReader {
       client.portUnification\
       """;
 
-  /** What has an effect, besides the lines of servers. */
+  /** The keys that have an effect, besides {@code server.N}. */
   static final Set<String> KNOWN =
       Stream.concat(
               Flags.NAMES.stream(),
@@ -148,7 +148,7 @@ final class ServerConfigReader {
     }
   }
 
-  /** As ZooKeeper tells its clients, where more than one server has a vote. */
+  /** The membership text as ZooKeeper shows it to clients; empty with fewer than two voters. */
   private String members() {
     if (servers.values().stream().filter(each -> !each.peer().observer()).count() < 2) {
       return "";
@@ -236,7 +236,7 @@ final class ServerConfigReader {
         Math.min(buffer, StateMachine.MAX_DATA_BYTES));
   }
 
-  /** Where a proxy may stand between the nodes, or where a node has more than one address. */
+  /** The listen address, if it differs: behind a proxy, or on a node with several addresses. */
   private Optional<Address> listen(String key, Optional<Address> own) {
     boolean everywhere = settings.flag("quorumListenOnAllIPs", false);
     return settings
@@ -245,7 +245,7 @@ final class ServerConfigReader {
         .or(() -> own.filter(_ -> everywhere).map(at -> new Address("0.0.0.0", at.port())));
   }
 
-  /** What the keys for clients say goes before what stands in the server's own line. */
+  /** The client keys override the server's own {@code server.N} line. */
   private Address client(Optional<ServerLine> own) {
     Optional<Address> line = own.flatMap(ServerLine::client);
     int port =
@@ -259,7 +259,7 @@ final class ServerConfigReader {
     return new Address(clientHost(own), port);
   }
 
-  /** Nowhere, unless a key says where, or that it is on. */
+  /** The admin addresses; none unless a key gives a port or enables the admin server. */
   private List<Address> admin() {
     Address usual =
         new Address(
@@ -272,7 +272,7 @@ final class ServerConfigReader {
         .toList();
   }
 
-  /** In one line what is other than in ZooKeeper because no key says it; empty if nothing is. */
+  /** One line on the defaults in effect that differ from ZooKeeper's; empty if none do. */
   private String unlikeZooKeeper(Address client) {
     return Stream.of(
             "clientPortAddress: only this machine's clients are taken",

@@ -7,12 +7,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line {@code server.N}, as ZooKeeper writes it since 3.5: {@code
- * host:quorumPort:electionPort[:role][;[clientHost:]clientPort][;[secureHost:]securePort]}.
- *
- * @param client where that server takes clients, if the line says so
- * @param secureClient the same by TLS
- * @param text as ZooKeeper shows it to clients
+ * A line {@code server.N}, in ZooKeeper's format since 3.5: {@code
+ * host:quorumPort:electionPort[:role][;[clientHost:]clientPort][;[secureHost:]securePort]}. {@code
+ * text} is the line as ZooKeeper shows it to clients.
  */
 record ServerLine(
     Peer peer, Optional<Address> client, Optional<Address> secureClient, String text) {
@@ -20,9 +17,8 @@ record ServerLine(
       Pattern.compile("(?<host>.+?):(?<quorum>\\d+):(?<election>\\d+)(:(?<role>[a-zA-Z]\\w*))?");
 
   /**
-   * Throws {@link IllegalArgumentException} for a malformed line or an unsupported feature.
-   *
-   * @param clientHost {@code clientPortAddress}, the default host of the TLS port
+   * Throws {@link IllegalArgumentException} for a malformed line or an unsupported feature. {@code
+   * clientHost} is {@code clientPortAddress}, the default host of the TLS port.
    */
   static ServerLine parse(String line, Optional<String> clientHost) {
     String[] parts = line.split(";", -1);

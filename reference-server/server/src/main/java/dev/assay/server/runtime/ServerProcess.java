@@ -35,12 +35,12 @@ public final class ServerProcess implements AutoCloseable {
   private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final Duration ANSWER_DEADLINE = Duration.ofSeconds(10);
 
-  /** What is on its way to a follower is far less; what clients ask of a leader may be more. */
+  /** Far above the bytes in flight to a follower; requests forwarded to a leader may be more. */
   private static final long MIN_UNSENT_BYTES = 64 << 20;
 
   private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(30);
 
-  /** What an operator wants to know; all else happens as often as clients come and read. */
+  /** The trace events that operators should see. The others grow with client traffic. */
   private static final Set<String> RARE =
       Set.of("malformed-message", "restored", "rolled-back", "torn-tail", "truncated");
 
@@ -100,11 +100,11 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a server; it serves when {@link #awaitServing} says so.
+   * Starts a server; {@link #awaitServing} waits until it serves.
    *
-   * @param observer hears in one line how the node stands, whenever that changes, and now and then
-   *     why it still does not serve; on the node's own thread
-   * @throws StartFailure when the data directory or a port cannot be had
+   * @param observer receives a status line on each change, and reminders of why the node still does
+   *     not serve; called on the node's thread
+   * @throws StartFailure if the data directory or a port is unavailable
    */
   public static ServerProcess start(ServerConfig config, Consumer<String> observer) {
     return start(config, observer, env -> CoreNode.of(env, config));
@@ -125,33 +125,31 @@ public final class ServerProcess implements AutoCloseable {
     return process;
   }
 
-  /** The port that clients are taken on. */
   public int clientPort() {
     return clientPort;
   }
 
-  /** The port that clients are taken on by TLS; 0 for none. */
+  /** The TLS client port; 0 for none. */
   int secureClientPort() {
     return secureClientPort;
   }
 
-  /** The ports that operators are answered on. */
   List<Integer> adminPorts() {
     return adminPorts.stream().map(each -> each.getAddress().getPort()).toList();
   }
 
-  /** Where the node stands; throws {@link IllegalStateException} when it does not answer. */
+  /** The node's status; throws {@link IllegalStateException} if the node does not answer. */
   public Status status() {
     return await(_ -> true, ANSWER_DEADLINE)
         .orElseThrow(() -> new IllegalStateException("the node does not answer"));
   }
 
-  /** Waits until the node serves clients; empty when it does not within the time. */
+  /** Waits until the node serves clients; empty on timeout. */
   public Optional<Status> awaitServing(Duration deadline) {
     return await(status -> !status.mode().equals("looking"), deadline);
   }
 
-  /** Waits for a mode and an epoch; empty when they do not come within the time. */
+  /** Waits for a mode and an epoch; empty on timeout. */
   public Optional<Status> await(Predicate<Status> wanted, Duration deadline) {
     CompletableFuture<Optional<Status>> answer = new CompletableFuture<>();
     loop.post(() -> {
@@ -165,14 +163,14 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /**
-   * Completes when the server has ended and given everything back: empty after {@link #close}, or
-   * with what was wrong.
+   * Completes when the server has stopped and released its resources: empty after {@link #close},
+   * otherwise with the failure.
    */
   public CompletableFuture<Optional<String>> ended() {
     return ended.copy();
   }
 
-  /** Ends the server; the same to others as a crash of its process. */
+  /** Stops the server. To other nodes and clients this looks like a process crash. */
   @Override
   public void close() {
     loop.stop();
@@ -220,7 +218,7 @@ public final class ServerProcess implements AutoCloseable {
     waiting.removeIf(each -> each.test(now));
   }
 
-  /** What the node can do. */
+  /** The node's real environment. */
   private final class Machine implements Env {
     private final SecureRandom random = new SecureRandom();
 

@@ -5,13 +5,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.Function;
 
-/**
- * One line of a configuration file, or one option.
- *
- * @param origin where it was written, for messages: {@code zoo.cfg line 3}, {@code --port}
- */
+/** A configuration line or option. {@code origin} locates it in messages: {@code --port}. */
 record Setting(String origin, String key, String value) {
-  /** An integer from a range, decimal or {@code 0x} and hex; throws {@link StartFailure}. */
+  /** An integer in a range, decimal or {@code 0x} hex; throws {@link StartFailure}. */
   int number(int least, int most) {
     try {
       int number = value.matches("0[xX].*") ? Integer.decode(value) : Integer.parseInt(value);
@@ -24,7 +20,7 @@ record Setting(String origin, String key, String value) {
     throw wrong("not a whole number from %d to %d".formatted(least, most));
   }
 
-  /** {@code true} or {@code false}, as ZooKeeper wants it; throws {@link StartFailure}. */
+  /** {@code true} or {@code false}, as ZooKeeper requires; throws {@link StartFailure}. */
   boolean flag() {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "true" -> true;

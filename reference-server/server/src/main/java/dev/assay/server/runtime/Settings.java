@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What was set, by key; a later setting replaces an earlier one. */
+/** The settings by key; a later setting replaces an earlier one. */
 final class Settings {
-  /** Begins a key for each class; they are read as one. */
+  /** The prefix of one key per provider class; their values are merged. */
   static final String PROVIDER = "authProvider";
 
   private final Map<String, Setting> byKey = new TreeMap<>();
@@ -28,7 +28,7 @@ final class Settings {
     return Optional.ofNullable(byKey.get(key));
   }
 
-  /** The text of a key that has one; {@code key=} says as little as no line at all. */
+  /** The value of a key; {@code key=} counts as unset. */
   Optional<String> text(String key) {
     return find(key).map(Setting::value).filter(value -> !value.isEmpty());
   }
@@ -42,12 +42,12 @@ final class Settings {
     return text(key).isPresent();
   }
 
-  /** Throws {@link StartFailure} for what is no number from the range. */
+  /** Throws {@link StartFailure} unless the value is a number in the range. */
   int number(String key, int otherwise, int least, int most) {
     return find(key).map(setting -> setting.number(least, most)).orElse(otherwise);
   }
 
-  /** A number that ZooKeeper's users also write as 0 or -1, where that means the default. */
+  /** A number for which 0 or -1 means the default, as ZooKeeper's users write it. */
   int numberOrDefault(String key, int otherwise, int least, int most) {
     int number = number(key, otherwise, -1, most);
     return number <= 0 ? otherwise : Math.max(least, number);

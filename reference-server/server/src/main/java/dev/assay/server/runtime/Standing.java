@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Tells who leads, since when, and why a node does not serve. Only on the loop's thread. */
+/** Reports the leader, since when it leads, or why the node does not serve. Loop thread only. */
 final class Standing {
   private static final long FIRST_REMINDER_NANOS = 5_000_000_000L;
 
@@ -24,7 +24,7 @@ final class Standing {
     this.lines = lines;
   }
 
-  /** Looks at what the node says now; whether its mode or epoch is another than before. */
+  /** Records the node's status; returns whether its mode or epoch has changed. */
   boolean changed(Status now) {
     boolean changed = !seen.mode().equals(now.mode()) || seen.epoch() != now.epoch();
     if (changed) {
@@ -40,12 +40,12 @@ final class Standing {
     return changed;
   }
 
-  /** How long it has been so. */
+  /** The time since the last change. */
   long millis() {
     return (SystemClock.nanos() - sinceNanos) / 1_000_000;
   }
 
-  /** In one line, beginning with the time since when. */
+  /** The status in one line, which starts with the time of the last change. */
   String line() {
     if (seen.mode().equals("looking")) {
       List<String> missing = datagrams.unreachable();

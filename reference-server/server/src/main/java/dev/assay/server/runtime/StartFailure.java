@@ -1,8 +1,8 @@
 package dev.assay.server.runtime;
 
-/** The server cannot start. The message is one clear line for the one who started it. */
+/** The server cannot start. The message is one line for the operator. */
 public final class StartFailure extends RuntimeException {
-  /** Wrong usage, or a configuration that makes no sense. */
+  /** Wrong usage or an invalid configuration. */
   static final int USAGE = 64;
 
   /** The configuration file cannot be read. */
@@ -27,7 +27,6 @@ public final class StartFailure extends RuntimeException {
     return new StartFailure(USAGE, message);
   }
 
-  /** What the process should exit with. */
   public int exitCode() {
     return exitCode;
   }

@@ -4,7 +4,7 @@ package dev.assay.server.runtime;
 final class SystemClock {
   private SystemClock() {}
 
-  /** The monotonic clock in nanoseconds; it may drift, and never runs back. */
+  /** The monotonic clock in nanoseconds; it may drift. */
   static long nanos() {
     return System.nanoTime();
   }

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * TLS for client or quorum connections, set by ZooKeeper's keys, from PEM files or key stores.
  *
- * @param accepting for connections that others open
- * @param dialling for those that this server opens; empty if they are plain
+ * @param dialling for outgoing connections; empty if they are plain
  * @param unified whether a port accepts both TLS and plain connections
  * @param checksAddress whether the certificate of a connecting party must name its IP address
  */
@@ -116,13 +115,13 @@ record Tls(
     return handler;
   }
 
-  /** The same for one that this server opens; the other side must prove that it is at that host. */
+  /** Adds TLS to an outgoing connection; the peer's certificate must name that host. */
   void dial(SocketChannel channel, Address to) {
     dialling.ifPresent(
         tls -> channel.pipeline().addLast(tls.newHandler(channel.alloc(), to.host(), to.port())));
   }
 
-  /** Who the client of a connection has proven to be, in the form of an access control list. */
+  /** The identity in the client's certificate, in ACL form; empty without one. */
   static List<String> identities(Channel channel) {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     try {
@@ -134,7 +133,7 @@ record Tls(
     }
   }
 
-  /** Decides on the first byte; Netty's own handler waits for five, and a word has four. */
+  /** Decides on the first byte; Netty's handler waits for five, but a word has only four. */
   private final class Unification extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {

@@ -13,22 +13,19 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * A configuration file as ZooKeeper reads it: Java's format of properties, with its escapes, its
- * three separators and its lines that go on. ZooKeeper takes the bytes for Latin-1; here a line
- * that is UTF-8 is read as that, so that a folder's name is what it looks like.
+ * Parses a configuration file as ZooKeeper does: Java's properties format, with its escapes, three
+ * separators and continuation lines. ZooKeeper reads Latin-1; here a line that is valid UTF-8 is
+ * read as UTF-8, so that non-ASCII folder names work.
  */
 final class ZooCfgParser {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** Since 3.5 ZooKeeper moves the lines of the servers to a file of their own, and names it. */
+  /** Since 3.5, ZooKeeper moves the server lines to a separate file named by this key. */
   private static final String DYNAMIC = "dynamicConfigFile";
 
   private ZooCfgParser() {}
 
-  /**
-   * Its settings in their order, with those of the file that it names; throws {@link StartFailure}
-   * when one cannot be read or a line is no setting.
-   */
+  /** The settings in order, with those of the dynamic file; throws {@link StartFailure}. */
   static List<Setting> settings(Path file) {
     List<Setting> all = new ArrayList<>();
     for (Setting setting : read(file)) {
@@ -92,7 +89,7 @@ final class ZooCfgParser {
     return settings;
   }
 
-  /** An odd number of backslashes stands at the end. */
+  /** Whether the line continues: it ends in an odd number of backslashes. */
   private static boolean goesOn(String line) {
     int end = line.length();
     while (end > 0 && line.charAt(end - 1) == '\\') {

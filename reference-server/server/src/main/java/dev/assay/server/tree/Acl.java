@@ -5,10 +5,7 @@ import dev.assay.server.bytes.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Who may do what with a node. Identities are texts of ZooKeeper's scheme and id, {@code
- * digest:user:hash}.
- */
+/** A znode's access control list. An identity is scheme:id, as in {@code digest:user:hash}. */
 public record Acl(List<Entry> entries) {
   public static final int READ = 1;
   public static final int WRITE = 2;
@@ -16,19 +13,19 @@ public record Acl(List<Entry> entries) {
   public static final int DELETE = 8;
   public static final int ADMIN = 16;
 
-  /** Of everybody. */
+  /** The identity that matches every client. */
   public static final String ANYONE = "world:anyone";
 
-  /** Of those whom no ACL holds back. */
+  /** The superuser identity, which bypasses all ACLs. */
   public static final String SUPER = "super:";
 
-  /** Everybody may do everything. */
+  /** Grants all permissions to everyone. */
   public static final Acl OPEN = new Acl(List.of(new Entry(31, ANYONE)));
 
   static final Acl READ_ONLY = new Acl(List.of(new Entry(READ, ANYONE)));
   private static final int SMALLEST_ENTRY = 8;
 
-  /** Some permissions, added up, for one identity, or for a range of addresses. */
+  /** A permission bit mask for one identity or address range. */
   public record Entry(int permissions, String identity) {
     private boolean means(List<String> identities) {
       String range = identity.startsWith("ip:") ? addressBits(identity.substring(3)) : "";
@@ -46,7 +43,7 @@ public record Acl(List<Entry> entries) {
     entries = List.copyOf(entries);
   }
 
-  /** Whether someone with these identities has one of the permissions. */
+  /** Whether a client with these identities has any of the permissions. */
   public boolean allows(int permissions, List<String> identities) {
     for (Entry entry : entries) {
       if ((entry.permissions & permissions) != 0 && entry.means(identities)) {
@@ -62,8 +59,8 @@ public record Acl(List<Entry> entries) {
   }
 
   /**
-   * The bits of an address, after the 4 or the 6 of its kind; of a range ({@code 10.1.0.0/16}),
-   * those that it fixes. Empty when the text is neither.
+   * The bits of an address, prefixed with 4 or 6 for its family; for a range ({@code 10.1.0.0/16}),
+   * the prefix bits. Empty if the text is neither.
    */
   public static String addressBits(String text) {
     String[] range = text.split("/", 2);
@@ -91,7 +88,7 @@ public record Acl(List<Entry> entries) {
     return text.matches("\\d{1,3}") ? Integer.parseInt(text) : -1;
   }
 
-  /** What those see who may not change it: the users of digests, without their hashes. */
+  /** The ACL as shown without ADMIN permission: digests keep the user and hide the hash. */
   Acl masked() {
     return new Acl(
         entries.stream()
@@ -100,7 +97,7 @@ public record Acl(List<Entry> entries) {
             .toList());
   }
 
-  /** The most frequent one takes the least room. */
+  /** The open ACL, which is the most common, is written as zero entries. */
   void write(ByteWriter writer) {
     writer.int32(equals(OPEN) ? 0 : entries.size());
     if (!equals(OPEN)) {

@@ -2,17 +2,9 @@ package dev.assay.server.tree;
 
 import java.util.List;
 
-/**
- * On whose behalf something is done.
- *
- * @param session 0 when it is the server itself
- * @param identities who that is (scheme:id)
- */
+/** The session (0: the server itself) and the identities (scheme:id) behind a request. */
 public record Caller(long session, List<String> identities) {
-  /**
-   * Stands among the identities where the server that was asked holds its clients to the hard
-   * limits of quotas.
-   */
+  /** A pseudo-identity, added if the receiving server enforces the hard limits of quotas. */
   public static final String HELD_TO_QUOTAS = "quota:";
 
   /** The server itself, or a client from before there were ACLs. */

@@ -3,7 +3,7 @@ package dev.assay.server.tree;
 import dev.assay.server.client.WatchType;
 
 /**
- * What a watch may have waited for, and who may hear of it. A deletion stands once: it is told to
- * those who watch the data and to those who watch the children.
+ * An event that may fire watches, with the ACL that decides who is notified. A deletion is listed
+ * once, and fires both data and child watches.
  */
 public record Change(WatchType type, String path, Acl acl) {}

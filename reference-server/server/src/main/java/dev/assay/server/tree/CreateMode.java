@@ -39,7 +39,7 @@ public enum CreateMode {
     return (flag & 2) != 0;
   }
 
-  /** Goes when it has had no children and no change for a time of its own. */
+  /** Whether the node is deleted when it has no children and is unchanged for its TTL. */
   public boolean ttl() {
     return flag >= PERSISTENT_WITH_TTL.flag;
   }

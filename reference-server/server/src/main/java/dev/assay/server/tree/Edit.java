@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The work of one request on the nodes. A request that fails changes nothing; a multi is undone by
- * going back to the tree and the sessions that it began with.
+ * Applies one request to the znodes. A failed request changes nothing; a multi is undone by
+ * restoring the tree and the sessions that it began with.
  */
 class Edit {
   /** The largest number that keeps sequential names at ten digits, and so in order. */
@@ -22,9 +22,6 @@ class Edit {
   private Tree tree;
   private TreePMap<Long, Session> sessions;
 
-  /**
-   * @param caller on whose behalf
-   */
   Edit(State state, Caller caller, long position) {
     this.tree = state.tree();
     this.sessions = state.sessions();
@@ -86,7 +83,7 @@ class Edit {
     changes.clear();
   }
 
-  /** Takes the session away, and its nodes. */
+  /** Removes the session and its ephemeral nodes. */
   void close(Session closed) {
     deleteEphemerals(closed);
     sessions = sessions.minus(closed.id());
@@ -139,7 +136,7 @@ class Edit {
     return tree.imports().zxid(position);
   }
 
-  /** Needs the rights of a create, and ADMIN on the root and on the ring's own node. */
+  /** Requires the permissions of a create, and ADMIN on the root and on the ring's own node. */
   private Result importNode(String path, Znode given) {
     Znode ring = tree.find(ZnodePath.RING);
     Znode root = tree.existing(ZnodePath.ROOT);
@@ -184,12 +181,11 @@ class Edit {
     };
   }
 
-  /** Whether the caller may do that with a node. */
   boolean permitted(int permission, Znode node) {
     return caller.may(permission, node);
   }
 
-  /** The number behind the prefix of a sequential name. */
+  /** The number appended to a sequential name. */
   long nextNumber(String prefix, Znode parent) {
     return parent.creations();
   }
@@ -240,7 +236,7 @@ class Edit {
     return new Result.Deleted();
   }
 
-  /** It may have been used since the leader found it, or its children may still be imported. */
+  /** Rechecks: it may have been used since the leader found it, or be part of an import. */
   Result deleteContainer(String path) {
     Znode node = tree.find(path);
     if (node == null || !node.over(timeMillis) || tree.imports().covers(path)) {
@@ -271,7 +267,7 @@ class Edit {
     return new Result.DataSet(changed.stat());
   }
 
-  /** Whether the node is not of the version that the request expects. */
+  /** Whether the node's version differs from the expected one. */
   boolean outdated(Request.SetData request, Znode node) {
     return differs(request.version(), node.version());
   }
@@ -342,7 +338,7 @@ class Edit {
     return length(data) > StateMachine.MAX_DATA_BYTES;
   }
 
-  /** Not by a format, which would follow the machine's locale. */
+  /** Avoids a format string, which would depend on the machine's locale. */
   static String tenDigits(long number) {
     String digits = Long.toString(number);
     return "0".repeat(Math.max(0, 10 - digits.length())) + digits;

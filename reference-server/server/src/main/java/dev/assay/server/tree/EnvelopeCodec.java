@@ -11,15 +11,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of an envelope: a version, then what the leader fills in at a fixed place, then the
- * rest; from level 2 on, a CRC32C of all of that. Version 1 knows no null data, ACLs, containers
- * and TTLs; version 2 is written where all nodes are known to understand it.
+ * The encoding of an envelope: a version, the leader's seal at a fixed offset, the other fields,
+ * and from level 2 on a CRC32C of all of that. Version 1 lacks null data, ACLs, containers and
+ * TTLs; version 2 is written once all nodes are known to support it.
  */
 public final class EnvelopeCodec {
-  /** The most bytes of an envelope: a node's data at its largest, and a path. */
+  /** The maximum size of an envelope: the largest znode data, and a path. */
   public static final int MAX_BYTES = StateMachine.MAX_DATA_BYTES + (64 << 10);
 
-  /** The same before level 3. */
+  /** The maximum data size before level 3. */
   private static final int FIRST_MAX_DATA = 1 << 20;
 
   private static final int FIRST = 1;
@@ -53,15 +53,13 @@ public final class EnvelopeCodec {
 
   private EnvelopeCodec() {}
 
-  /** The envelope's bytes. */
   public static byte[] encode(Envelope envelope) {
     return checked(draft(envelope, envelope.featureLevel()), envelope.featureLevel());
   }
 
   /**
-   * The bytes that the leader seals; the caller compares their number to {@link #maxBytes}.
-   *
-   * @param level the newest one that all nodes are known to understand
+   * The unsealed bytes, at the highest level that all nodes are known to support. The caller checks
+   * their size against {@link #maxBytes}.
    */
   public static byte[] draft(Envelope envelope, int level) {
     boolean full = level >= SPEAKS_FULL;
@@ -79,17 +77,14 @@ public final class EnvelopeCodec {
     return writer.toBytes();
   }
 
-  /** The most bytes that nodes of that level take. */
+  /** The maximum envelope size at a level. */
   public static int maxBytes(int level) {
     return level >= SPEAKS_FULL
         ? MAX_BYTES
         : MAX_BYTES - StateMachine.MAX_DATA_BYTES + FIRST_MAX_DATA;
   }
 
-  /**
-   * Why a request, or a part of a multi, cannot be written so that nodes of that level understand
-   * it; OK if it can.
-   */
+  /** The error if a request, or a multi's part, cannot be encoded at that level; else OK. */
   public static Code obstacle(Request.Single request, int level, boolean part) {
     if (request instanceof Request.Refused(Code code)) {
       return part && level >= SPEAKS_FULL ? Code.OK : code;
@@ -122,7 +117,7 @@ public final class EnvelopeCodec {
     return (int) sum.getValue();
   }
 
-  /** What is left when the checksum is taken off; throws when it is wrong. */
+  /** Verifies and strips the checksum; throws if it is wrong. */
   private static byte[] unchecked(byte[] bytes) {
     if (level(bytes) < CHECKED) {
       return bytes;
@@ -135,11 +130,7 @@ public final class EnvelopeCodec {
     return Arrays.copyOf(bytes, length);
   }
 
-  /**
-   * The level of the language that an envelope is written in.
-   *
-   * @throws IllegalArgumentException when the bytes are too few
-   */
+  /** An envelope's feature level; throws {@link IllegalArgumentException} if it is too short. */
   public static int level(byte[] bytes) {
     ByteReader reader = new ByteReader(bytes);
     int _ = reader.int8();
@@ -172,7 +163,7 @@ public final class EnvelopeCodec {
         session, attachment, sequence, identities, timeMillis, featureLevel, request);
   }
 
-  /** A copy of the bytes of an envelope of level 0 with another time and feature level. */
+  /** A copy of a draft (an envelope of level 0) with the time and feature level filled in. */
   public static byte[] sealed(byte[] envelope, long timeMillis, int featureLevel) {
     if (envelope.length < SEAL_OFFSET + SEAL_BYTES
         || (envelope[0] != FIRST && envelope[0] != FULL)) {
@@ -183,7 +174,7 @@ public final class EnvelopeCodec {
     return checked(copy.putInt(featureLevel).putLong(timeMillis).array(), featureLevel);
   }
 
-  /** The session whose client asks for what an envelope holds; 0 when the server itself does. */
+  /** The session of the client that sent a request; 0 if the server itself did. */
   public static long client(byte[] envelope) {
     ByteReader reader = new ByteReader(envelope);
     int _ = reader.int8();
@@ -244,7 +235,7 @@ public final class EnvelopeCodec {
     }
   }
 
-  /** Null is nothing at all where it cannot be written. */
+  /** Version 1 writes null as empty data. */
   @CanIgnoreReturnValue
   private static ByteWriter writeData(ByteWriter writer, byte @Nullable [] data, boolean full) {
     return full ? writer.nullable(data) : writer.bytes(data == null ? new byte[0] : data);
@@ -297,7 +288,7 @@ public final class EnvelopeCodec {
     };
   }
 
-  /** In version 1 less data were allowed. */
+  /** Version 1 has a lower limit on the data size. */
   private static Request.Single first(Request.Single request, byte @Nullable [] data) {
     boolean tooLarge = data != null && data.length > FIRST_MAX_DATA;
     return tooLarge ? new Request.Refused(Code.BAD_ARGUMENTS) : request;

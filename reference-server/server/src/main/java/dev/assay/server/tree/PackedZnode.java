@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * How the tree holds a node. Most are small leaves that everybody may use: each of those is one
- * array, of its numbers at seven bits a byte and then its data, which saves some 70 bytes. Others
- * stay as they are, so that large data are never copied.
+ * The tree's in-memory form of a znode. Most are small leaves with the open ACL; each of those is
+ * packed into one array, its numbers as varints and then its data, which saves about 70 bytes.
+ * Others are stored unchanged, so that large data is never copied.
  */
 final class PackedZnode {
   private static final int MOST_DATA_BYTES = 512;

@@ -6,9 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits on subtrees, kept in the tree as in ZooKeeper: below {@code /zookeeper/quota} and the path
- * of the subtree's root stand a node with the limits and one that counts what is there. The nearest
- * limits above a node are those that hold for it.
+ * Quotas on subtrees, stored as in ZooKeeper: under {@code /zookeeper/quota} plus the subtree's
+ * path are a znode with the limits and one with the usage. The nearest quota above a znode applies.
  */
 final class Quotas {
   private static final String LIMITS = "/zookeeper_limits";
@@ -16,7 +15,7 @@ final class Quotas {
 
   private Quotas() {}
 
-  /** The subtree of the nearest quota that holds for a path; null when there is none. */
+  /** The root of the nearest quota that covers a path; null if there is none. */
   private static @Nullable String root(Tree tree, String path) {
     if (tree.existing(ZnodePath.QUOTA).children() > 0) {
       for (String at = path; !at.equals(ZnodePath.ROOT); at = ZnodePath.parent(at)) {
@@ -28,7 +27,7 @@ final class Quotas {
     return null;
   }
 
-  /** Whether a path may not have so many more bytes and nodes. */
+  /** Whether adding these bytes and nodes at a path would exceed a hard limit. */
   static boolean exceeded(Tree tree, String path, long bytes, int nodes) {
     String root = root(tree, path);
     if (root == null) {
@@ -42,7 +41,7 @@ final class Quotas {
         || (bytes != 0 && mostBytes > -1 && value(counts, "bytes") + bytes > mostBytes);
   }
 
-  /** The tree with the counts after a path got so many more bytes and nodes. */
+  /** The tree with its usage counts updated for the bytes and nodes added at a path. */
   static Tree counted(Tree tree, String path, long bytes, int nodes) {
     if (path.startsWith(ZnodePath.QUOTA) && path.endsWith(COUNTS) && nodes > 0) {
       return recounted(tree, path);
@@ -59,7 +58,7 @@ final class Quotas {
             counts, node.showing(text(value(node, "count") + nodes, value(node, "bytes") + bytes)));
   }
 
-  /** The node that counts has come to be: counts what is there already. */
+  /** Initialises a newly created usage znode from the existing subtree. */
   private static Tree recounted(Tree tree, String counts) {
     String root = counts.substring(ZnodePath.QUOTA.length(), counts.length() - COUNTS.length());
     Znode top = root.isEmpty() ? null : tree.find(root);
@@ -77,7 +76,7 @@ final class Quotas {
     return ("count=" + nodes + ",bytes=" + bytes).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The number behind a name, in ZooKeeper's {@code count=1,bytes=2=;countHardLimit=3}. */
+  /** A named number in ZooKeeper's {@code count=1,bytes=2=;countHardLimit=3}; -1 if absent. */
   private static long value(@Nullable Znode node, String name) {
     byte[] data = node == null ? null : node.data();
     String text = data == null ? "" : new String(data, StandardCharsets.UTF_8);

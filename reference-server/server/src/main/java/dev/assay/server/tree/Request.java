@@ -3,24 +3,22 @@ package dev.assay.server.tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is replicated, inside an {@link Envelope}. A version of -1 means any. */
+/** A replicated request, carried in an {@link Envelope}. A version of -1 matches any. */
 public sealed interface Request {
   /** The requests that a multi may hold. */
   sealed interface Single extends Request {}
 
   /**
-   * Creates a node.
-   *
-   * @param stat the answer shall carry the new node's stat (ZooKeeper's create2)
-   * @param ttlMillis after so much time without a change or a child the node goes; -1 for none
+   * Creates a node. {@code stat} asks for the new node's stat in the answer (ZooKeeper's create2).
+   * The node is deleted when childless and unchanged for {@code ttlMillis}; -1 for no TTL.
    */
   record Create(
       String path, byte @Nullable [] data, CreateMode mode, boolean stat, Acl acl, long ttlMillis)
       implements Single {
-    /** Some 34 years. */
+    /** About 34 years. */
     public static final long MAX_TTL_MILLIS = (1L << 40) - 1;
 
-    /** A node that everybody may do everything with. */
+    /** With the open ACL and no TTL. */
     public Create(String path, byte @Nullable [] data, CreateMode mode, boolean stat) {
       this(path, data, mode, stat, Acl.OPEN, -1);
     }
@@ -30,7 +28,7 @@ public sealed interface Request {
 
   record SetData(String path, byte @Nullable [] data, int version) implements Single {}
 
-  /** {@code version}: that of the ACL. No client can ask for it in a multi. */
+  /** {@code version} is the ACL version. Clients cannot put this request in a multi. */
   record SetAcl(String path, Acl acl, int version) implements Single {}
 
   /**
@@ -42,10 +40,7 @@ public sealed interface Request {
   /** Succeeds when the node has this version. */
   record Check(String path, int version) implements Single {}
 
-  /**
-   * What the server that was asked has refused. In a multi it waits for its turn: what stands
-   * before it may fail first.
-   */
+  /** A request refused by the receiving server. In a multi, an earlier part may fail first. */
   record Refused(Code code) implements Single {}
 
   /** All or nothing. */
@@ -55,26 +50,21 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Opens a session.
-   *
-   * @param nonce by which the server that asked knows its own request again
-   */
+  /** Opens a session. The submitting server recognises its own request by the nonce. */
   record CreateSession(long nonce, int timeoutMillis, byte[] password) implements Request {}
 
   /**
-   * A session moves to another connection: later requests of the old one are refused.
-   *
-   * @param timeoutMillis from now on; 0 for the one that it has
+   * Moves a session to another connection; later requests of the old one are refused. {@code
+   * timeoutMillis} is the new timeout, or 0 to keep the current one.
    */
   record AttachSession(long nonce, byte[] password, int timeoutMillis) implements Request {}
 
   /** Ends a session and deletes its ephemeral nodes. */
   record CloseSession() implements Request {}
 
-  /** Deletes a container or a TTL node, if its time is over. Only the leader asks for it. */
+  /** Deletes a container or a TTL node if it has expired. Only the leader submits it. */
   record DeleteContainer(String path) implements Request {}
 
-  /** Adds a term to the history's lineage. Each leader asks for it once, from level 4 on. */
+  /** Adds a term to the history's lineage. Each leader submits it once, from level 4 on. */
   record BeginTerm(long token) implements Request {}
 }

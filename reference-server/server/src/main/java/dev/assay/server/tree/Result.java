@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a request. */
+/** The result of a request. */
 public sealed interface Result {
   record Failed(Code code) implements Result {}
 
@@ -12,7 +12,7 @@ public sealed interface Result {
 
   record Deleted() implements Result {}
 
-  /** The data, or the ACL, are as asked. */
+  /** The data or the ACL was set. */
   record DataSet(Stat stat) implements Result {}
 
   record Checked() implements Result {}
@@ -25,21 +25,15 @@ public sealed interface Result {
   }
 
   /**
-   * A multi that failed and changed nothing: OK for what came before the failing request, its code,
-   * and RUNTIME_INCONSISTENCY for what came after.
+   * A multi that failed and changed nothing. The codes are OK for the requests before the failing
+   * one, its own error, and RUNTIME_INCONSISTENCY for those after it.
    */
   record MultiFailed(List<Code> codes) implements Result {
     public MultiFailed {
       codes = List.copyOf(codes);
     }
 
-    /**
-     * A multi of which one request failed.
-     *
-     * @param failed which one, from 0
-     * @param size how many requests there are
-     * @param code of the one that failed
-     */
+    /** A multi of {@code size} requests, of which the one at index {@code failed} failed. */
     public static MultiFailed at(int failed, int size, Code code) {
       List<Code> codes = new ArrayList<>(size);
       for (int index = 0; index < size; index++) {
@@ -67,24 +61,24 @@ public sealed interface Result {
     }
   }
 
-  /** How many nodes are below one. */
+  /** The number of a node's descendants. */
   record Count(int nodes) implements Result {}
 
-  /** The nodes that end with the session. */
+  /** The session's ephemeral nodes. */
   record Ephemerals(List<String> paths) implements Result {
     public Ephemerals {
       paths = List.copyOf(paths);
     }
   }
 
-  /** The results of several reads; each may have failed by itself. */
+  /** The results of several reads; each may have failed independently. */
   record Several(List<Result> results) implements Result {
     public Several {
       results = List.copyOf(results);
     }
   }
 
-  /** Who the client has proven to be (scheme:id). */
+  /** The client's identities (scheme:id). */
   record Identities(List<String> identities) implements Result {
     public Identities {
       identities = List.copyOf(identities);
@@ -93,6 +87,6 @@ public sealed interface Result {
 
   record Synced(String path) implements Result {}
 
-  /** The watches are as asked. */
+  /** A watch request succeeded. */
   record WatchesSet() implements Result {}
 }

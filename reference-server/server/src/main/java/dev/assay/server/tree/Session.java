@@ -3,11 +3,8 @@ package dev.assay.server.tree;
 import org.pcollections.TreePSet;
 
 /**
- * An open session.
- *
- * @param attachment which connection the session is on, counted from 1
- * @param lastSequence the number of the last request that was accepted on this attachment
- * @param ephemerals the paths of the nodes that end with the session
+ * An open session. {@code attachment} numbers its current connection, from 1, and {@code
+ * lastSequence} is the number of the last request accepted on that connection.
  */
 public record Session(
     long id,
@@ -20,11 +17,7 @@ public record Session(
     return new Session(id, timeoutMillis, password, 1, 0, TreePSet.empty());
   }
 
-  /**
-   * On its next connection, where requests are counted from 1 again.
-   *
-   * @param changed the timeout from now on; 0 for the same
-   */
+  /** Moves to the next connection, restarting the sequence. A timeout of 0 keeps the old one. */
   Session attached(int changed) {
     int timeout = changed == 0 ? timeoutMillis : changed;
     return new Session(id, timeout, password, attachment + 1, 0, ephemerals);

@@ -7,21 +7,21 @@ import java.util.zip.CRC32C;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Reads a snapshot, and believes nothing that does not fit together. */
+/** Reads a snapshot, and rejects any inconsistency in it. */
 class SnapshotReader {
   private final Iterator<byte[]> chunks;
   private final CRC32C checksum = new CRC32C();
   private byte[] chunk = new byte[0];
   private int offset;
 
-  /** Of the last node; those with the same one share it. */
+  /** The previous node's ACL, shared by following nodes with an equal one. */
   private Acl acl = Acl.OPEN;
 
   private final Tree.Builder tree = new Tree.Builder();
   private String lastPath = "";
   private Imports imports = Imports.NONE;
 
-  /** All that was read but the nodes. */
+  /** The state read so far, without the nodes. */
   private State state = State.initial();
 
   SnapshotReader(Iterator<byte[]> chunks) {

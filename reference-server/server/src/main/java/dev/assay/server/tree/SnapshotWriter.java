@@ -8,11 +8,10 @@ import java.util.NoSuchElementException;
 import java.util.zip.CRC32C;
 
 /**
- * Turns a state into chunks, one at a time. A snapshot is a stream of items, each behind its
- * length, cut into chunks anywhere: a header, the sessions by id, the nodes by path, and a CRC-32C
- * of all items before. What follows from the paths (children, ephemerals of a session) is not
- * written. Version 1 is written as long as not all nodes are known to understand more; it knows no
- * ACLs and no null data.
+ * Serialises a state lazily into chunks. A snapshot is a stream of length-prefixed items, split
+ * into chunks at any byte: a header, the sessions by id, the nodes by path, and a CRC-32C of all
+ * earlier items. Derivable data (children, a session's ephemerals) is omitted. Version 1, without
+ * ACLs and null data, is written until all nodes are known to support more.
  */
 final class SnapshotWriter implements Iterator<byte[]> {
   static final String MAGIC = "assay-state";
@@ -20,7 +19,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
   static final int FULL = 2;
   static final int CHUNK_BYTES = 64 * 1024;
 
-  /** A node with the most data and a path as long as a request allows. */
+  /** A node with the largest data and the longest path that a request allows. */
   static final int MAX_ITEM_BYTES = StateMachine.MAX_DATA_BYTES + EnvelopeCodec.MAX_BYTES;
 
   private final Iterator<Session> sessions;
@@ -31,7 +30,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
   private final ByteWriter item = new ByteWriter();
   private final ByteWriter chunk = new ByteWriter();
 
-  /** What no chunk has yet of the item. */
+  /** The part of the current item that is not yet in a chunk. */
   private ByteBuffer rest;
 
   private boolean closed;
@@ -76,7 +75,7 @@ final class SnapshotWriter implements Iterator<byte[]> {
     return begin().int32((int) checksum.getValue());
   }
 
-  /** An item, with room for its length. */
+  /** Starts an item, with room for its length. */
   private ByteWriter begin() {
     return item.clear().int32(0);
   }

@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The whole replicated state at one position, immutable: to keep the reference is to keep a
- * snapshot.
+ * The whole replicated state at one position. It is immutable, so a reference is a snapshot.
  *
- * @param sessions the open ones, by id
- * @param nextSession the id that the next session gets
+ * @param sessions the open sessions, by id
  * @param lastTimeMillis the newest time of any envelope so far
- * @param level the newest feature level of any envelope so far, so that all nodes understand it;
- *     {@link #FIRST_LEVEL} at least
+ * @param level the highest feature level of any envelope so far, which all nodes therefore support;
+ *     at least {@link #FIRST_LEVEL}
  * @param lineage identifies the ensemble and the history that led to this state
  */
 public record State(
@@ -28,7 +26,7 @@ public record State(
     long lastTimeMillis,
     int level,
     Lineage lineage) {
-  /** Up to here snapshots do not tell the levels apart. */
+  /** Snapshots do not distinguish the levels up to this one. */
   static final int FIRST_LEVEL = 2;
 
   /** From this level on, all nodes understand {@link Request.Import}. */
@@ -38,7 +36,6 @@ public record State(
     return new State(Tree.initial(), TreePMap.empty(), 1, 0, FIRST_LEVEL, Lineage.NONE);
   }
 
-  /** With other nodes, and what sessions know of them. */
   State with(Tree changed, TreePMap<Long, Session> theirSessions) {
     return new State(changed, theirSessions, nextSession, lastTimeMillis, level, lineage);
   }
@@ -47,7 +44,7 @@ public record State(
     return new State(tree, sessions, nextSession, lastTimeMillis, level, longer);
   }
 
-  /** When an envelope comes: time goes on, and everybody is known to understand its level. */
+  /** Advances the time and the feature level to those of an envelope. */
   State at(Envelope envelope) {
     return new State(
         tree,
@@ -68,7 +65,7 @@ public record State(
     return tree.size();
   }
 
-  /** How much the paths and the data of all nodes take. Walks over all of them. */
+  /** The total size of all paths and data. Walks over the whole tree. */
   public long bytes() {
     return tree.nodes().entrySet().stream()
         .mapToLong(each -> each.getKey().length() + PackedZnode.unpack(each.getValue()).length())
@@ -80,7 +77,7 @@ public record State(
     return tree.footprint();
   }
 
-  /** By how much a request would change the {@link #footprint}. Only a delete makes it less. */
+  /** How much a request would change the {@link #footprint}. Negative only for a delete. */
   public long growth(Request.Single request) {
     return switch (request) {
       case Request.Create create -> {
@@ -113,7 +110,7 @@ public record State(
     return node == null ? null : node.stat();
   }
 
-  /** What the zxids in a stat have been raised by, relative to log positions. */
+  /** The offset of the zxids in a stat from log positions. */
   public long zxidOffset() {
     return tree.imports().offset();
   }
@@ -123,27 +120,23 @@ public record State(
     return position < tree.imports().position() || zxid - zxidOffset() > position;
   }
 
-  /** The data of a node; null when there are none. */
+  /** The data of a node; null if the node is absent or its data is null. */
   public byte @Nullable [] data(String path) {
     Znode node = tree.find(path);
     return node == null ? null : node.data();
   }
 
-  /** The containers and TTL nodes whose time is over. */
+  /** The expired containers and TTL nodes. */
   public List<String> over(long nowMillis) {
     return tree.passing().stream().filter(path -> tree.existing(path).over(nowMillis)).toList();
   }
 
-  /**
-   * What does not fit together, one sentence each; empty when all is well. Walks over all of it.
-   *
-   * @param position of this state
-   */
+  /** The violated invariants of this state at its position, one sentence each. Walks it all. */
   public List<String> inconsistencies(long position) {
     return new StateCheck(this, position).inconsistencies();
   }
 
-  /** As a read sees it: each server says itself who is in the ensemble. */
+  /** The state for a read, with this server's own member list in {@code /zookeeper/config}. */
   public State showing(String members, ReadRequest read) {
     boolean asked =
         read instanceof ReadRequest.OfNode node

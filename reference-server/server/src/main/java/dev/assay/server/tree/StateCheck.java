@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Looks whether a state fits together, in one walk. */
+/** Checks the invariants of a state in one pass. */
 final class StateCheck {
-  /** As many say what is wrong. */
+  /** Enough violations to show what is wrong. */
   private static final int MOST_KEPT = 20;
 
   private final State state;

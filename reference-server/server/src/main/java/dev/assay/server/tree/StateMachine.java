@@ -5,16 +5,15 @@ import java.util.Iterator;
 import java.util.Set;
 
 /**
- * Applies envelopes in their order. Two machines that were given the same envelopes at the same
- * positions are equal to the last bit: {@link #digest} compares them.
+ * Applies envelopes in order. Two machines given the same envelopes at the same positions are
+ * bit-for-bit equal; {@link #digest} compares them.
  */
 public class StateMachine {
   /**
-   * The newest level of the language of requests that this machine understands. Level 1 is the
-   * first; from level 2 on an envelope ends with a checksum, so that what was damaged on its way
-   * from one node's memory to another's is noticed before it is applied; from level 3 on there are
-   * ACLs, containers, TTLs and quotas. Level 4 adds the ensemble's identity, the limit of the tree,
-   * and what a ring needs to move nodes unchanged.
+   * The highest feature level of requests that this machine supports. Level 1 is the first. Level 2
+   * ends each envelope with a checksum, so that damage between one node's memory and another's is
+   * detected before it is applied. Level 3 adds ACLs, containers, TTLs and quotas. Level 4 adds the
+   * ensemble's identity, the tree limit, and the requests with which a ring moves nodes unchanged.
    */
   public static final int FEATURE_LEVEL = 4;
 
@@ -28,21 +27,19 @@ public class StateMachine {
   private State state = State.initial();
   private long position;
 
-  /**
-   * @param bugs the seeded bugs that are switched on
-   */
+  /** Creates a machine in the initial state, with the given seeded bugs. */
   public StateMachine(Set<SeededBug> bugs) {
     this.steps = Steps.of(bugs);
   }
 
-  /** Another machine like this one: what is done to one does not change the other. */
+  /** Creates an independent copy. */
   public StateMachine(StateMachine other) {
     this.steps = other.steps;
     this.state = other.state;
     this.position = other.position;
   }
 
-  /** The state at {@link #position}; it does not change any more. */
+  /** The immutable state at {@link #position}. */
   public State state() {
     return state;
   }
@@ -53,10 +50,9 @@ public class StateMachine {
   }
 
   /**
-   * Applies an envelope.
-   *
-   * @throws IllegalStateException when the envelope is of a level above {@link #FEATURE_LEVEL}, or
-   *     the position does not grow: the node must stop, since it would diverge
+   * Applies an envelope. Throws {@link IllegalStateException} if its level is above {@link
+   * #FEATURE_LEVEL} or the position does not increase; the node must then stop, or it would
+   * diverge.
    */
   public Applied apply(long at, Envelope envelope) {
     if (envelope.featureLevel() > FEATURE_LEVEL) {
@@ -74,10 +70,7 @@ public class StateMachine {
     return change(at, envelope);
   }
 
-  /**
-   * Does what an envelope says, and leaves the position: only for a machine that shows what may
-   * come, and is replicated nowhere.
-   */
+  /** Applies without advancing the position. Only for speculative, unreplicated machines. */
   public Applied change(long at, Envelope envelope) {
     Transition transition = steps.transition(state, at, envelope);
     Applied applied = transition.run();
@@ -89,28 +82,26 @@ public class StateMachine {
     return steps;
   }
 
-  /** The present state in chunks; they are made while they are read, and stay as of now. */
+  /** The current state in lazily produced chunks, unaffected by later changes. */
   public Iterator<byte[]> snapshot() {
     return new SnapshotWriter(state);
   }
 
-  /** Lets go of the state, which is as at first until {@link #restore} replaces it. */
+  /** Resets to the initial state, freeing memory for {@link #restore}. */
   public void forget() {
     state = State.initial();
   }
 
   /**
-   * Replaces the state, or leaves it as it is and throws.
-   *
-   * @param at the position of the last envelope that the snapshot has seen
-   * @throws IllegalArgumentException when the chunks are not a whole, sound snapshot
+   * Replaces the state with a snapshot taken at a position. If it is incomplete or invalid, throws
+   * {@link IllegalArgumentException} and leaves the state unchanged.
    */
   public void restore(long at, Iterator<byte[]> chunks) {
     state = steps.read(chunks);
     position = at;
   }
 
-  /** A hash over the whole state, equal on equal replicas. Takes a walk over all of it. */
+  /** A hash of the state, equal on equal replicas. Walks over the whole state. */
   public long digest() {
     return digest(state);
   }

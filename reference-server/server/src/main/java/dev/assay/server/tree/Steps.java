@@ -4,9 +4,9 @@ import dev.assay.server.bug.SeededBug;
 import java.util.Iterator;
 import java.util.Set;
 
-/** Makes the steps by which a state machine changes its state. */
+/** A factory for the steps by which a state machine changes its state. */
 class Steps {
-  /** The right ones, or those with the seeded bugs that are switched on. */
+  /** The correct steps, or those with the enabled seeded bugs. */
   static Steps of(Set<SeededBug> bugs) {
     return bugs.isEmpty() ? new Steps() : new FaultySteps(bugs);
   }
@@ -15,12 +15,11 @@ class Steps {
     return new Transition(this, state, position, envelope);
   }
 
-  /** Changes of nodes on behalf of someone. */
   Edit edit(State state, Caller caller, long position) {
     return new Edit(state, caller, position);
   }
 
-  /** The state of a snapshot. */
+  /** Reads a snapshot. */
   State read(Iterator<byte[]> chunks) {
     return new SnapshotReader(chunks).read();
   }

@@ -3,7 +3,7 @@ package dev.assay.server.tree;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** One envelope's step from a state to the next. */
+/** The state transition for one envelope. */
 class Transition {
   private final Steps steps;
   private final Envelope envelope;
@@ -62,7 +62,7 @@ class Transition {
     return session == null ? failed(Code.SESSION_EXPIRED) : close(session);
   }
 
-  /** A request of a client: refused without a trace unless it is the next one on its connection. */
+  /** Applies a client's request if it is the next on its connection; else changes nothing. */
   private Applied inTurn() {
     Session session = state.sessions().get(envelope.session());
     if (session == null) {
@@ -87,7 +87,7 @@ class Transition {
     return failed(Code.SESSION_MOVED);
   }
 
-  /** A number that is not the next one: the connection has lost or repeated something. */
+  /** An unexpected sequence number: a request was lost or repeated. */
   Applied outOfTurn(Session session, long sequence) {
     return failed(Code.SYSTEM_ERROR);
   }

@@ -13,10 +13,10 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * All nodes by path; persistent: each change makes a new tree that shares what did not change. In
- * the order of paths a parent stands before its children.
+ * All znodes by path, as a persistent map: each change makes a new tree that shares the unchanged
+ * parts. In path order, a parent precedes its children.
  *
- * @param nodes each as {@link PackedZnode} holds it
+ * @param nodes in the form of {@link PackedZnode}
  * @param passing the containers and TTL nodes
  * @param footprint the sum of the {@link #cost} of all nodes
  */
@@ -49,7 +49,7 @@ record Tree(
     return cost(path, node.data(), node.acl());
   }
 
-  /** The nodes that exist always; as in ZooKeeper they are not counted as created. */
+  /** The nodes that always exist; as in ZooKeeper, they are not counted as created. */
   static Tree initial() {
     Znode bare = Znode.created(new byte[0], Acl.OPEN, 0, 0, 0);
     Znode config = Znode.created(new byte[0], Acl.READ_ONLY, 0, 0, 0);
@@ -96,7 +96,7 @@ record Tree(
     return new Tree(nodes, passing, footprint, changed);
   }
 
-  /** Takes away a node without children. */
+  /** Removes a node without children. */
   Tree deleted(String path, long position) {
     String above = ZnodePath.parent(path);
     Znode parent = existing(above).withChildDeleted(position);
@@ -114,7 +114,7 @@ record Tree(
         nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
   }
 
-  /** The names of a node's children, in order. What lies deeper is jumped over. */
+  /** The names of a node's children, in order. Deeper subtrees are skipped. */
   List<String> children(String path) {
     int begin = path.equals(ZnodePath.ROOT) ? 1 : path.length() + 1;
     List<String> names = new ArrayList<>();
@@ -131,9 +131,9 @@ record Tree(
     return names;
   }
 
-  /** All nodes below one. */
+  /** All descendants of a node. */
   TreePMap<String, Object> below(String path) {
-    // The letter behind the slash ends them.
+    // '0' is the character after '/', so it ends the range.
     return path.equals(ZnodePath.ROOT)
         ? nodes.minus(ZnodePath.ROOT)
         : nodes.subMap(path + "/", true, path + "0", false);
@@ -147,14 +147,14 @@ record Tree(
     return node;
   }
 
-  /** Makes a tree in one go, without all the trees between. */
+  /** Builds a tree in one pass, without intermediate versions. */
   static final class Builder {
     private final TreeMap<String, Object> nodes = new TreeMap<>();
     private final TreeMap<String, int[]> children = new TreeMap<>();
     private TreePSet<String> passing = TreePSet.empty();
     private long footprint;
 
-    /** Adds a node, whatever it says of its children. */
+    /** Adds a node; its child count is recomputed. */
     void add(String path, Znode node) {
       nodes.put(path, pack(node));
       footprint += cost(path, node);
@@ -164,7 +164,7 @@ record Tree(
       }
     }
 
-    /** Throws {@link IllegalArgumentException} when a node has no parent that may have children. */
+    /** Throws {@link IllegalArgumentException} if a node's parent is missing or ephemeral. */
     Tree build() {
       children.forEach((path, count) -> {
         Object held = nodes.get(path);

@@ -5,14 +5,14 @@ import dev.assay.server.bytes.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of the tree; immutable, its data too.
+ * A node of the tree; immutable, including its data.
  *
  * @param aversion how often its ACL was set
  * @param creations how many children were ever created: the counter of sequential names. ZooKeeper
  *     keeps it in 32 bits, where it wraps and breaks the order of locks (ZOOKEEPER-4706)
- * @param ephemeralOwner the session that the node ends with; 0 for a node that stays; as in
- *     ZooKeeper {@link #CONTAINER}, or {@link #TTL} with the time in milliseconds
- * @param children how many it has; their names are in the paths of the {@link Tree}
+ * @param ephemeralOwner the owning session; 0 for a persistent node; or, as in ZooKeeper, {@link
+ *     #CONTAINER}, or {@link #TTL} with the time in milliseconds
+ * @param children the child count; their names are in the paths of the {@link Tree}
  */
 public record Znode(
     byte @Nullable [] data,
@@ -27,10 +27,10 @@ public record Znode(
     long creations,
     long ephemeralOwner,
     int children) {
-  /** The owner of containers: they go when their last child has gone. */
+  /** The owner value of containers, which are deleted after their last child. */
   static final long CONTAINER = Long.MIN_VALUE;
 
-  /** Marks the owner of TTL nodes, which go when they were left alone for long enough. */
+  /** The owner mark of TTL nodes, which are deleted after being idle for their TTL. */
   static final long TTL = 0xffL << 56;
 
   /** A node without children; its own position is its {@code pzxid}, as in ZooKeeper. */
@@ -89,7 +89,7 @@ public record Znode(
         data, acl, aversion, czxid, mzxid, pzxid, ctime, mtime, version, creations, owner, 0);
   }
 
-  /** The same node, with all that can change. */
+  /** A copy with new values for all fields that can change. */
   private Znode with(
       byte @Nullable [] itsData,
       Acl itsAcl,
@@ -119,7 +119,7 @@ public record Znode(
     return with(to, acl, aversion, position, pzxid, millis, version + 1, creations, children);
   }
 
-  /** With other data that say what is there: no change that anybody made. */
+  /** With server-computed data, which changes neither versions nor times. */
   Znode showing(byte[] text) {
     return with(text, acl, aversion, mzxid, pzxid, mtime, version, creations, children);
   }
@@ -140,7 +140,6 @@ public record Znode(
     return with(data, acl, aversion, mzxid, position, mtime, version, counted, count);
   }
 
-  /** Whether it ends with a session. */
   public boolean ephemeral() {
     return ephemeralOwner > 0;
   }
@@ -150,7 +149,7 @@ public record Znode(
     return ephemeralOwner < 0;
   }
 
-  /** Whether it is one whose time is over: it may go as long as it has no children. */
+  /** Whether it is a childless container or TTL node that is due for deletion. */
   boolean over(long nowMillis) {
     return passing()
         && children == 0
@@ -159,7 +158,7 @@ public record Znode(
             : nowMillis - mtime > (ephemeralOwner & Request.Create.MAX_TTL_MILLIS));
   }
 
-  /** How many bytes its data have. */
+  /** The size of its data in bytes. */
   int length() {
     return data == null ? 0 : data.length;
   }

@@ -1,6 +1,6 @@
 package dev.assay.server.tree;
 
-/** What a path may be, as in ZooKeeper: absolute, without empty and relative names. */
+/** ZooKeeper's rules for paths: absolute, with no empty or relative names. */
 public final class ZnodePath {
   static final String ROOT = "/";
   static final String SYSTEM = "/zookeeper";
@@ -32,7 +32,7 @@ public final class ZnodePath {
     return validName(path, begin, path.length());
   }
 
-  /** The nodes that exist always. */
+  /** Whether the node always exists. */
   static boolean fixed(String path) {
     return switch (path) {
       case ROOT, SYSTEM, QUOTA, CONFIG -> true;
@@ -40,7 +40,7 @@ public final class ZnodePath {
     };
   }
 
-  /** The path above; {@code path} holds a slash, and is not the root. */
+  /** The parent of a path, which must contain a slash and not be the root. */
   public static String parent(String path) {
     int slash = path.lastIndexOf('/');
     return slash == 0 ? ROOT : path.substring(0, slash);

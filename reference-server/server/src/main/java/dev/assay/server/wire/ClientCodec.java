@@ -12,14 +12,12 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * One client connection's view of the protocol. It remembers the operation of every outstanding
- * request, since the form of an answer depends on it. Not safe for use by several threads.
- *
- * <p>The caller bounds what is remembered: it stops reading from the client while {@link
- * #saturated} says so.
+ * The protocol state of one client connection. It remembers the operation of every outstanding
+ * request, which determines the form of the answer. Not thread-safe. The caller bounds this memory:
+ * it stops reading from the client while the codec is {@link #saturated}.
  */
 public final class ClientCodec {
-  /** The largest frame, unless {@code jute.maxbuffer} says otherwise. */
+  /** The default of the largest frame; {@code jute.maxbuffer} overrides it. */
   public static final int MAX_FRAME_BYTES = 0xfffff + 1024;
 
   /** A router appends this and its client's address to a connect request; others ignore both. */
@@ -35,7 +33,7 @@ public final class ClientCodec {
   private static final int PASSWORD_BYTES = 16;
   private static final int DATA_OFFSET = 20;
 
-  /** What the objects of a request take besides its bytes. */
+  /** Bytes of object overhead per request. */
   private static final int REQUEST_OVERHEAD = 256;
 
   private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
@@ -96,13 +94,13 @@ public final class ClientCodec {
         ByteBuffer.wrap(around, DATA_OFFSET, around.length - DATA_OFFSET));
   }
 
-  /** As much is outstanding as one client may have. */
+  /** Whether the client has reached its limit of outstanding requests or bytes. */
   public boolean saturated() {
     return outstanding.size() + outstandingPings >= MAX_OUTSTANDING
         || outstandingBytes >= MAX_OUTSTANDING_BYTES;
   }
 
-  /** How much memory the requests take that were not answered. */
+  /** The memory of the unanswered requests. */
   public int outstandingBytes() {
     return outstandingBytes;
   }
@@ -134,7 +132,7 @@ public final class ClientCodec {
     int xid = in.int32();
     OpCode code = OpCode.of(in.int32());
     if (code == OpCode.SASL) {
-      // So does a ZooKeeper that is not set up for it.
+      // The answer of a ZooKeeper that is not set up for SASL.
       return new Decoded.Sasl(header(xid, 0, 0).nullable(null).toBytes());
     }
     ClientRequest request = RequestDecoder.decode(xid, code, in);

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** ZooKeeper's commands for people: four letters in the place of a frame's length. */
+/** ZooKeeper's four-letter admin commands, sent in place of the first frame's length. */
 public enum FourLetterWord {
   CONF,
   CONS,
@@ -37,12 +37,7 @@ public enum FourLetterWord {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * The word that these four bytes spell.
-   *
-   * @param firstBytes the first four bytes of a connection, big-endian; no word is the length of an
-   *     acceptable frame
-   */
+  /** The word in a connection's first four bytes (big-endian). None is a valid frame length. */
   public static Optional<FourLetterWord> of(int firstBytes) {
     return EnumSet.allOf(FourLetterWord.class).stream()
         .filter(word -> word.letters == firstBytes)
@@ -50,11 +45,9 @@ public enum FourLetterWord {
   }
 
   /**
-   * Those that are answered: what is listed, and {@code srvr} always. What is no word is passed
-   * over.
-   *
-   * @param list words with commas between them, or {@code *}; empty for the usual ones
-   * @param readOnlyMode clients then ask {@code isro}
+   * The enabled words: those in the comma-separated list ({@code *} for all, {@code ruok} if
+   * absent), always {@code srvr}, and {@code isro} in read-only mode, where clients send it.
+   * Unknown names are ignored.
    */
   public static Set<FourLetterWord> allowed(Optional<String> list, boolean readOnlyMode) {
     List<String> listed = List.of(list.orElse("ruok").trim().split("[\\s,]*,[\\s,]*"));

@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A multi on the wire: each part is a header with its operation's number and the part itself; a
- * header that says "done" ends it. A failed multi is answered in the same form, with an error for
- * every part and no error in the reply's own header.
+ * The wire format of a multi: each part follows a header with its opcode, and a header marked
+ * "done" ends the list. A failed multi is answered in the same form, with an error for every part
+ * and none in the reply's own header.
  */
 final class MultiCodec {
   private static final Set<OpCode> CHANGES =
@@ -40,7 +40,7 @@ final class MultiCodec {
     return new Request.Multi(requests);
   }
 
-  /** The operation of the next part; null behind the last one. */
+  /** The operation of the next part; null after the last one. */
   private static @Nullable OpCode next(ByteReader in) {
     OpCode code = OpCode.of(in.int32());
     boolean done = in.int8() != 0;
@@ -48,7 +48,7 @@ final class MultiCodec {
     return done ? null : code;
   }
 
-  /** One that is refused has its turn all the same, as what stands before it may fail first. */
+  /** A refused part keeps its place in the multi, since an earlier part may fail first. */
   private static Request.Single part(OpCode code, ByteReader in) throws RejectedException {
     if (!CHANGES.contains(code)) {
       throw new RejectedException(Code.MARSHALLING_ERROR);

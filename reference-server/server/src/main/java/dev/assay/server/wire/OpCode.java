@@ -34,7 +34,7 @@ enum OpCode {
   /** Not in ZooKeeper: the two sides of a move in a ring. */
   EXPORT(1001, "EXPO"),
   IMPORT(1002, "IMPO"),
-  /** Whatever is not offered, known to ZooKeeper or not. Also ZooKeeper's mark of an error. */
+  /** Any unsupported operation, known to ZooKeeper or not. Also ZooKeeper's error marker. */
   OTHER(-1, "NA");
 
   private static final OpCode[] ALL = values();

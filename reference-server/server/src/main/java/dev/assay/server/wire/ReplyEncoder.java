@@ -6,15 +6,15 @@ import dev.assay.server.tree.Result;
 import dev.assay.server.tree.Stat;
 import java.util.List;
 
-/** The body of an answer, in the form that the request's own operation asks for. */
+/** Encodes the body of an answer, in the form that the request's operation requires. */
 final class ReplyEncoder {
   private ReplyEncoder() {}
 
-  /** What follows the reply's header; nothing for a failure or where there is nothing to tell. */
+  /** Writes the bytes after the reply's header; none for a failure or an empty result. */
   static void write(ByteWriter out, OpCode code, Result result) {
     switch (result) {
       case Result.Data data -> stat(out.nullable(data.data()), data.stat());
-      // An ACL that was set is answered in the same form.
+      // setACL is answered in the same form.
       case Result.DataSet set -> stat(out, set.stat());
       case Result.Failed _, Result.Deleted _, Result.Checked _, Result.SessionClosed _ -> {}
       case Result.WatchesSet _ when code == OpCode.ADD_WATCH -> out.int32(0);
@@ -65,7 +65,7 @@ final class ReplyEncoder {
     }
   }
 
-  /** Of a digest only the user is told. */
+  /** For a digest, only the user name is sent. */
   private static void identities(ByteWriter out, List<String> identities) {
     out.int32(identities.size());
     for (String identity : identities) {

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request, after its header. Throws {@link IllegalArgumentException} when it makes no
- * sense. A record is read to its end before it is rejected: in a multi, the next one follows.
+ * Decodes the body of a request; throws {@link IllegalArgumentException} if it is malformed. A
+ * record is read to its end before it is rejected, since in a multi the next one follows.
  */
 final class RequestDecoder {
   private static final long NO_TTL = -1;
@@ -67,7 +67,7 @@ final class RequestDecoder {
     boolean bare = code == OpCode.DELETE || code == OpCode.CHECK;
     byte[] data = bare || code == OpCode.SET_ACL ? null : in.nullable();
     Acl acl = bare || code == OpCode.SET_DATA ? Acl.OPEN : acl(in);
-    // The flags of a creation, or the version that is expected.
+    // The flags of a create, or the expected version.
     int number = in.int32();
     long ttl = code == OpCode.CREATE_TTL ? in.int64() : NO_TTL;
     return switch (code) {
@@ -84,7 +84,7 @@ final class RequestDecoder {
     };
   }
 
-  /** What is null on the wire names nobody. */
+  /** A null list, scheme or id on the wire is read as empty. */
   private static Acl acl(ByteReader in) {
     List<Acl.Entry> entries = new ArrayList<>();
     for (int left = in.int32(); left > 0; left--) {
@@ -108,7 +108,7 @@ final class RequestDecoder {
     };
   }
 
-  /** What is no UTF-8 in it is replaced by a letter that no path may have. */
+  /** Invalid UTF-8 is replaced by a character that no path may contain. */
   static @Nullable String nullableText(ByteReader in) {
     byte[] text = in.nullable();
     return text == null ? null : new String(text, StandardCharsets.UTF_8);
@@ -118,7 +118,7 @@ final class RequestDecoder {
     return new String(bytes(in), StandardCharsets.UTF_8);
   }
 
-  /** None for null. */
+  /** Null becomes an empty array. */
   static byte[] bytes(ByteReader in) {
     byte[] bytes = in.nullable();
     return bytes == null ? new byte[0] : bytes;

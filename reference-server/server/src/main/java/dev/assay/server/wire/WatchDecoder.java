@@ -8,9 +8,9 @@ import dev.assay.server.wire.RequestDecoder.RejectedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that are about watches and nothing else. */
+/** Decodes the requests that only manage watches. */
 final class WatchDecoder {
-  /** By ZooKeeper's numbers of the modes. */
+  /** Indexed by ZooKeeper's mode number. */
   private static final List<Boolean> RECURSIVE = List.of(false, true);
 
   private WatchDecoder() {}
@@ -27,7 +27,7 @@ final class WatchDecoder {
           lasting ? paths(in) : List.of(),
           lasting ? paths(in) : List.of());
     }
-    // To add, to remove and to check have the same form.
+    // Add, remove and check have the same form.
     String given = RequestDecoder.nullableText(in);
     int kind = in.int32();
     String path = RequestDecoder.path(given);

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 
 /**
  * Phase 1 at the leader: it proposes an epoch above all that a quorum has accepted, and gives up if
- * a voter in the quorum has a fresher history than its own. What observers say changes none of it.
+ * a voter in the quorum has a fresher history than its own. Observers do not affect this.
  */
 class Discovery {
-  /** No version of the server that knows of observers understands less. */
+  /** The lowest feature level of any server version that supports observers. */
   private static final int OBSERVERS_LEVEL = 3;
 
   private final Leader leader;
@@ -18,10 +18,10 @@ class Discovery {
   private final Storage storage;
   private final Learners learners;
 
-  /** The levels that nodes have told this leader; an upgraded node stays so. */
+  /** The feature levels that nodes have reported; an upgraded node stays upgraded. */
   private final Map<Integer, Integer> levels = new TreeMap<>();
 
-  /** The epoch that it proposes; -1 until a quorum has said which ones it had accepted. */
+  /** The proposed epoch; -1 until a quorum has reported its accepted epochs. */
   private long epoch = -1;
 
   private boolean epochDurable;
@@ -38,9 +38,9 @@ class Discovery {
   }
 
   /**
-   * The newest level that every node understands. One that has not been heard of yet may not have
-   * been upgraded, and must be able to read all that is proposed without it. But in the first epoch
-   * of an ensemble there is nothing that could have been upgraded.
+   * The highest level that every node supports. A node not yet heard from may not be upgraded, and
+   * must be able to read all that is proposed in its absence. The exception is an ensemble's first
+   * epoch, before which there was nothing to upgrade.
    */
   int commonLevel() {
     int common = Integer.MAX_VALUE;
@@ -104,7 +104,7 @@ class Discovery {
     learner.info = info;
     levels.put(info.node(), info.level());
     if (learner.votes && epoch >= 0 && info.acceptedEpoch() > epoch) {
-      // It will never follow this epoch; a new one must include it.
+      // That node will never follow this epoch; a new epoch must include it.
       zab.elect();
     } else if (epochDurable) {
       learners.send(learner, new Message.LeaderInfo(epoch));

@@ -4,20 +4,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phase 0: ZooKeeper's fast leader election. Its outcome is only a hint; safety does not rest on
- * it. An observer has no vote: it asks the voters until they say whom they follow.
+ * Phase 0: ZooKeeper's fast leader election. Its outcome is only a hint; safety does not depend on
+ * it. An observer has no vote: it asks the voters until they name their leader.
  */
 class Election extends Role {
   private static final int BACKOFF_LIMIT = 8;
   private final TreeMap<Integer, Vote> votes = new TreeMap<>();
 
-  /** What nodes say that are not looking. */
+  /** The latest notifications of nodes that are following or leading. */
   private final TreeMap<Integer, Notification> settled = new TreeMap<>();
 
   private final boolean voting;
   private Vote vote;
 
-  /** The vote that a quorum agrees on and that is being waited for. */
+  /** The vote that a quorum agrees on, while waiting for a better one. */
   private @Nullable Vote candidate;
 
   private long backoff = 1;
@@ -101,7 +101,7 @@ class Election extends Role {
     return left.beats(right);
   }
 
-  /** Decides when a quorum wants the same, and nothing better is to come, or comes for a while. */
+  /** Decides once a quorum agrees, and no better vote is expected or arrives in time. */
   private void consider() {
     long supporters = votes.values().stream().filter(vote::equals).count();
     if (supporters < zab.settings().quorum()) {
@@ -130,7 +130,7 @@ class Election extends Role {
     }
   }
 
-  /** Joins a leader that a quorum follows and that says itself that it leads. */
+  /** Joins a leader that a quorum follows and that itself reports LEADING. */
   private void settled(Notification said) {
     settled.put(said.sender(), said);
     int leader = said.vote().leader();
@@ -151,9 +151,9 @@ class Election extends Role {
   }
 
   /**
-   * Another node follows this one already. In this round that is a vote, and may be the only word
-   * of it: datagrams overtake each other, so that an earlier vote may have come last. Without it
-   * the node would look for a leader while a quorum waits for it to lead.
+   * Another node already follows this one. In the same round that counts as a vote, and may be the
+   * only evidence of it: datagrams are reordered, so an earlier vote may have arrived last.
+   * Otherwise this node would keep looking while a quorum waits for it to lead.
    */
   private void followed(Notification said) {
     if (said.round() == zab.round() && vote.leader() == zab.self()) {

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Phases 1 to 3 at a follower. Anything unexpected ends the link, and leads back to the election.
- * An observer does all of it too; its leader does not count it.
+ * Phases 1 to 3 at a follower. Anything unexpected closes the link and starts an election. An
+ * observer does the same, but its leader does not count it.
  */
 class Follower extends Role {
   private static final long NO_LINK = -1;
@@ -23,13 +23,13 @@ class Follower extends Role {
   private long retryNanos;
   private Stage stage = Stage.DISCOVERY;
 
-  /** Messages that wait until the disk has taken what came of a snapshot. */
+  /** Messages that wait while the disk catches up with a snapshot. */
   private final ArrayDeque<Message> inbox = new ArrayDeque<>();
 
   private @Nullable SnapshotWriter incoming;
   private boolean busy;
 
-  /** How far a follower has come; each stage follows the one before. */
+  /** A follower's progress, in order. */
   private enum Stage {
     DISCOVERY,
     SYNCHRONISATION,
@@ -63,7 +63,7 @@ class Follower extends Role {
     ZabSettings settings = zab.settings();
     boolean serving = stage == Stage.BROADCAST;
     long limit = (serving ? settings.syncLimit() : settings.initLimit()) * settings.tickNanos();
-    // A large state takes its time: only silence counts while it comes.
+    // A large snapshot takes time, so after discovery only silence counts.
     if (env.nanos() - (stage == Stage.DISCOVERY ? begun : lastHeard) > limit) {
       zab.elect();
     }
@@ -88,7 +88,7 @@ class Follower extends Role {
     link = NO_LINK;
     long patience = zab.settings().syncLimit() * zab.settings().tickNanos();
     if (stage == Stage.DISCOVERY && epoch < 0 && env.nanos() - begun <= patience) {
-      // The leader may not know yet that it is one, or have lost the vote.
+      // The leader may not know yet that it leads, or may have lost the vote.
       timers.after(retryNanos, this::connect);
       retryNanos = Math.min(2 * retryNanos, zab.settings().tickNanos() / 10);
     } else {
@@ -145,7 +145,7 @@ class Follower extends Role {
     }
   }
 
-  /** What came before a ping of the {@link FollowerFeed} is taken when there is room for more. */
+  /** A {@link FollowerFeed} ping is answered only when there is room for more entries. */
   private void pinged(Message.Ping ping) {
     Message.Pong pong = new Message.Pong(ping.round());
     if (ping.round() < 0 && storage.diskBehind()) {
@@ -161,8 +161,7 @@ class Follower extends Role {
   }
 
   private void discovered(long newEpoch) {
-    // The epochs that an observer accepts are no promise to anybody: it must not follow an older
-    // leader than before, and that is all.
+    // An observer's accepted epoch is not a promise: it only must not follow an older leader.
     long least = zab.votes(zab.self()) ? storage.acceptedEpoch() : storage.currentEpoch();
     if (stage != Stage.DISCOVERY || epoch >= 0 || newEpoch < least) {
       zab.elect();
@@ -181,11 +180,7 @@ class Follower extends Role {
     storage.whenDurable(action);
   }
 
-  /**
-   * Says what this node has.
-   *
-   * @param counts whether it has accepted the epoch of this very leader, and not of one before
-   */
+  /** Sends ACKEPOCH. {@code counts}: the epoch was newly accepted, from this very leader. */
   void ackEpoch(boolean counts) {
     stage = Stage.SYNCHRONISATION;
     send(
@@ -209,7 +204,7 @@ class Follower extends Role {
     }
   }
 
-  /** All above a position. */
+  /** Discards all entries after a zxid. */
   void takeBack(long zxid) {
     storage.truncate(zxid);
   }
@@ -279,12 +274,12 @@ class Follower extends Role {
     storage.whenDurable(action);
   }
 
-  /** Whether the leader has said that this node may serve. */
+  /** Whether the leader has sent UPTODATE. */
   boolean serving() {
     return stage == Stage.BROADCAST;
   }
 
-  /** One acknowledgement stands for all that became durable together. */
+  /** One acknowledgement covers all entries that became durable together. */
   private void acknowledge(long zxid) {
     if (zab.plays(this) && zxid > acknowledged) {
       acknowledged = Math.max(zxid, storage.durableZxid());
@@ -376,7 +371,7 @@ class Follower extends Role {
     ask(new Message.Barrier(token));
   }
 
-  /** Asks the leader something on behalf of a client. */
+  /** Sends a client's request to the leader. */
   void ask(Message message) {
     send(message);
   }

@@ -8,13 +8,12 @@ import java.util.Collections;
 import java.util.Iterator;
 
 /**
- * All that one follower is sent of the history, in order: a snapshot if it needs one, the entries
- * behind it, NEWLEADER, and from then on every proposal, without gap or repetition between them
- * (ZOOKEEPER-4785).
+ * Sends the history to one follower, in order: a snapshot if needed, the entries after it,
+ * NEWLEADER, and then every proposal, without gap or repetition (ZOOKEEPER-4785).
  *
- * <p>Only so many bytes are on their way at a time. Pings between them, of numbers below 0, come
- * back when what was sent before them was taken; a follower that is slow falls behind, and is read
- * the rest from the log. So nothing piles up for it in memory.
+ * <p>The bytes in flight are bounded. Interleaved pings with negative numbers are answered once the
+ * follower has taken all that precedes them. A slow follower falls behind and is fed from the log,
+ * so nothing piles up for it in memory.
  */
 class FollowerFeed {
   private final Leader leader;
@@ -35,14 +34,10 @@ class FollowerFeed {
   private long taken;
   private long markNumber;
 
-  /** A ping behind so many bytes. */
+  /** A flow-control ping, sent after this many bytes. */
   private record Mark(long number, long bytes) {}
 
-  /**
-   * For a follower whose history is the leader's up to a position.
-   *
-   * @param epoch the leader's
-   */
+  /** For a follower whose history equals the leader's up to {@code from}. */
   FollowerFeed(Leader leader, Learner learner, long epoch, long from) {
     this.leader = leader;
     this.learner = learner;
@@ -52,14 +47,14 @@ class FollowerFeed {
     this.sent = from;
   }
 
-  /** It gets a snapshot of that position first. */
+  /** Starts with a snapshot of that position. */
   void begin(Iterator<byte[]> chunks) {
     inSnapshot = true;
     snapshot = chunks;
     send(new Message.SnapshotBegin(sent), 0);
   }
 
-  /** Sends as much as may be on its way. */
+  /** Sends as much as the window allows. */
   void goOn() {
     while (open() && sendNext()) {}
     tell();
@@ -69,7 +64,7 @@ class FollowerFeed {
     return bytes - taken < budget.windowBytes();
   }
 
-  /** Returns whether there was anything. */
+  /** Returns whether there was anything to send. */
   private boolean sendNext() {
     if (inSnapshot) {
       if (snapshot.hasNext()) {
@@ -83,7 +78,7 @@ class FollowerFeed {
       return true;
     }
     if (sent < history.base()) {
-      // The log does not reach back so far any more: it must begin again, with a snapshot.
+      // The log no longer reaches back that far, so the follower must restart with a snapshot.
       leader.drop(learner);
       return false;
     }
@@ -94,7 +89,6 @@ class FollowerFeed {
     return history.reachesAbove(sent) && sendEntry();
   }
 
-  /** Sends the next entry. */
   boolean sendEntry() {
     LogEntry entry = history.next(sent);
     sent = entry.zxid();
@@ -112,7 +106,7 @@ class FollowerFeed {
     }
   }
 
-  /** It has taken all that was sent before a ping. */
+  /** The follower has taken all that was sent before a ping. */
   void taken(long number) {
     while (!marks.isEmpty() && marks.peek().number() >= number) {
       taken = marks.remove().bytes();
@@ -120,25 +114,25 @@ class FollowerFeed {
     goOn();
   }
 
-  /** What it may be told to be committed: it has not been sent more. */
+  /** The commit position that may be announced; never beyond the entries sent. */
   long committed() {
     return Math.min(leader.committed(), sent);
   }
 
-  /** A quorum round that it asked for is done. */
+  /** A quorum round that the follower requested is done. */
   void barrierDone(Message.BarrierDone done) {
     barriers.add(done);
     tell();
   }
 
-  /** Tells it to serve. */
+  /** Sends UPTODATE, which lets the follower serve. */
   void activate() {
     learner.active = true;
     told = committed();
     leader.send(learner, new Message.UpToDate(told));
   }
 
-  /** Tells it of what is committed, and of the quorum rounds whose position it knows then. */
+  /** Sends the commit position, then the finished quorum rounds that it covers. */
   private void tell() {
     if (!learner.active) {
       return;

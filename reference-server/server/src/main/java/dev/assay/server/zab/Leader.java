@@ -16,10 +16,10 @@ class Leader extends Role {
   private final QuorumRounds barriers;
   private final Synchroniser synchroniser;
 
-  /** All up to here is durable at this node itself; -1 until its own NEWLEADER is. */
+  /** The last zxid that is durable on this node; -1 until its own NEWLEADER is. */
   private long ownDurable = -1;
 
-  /** When it began, or when a voter last took a part of what it is sent. */
+  /** When this role began, or when a voter last took a part of its feed. */
   private long lastProgress;
 
   private boolean established;
@@ -58,8 +58,8 @@ class Leader extends Role {
   }
 
   /**
-   * A quorum has accepted the epoch: the history is settled, and followers are synchronised. Those
-   * that come later are, too.
+   * Called once a quorum has accepted the epoch: the history is settled, and followers are
+   * synchronised, including those that join later.
    */
   void discovered() {
     env.trace("leader-discovered", discovery.epoch());
@@ -120,12 +120,12 @@ class Leader extends Role {
     zab.activate(true, discovery.epoch());
   }
 
-  /** Whether a quorum has this leader's history, and is still there. */
+  /** Whether a quorum has this leader's history, and is still connected. */
   boolean followed() {
     return learners.following() + 1 >= quorum();
   }
 
-  /** How many nodes must have an entry, or still follow, before the leader goes on. */
+  /** The number of nodes needed to commit an entry or to keep leading. */
   int quorum() {
     return settings.quorum();
   }
@@ -136,12 +136,11 @@ class Leader extends Role {
     }
   }
 
-  /** All up to here is committed. */
   long committed() {
     return committed;
   }
 
-  /** Lets every follower have what there is for it. */
+  /** Sends every follower its pending messages. */
   private void feed() {
     for (Learner learner : followers()) {
       if (learner.feed != null) {
@@ -150,7 +149,7 @@ class Leader extends Role {
     }
   }
 
-  /** The history above this is still to be sent to a follower. */
+  /** The zxid after which the history is still to be sent to some follower. */
   private long lowestNeeded() {
     long lowest = Long.MAX_VALUE;
     for (Learner learner : followers()) {
@@ -185,7 +184,7 @@ class Leader extends Role {
     storage.whenDurable(action);
   }
 
-  /** Once for all that became durable together. */
+  /** Acknowledges once for all entries that became durable together. */
   private void countItself(long zxid) {
     if (zab.plays(this) && zxid > ownDurable) {
       ownDurable = Math.max(zxid, storage.durableZxid());
@@ -202,7 +201,7 @@ class Leader extends Role {
     advance();
   }
 
-  /** Those whose acknowledgements count. */
+  /** The learners whose acknowledgements count. */
   List<Learner> acknowledging() {
     return voters();
   }
@@ -213,7 +212,7 @@ class Leader extends Role {
       return;
     }
     long quorum = Learners.durable(ownDurable, acknowledging(), quorum());
-    // Clients that wait ask for no more: so they go no faster than a disk that is far behind.
+    // Backpressure: clients wait for commits, so they cannot outrun a disk that is far behind.
     long reached = storage.diskBehind() ? Math.min(quorum, ownDurable) : quorum;
     if (reached > committed) {
       committed = reached;
@@ -269,7 +268,6 @@ class Leader extends Role {
     return learners.all();
   }
 
-  /** The learners whose word counts. */
   List<Learner> voters() {
     return learners.voters();
   }
@@ -302,7 +300,7 @@ class Leader extends Role {
     }
   }
 
-  /** The answer to a heartbeat, or to a ping between what the follower is sent. */
+  /** Handles the answer to a heartbeat, or to a feed's flow-control ping. */
   private void pong(Learner learner, long round) {
     if (round >= 0) {
       barriers.pong(learner, round);

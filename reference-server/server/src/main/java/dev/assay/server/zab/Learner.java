@@ -2,18 +2,18 @@ package dev.assay.server.zab;
 
 import org.jspecify.annotations.Nullable;
 
-/** A follower as its leader sees it: one link, and how far it has come. */
+/** A leader's view of a follower: its link and its progress. */
 final class Learner {
   final long link;
   int node = -1;
 
-  /** Whether its word counts; it does not before it has said who it is. */
+  /** Whether it is a voter; false until it has identified itself. */
   boolean votes;
 
   Message.@Nullable FollowerInfo info;
   Message.@Nullable AckEpoch ackEpoch;
 
-  /** What it is sent of the history; null until its own is known. */
+  /** Sends it the history; null until its own history is known. */
   @Nullable FollowerFeed feed;
 
   /** The last zxid that it was sent before NEWLEADER; -1 until then. */
@@ -22,7 +22,7 @@ final class Learner {
   /** All up to here is durable there; -1 until NEWLEADER is acknowledged. */
   long durable = -1;
 
-  /** Whether it was told to serve. */
+  /** Whether it was sent UPTODATE. */
   boolean active;
 
   long lastHeardNanos;

@@ -31,14 +31,14 @@ final class Learners {
     return all;
   }
 
-  /** Those whose word counts: observers follow as others do, and have no say. */
+  /** The learners that vote, which excludes observers. */
   List<Learner> voters() {
     List<Learner> voters = new ArrayList<>(all);
     voters.removeIf(learner -> !learner.votes);
     return voters;
   }
 
-  /** Those who have said which epoch they had accepted. */
+  /** The learners that have reported their accepted epoch. */
   List<Learner> informed() {
     return all().stream().filter(learner -> learner.info != null).toList();
   }
@@ -48,7 +48,7 @@ final class Learners {
     return voters().stream().filter(Learner::acknowledgedNewLeader).count();
   }
 
-  /** The last zxid that a quorum has made durable, the leader among it; -1 when none has. */
+  /** The last zxid durable on a quorum, with the leader as one voter; -1 if there is none. */
   static long durable(long ownDurable, List<Learner> voters, int quorum) {
     List<Long> durable = new ArrayList<>(List.of(ownDurable));
     for (Learner learner : voters) {
@@ -72,7 +72,7 @@ final class Learners {
     }
   }
 
-  /** Its link is closed. */
+  /** Forgets the learner of a closed link. */
   void remove(long link) {
     byLink.remove(link);
     all = List.copyOf(byLink.values());

@@ -2,30 +2,25 @@ package dev.assay.server.zab;
 
 import java.util.List;
 
-/** What nodes say to each other on a link between a follower and its leader; FIFO. */
+/** A message on the FIFO link between a follower and its leader. */
 sealed interface Message {
   sealed interface ToLeader extends Message {}
 
   sealed interface ToFollower extends Message {}
 
-  /**
-   * Follower: who I am, and the last epoch that I accepted (CEPOCH in the paper).
-   *
-   * @param level the newest level of the language of requests that my application understands
-   */
+  /** The follower's id, last accepted epoch and highest feature level (CEPOCH in the paper). */
   record FollowerInfo(int node, long acceptedEpoch, int level) implements ToLeader {}
 
-  /** Leader: accept this epoch (NEWEPOCH). */
+  /** Proposes an epoch (NEWEPOCH). */
   record LeaderInfo(long epoch) implements ToFollower {}
 
   /**
-   * Follower: I have accepted it (ACK-E).
+   * Accepts the epoch (ACK-E), and describes the follower's history.
    *
-   * @param currentEpoch my current epoch, or -1 when I had accepted this very epoch before, perhaps
-   *     from another leader: then this node does not count towards the quorum
-   * @param applied what I have applied
-   * @param base what my snapshot shows
-   * @param epochEnds the last zxid of each epoch in my log
+   * @param currentEpoch -1 if the follower had accepted this very epoch before, perhaps from
+   *     another leader; it then does not count towards the quorum
+   * @param base the position that its snapshot covers
+   * @param epochEnds the last zxid of each epoch in its log
    */
   record AckEpoch(long currentEpoch, long lastZxid, long applied, long base, List<Long> epochEnds)
       implements ToLeader {
@@ -34,10 +29,10 @@ sealed interface Message {
     }
   }
 
-  /** Leader: take back what is above this. */
+  /** Discards the entries after this zxid. */
   record Truncate(long zxid) implements ToFollower {}
 
-  /** Leader: a snapshot of this position follows. */
+  /** A snapshot of this position follows. */
   record SnapshotBegin(long zxid) implements ToFollower {}
 
   record SnapshotChunk(byte[] bytes) implements ToFollower {}
@@ -46,36 +41,35 @@ sealed interface Message {
 
   record Proposal(long zxid, byte[] payload) implements ToFollower {}
 
-  /** Leader: you have my whole history now. */
+  /** The leader has sent its whole history. */
   record NewLeader(long epoch) implements ToFollower {}
 
-  /** Follower: your whole history, and your epoch, are durable here (ACK-LD). */
+  /** The leader's whole history and its epoch are durable on the follower (ACK-LD). */
   record AckNewLeader(long epoch) implements ToLeader {}
 
-  /** Leader: serve; all up to here is committed (COMMIT-LD). */
+  /** The follower may serve; all up to here is committed (COMMIT-LD). */
   record UpToDate(long committed) implements ToFollower {}
 
-  /** Follower: all up to here is durable. */
+  /** All up to here is durable on the follower. */
   record Ack(long zxid) implements ToLeader {}
 
-  /** Leader: all up to here is committed. */
+  /** All up to here is committed. */
   record Commit(long zxid) implements ToFollower {}
 
-  /** Leader: are you still with me? */
+  /** A heartbeat, or a flow-control mark if the round is negative. */
   record Ping(long round) implements ToFollower {}
 
-  /** Follower: I am. */
   record Pong(long round) implements ToLeader {}
 
-  /** Follower: a client's request. */
+  /** A client's request. */
   record Submit(byte[] request) implements ToLeader {}
 
-  /** Follower: a quorum round, please. */
+  /** Requests a quorum round. */
   record Barrier(long token) implements ToLeader {}
 
-  /** Leader: done; all that had been committed when you asked is at or below this. */
+  /** The round is done; {@code committed} covers all entries committed before its request. */
   record BarrierDone(long token, long committed) implements ToFollower {}
 
-  /** Follower: something for the leader's application, not replicated. */
+  /** An unreplicated message for the leader's application. */
   record Aside(byte[] message) implements ToLeader {}
 }

@@ -5,7 +5,7 @@ import dev.assay.server.bytes.ByteWriter;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The bytes of a {@link Message}. */
+/** Encodes and decodes a {@link Message}. */
 final class MessageCodec {
   private MessageCodec() {}
 
@@ -40,7 +40,7 @@ final class MessageCodec {
     return out.toBytes();
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no message. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   static Message decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int type = in.int8();

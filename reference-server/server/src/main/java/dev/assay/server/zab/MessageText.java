@@ -2,11 +2,11 @@ package dev.assay.server.zab;
 
 import java.util.Locale;
 
-/** What nodes say to each other, in few words, for those who look at a run from outside. */
+/** Short descriptions of ZAB messages, for inspecting a run. */
 public final class MessageText {
   private MessageText() {}
 
-  /** A message on a link between a follower and its leader; empty if it is a heartbeat. */
+  /** Describes a link message; empty for a heartbeat. */
   public static String ofLink(byte[] bytes) {
     try {
       return text(MessageCodec.decode(bytes));
@@ -15,7 +15,7 @@ public final class MessageText {
     }
   }
 
-  /** An election message. */
+  /** Describes an election message. */
   public static String ofDatagram(byte[] bytes) {
     try {
       Notification said = Notification.of(bytes);

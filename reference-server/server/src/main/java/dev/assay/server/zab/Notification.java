@@ -3,13 +3,7 @@ package dev.assay.server.zab;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 
-/**
- * An election message.
- *
- * @param state what the sender is doing
- * @param round the sender's election round (its logical clock)
- * @param vote whom the sender votes for, or follows
- */
+/** An election message: the sender's state, round (logical clock), and vote or leader. */
 record Notification(int sender, State state, long round, Vote vote) {
   enum State {
     LOOKING(0),
@@ -43,7 +37,7 @@ record Notification(int sender, State state, long round, Vote vote) {
         .toBytes();
   }
 
-  /** Throws {@link IllegalArgumentException} when the bytes are no notification. */
+  /** Throws {@link IllegalArgumentException} on malformed bytes. */
   static Notification of(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int sender = in.int32();

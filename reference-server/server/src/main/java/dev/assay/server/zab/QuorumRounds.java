@@ -5,18 +5,18 @@ import java.util.List;
 
 /**
  * Heartbeats, and the quorum rounds that ride on them. A round is confirmed once a quorum has
- * answered a ping that was sent after the round was asked for: at that moment those nodes still
- * followed this leader, so no other leader had been established, and nothing that this leader does
- * not know had been committed. ZooKeeper answers without asking (ZOOKEEPER-1675).
+ * answered a ping sent after the round was requested. Those nodes then still followed this leader,
+ * so no other leader had been established, and nothing unknown to this leader had been committed.
+ * ZooKeeper answers a sync without this check (ZOOKEEPER-1675).
  */
 class QuorumRounds {
   private final Leader leader;
   long round;
 
-  /** Asked for after the last ping was sent. */
+  /** Rounds requested after the last ping was sent. */
   private List<Runnable> waiting = new ArrayList<>();
 
-  /** Asked for before the ping of {@link #asked} was sent. */
+  /** Rounds requested before the ping of {@link #asked} was sent. */
   private List<Runnable> inFlight = new ArrayList<>();
 
   private long asked;
@@ -57,7 +57,7 @@ class QuorumRounds {
     confirm();
   }
 
-  /** Those whose answers count. */
+  /** The learners whose answers count. */
   List<Learner> confirming() {
     return leader.voters();
   }

@@ -3,8 +3,8 @@ package dev.assay.server.zab;
 import dev.assay.server.env.Env;
 
 /**
- * What a node is doing: {@link Election}, {@link Follower} or {@link Leader}. This class itself is
- * the role of a node that is still recovering: it closes new links and ignores everything else.
+ * A node's role: {@link Election}, {@link Follower} or {@link Leader}. This base class is the role
+ * of a node that is still recovering: it closes new links and ignores everything else.
  */
 class Role {
   final Zab zab;

@@ -1,8 +1,8 @@
 package dev.assay.server.zab;
 
 /**
- * Phase 2 as seen from the leader: brings one follower's history to its own, by what is missing
- * (DIFF), by taking back what is not in it first (TRUNC), or as a whole (SNAP).
+ * Phase 2 at the leader: makes a follower's history equal to its own, by sending the missing
+ * entries (DIFF), truncating first (TRUNC), or sending a snapshot (SNAP).
  */
 class Synchroniser {
   private final Leader leader;

@@ -16,7 +16,7 @@ public final class Timers {
     pending.put(env.timer(nanos), action);
   }
 
-  /** Runs an action now and again and again, until the role ends. */
+  /** Runs an action periodically, first after one period, until the role ends. */
   public void every(long nanos, Runnable action) {
     after(
         nanos,

@@ -1,6 +1,6 @@
 package dev.assay.server.zab;
 
-/** Whom a node wants as leader, and how fresh that one's history is. */
+/** A candidate for leader, and the freshness of its history. */
 record Vote(long currentEpoch, long lastZxid, int leader) {
   /** ZooKeeper's total order: epoch, zxid, id (ZOOKEEPER-335, 1081, 1082). */
   boolean beats(Vote other) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node of ZAB: what all roles share, and the change from one role to the next. */
+/** One ZAB node: the state shared by all roles, and the transitions between them. */
 public class Zab implements AtomicBroadcast {
   private final Env env;
   private final ZabSettings settings;
@@ -43,7 +43,7 @@ public class Zab implements AtomicBroadcast {
     this.role = new Role(this);
   }
 
-  /** A node that does nothing yet, with the seeded bugs that are switched on. */
+  /** Creates an unstarted node with the enabled seeded bugs. */
   public static Zab of(Env env, ZabSettings settings, Application application) {
     return settings.bugs().isEmpty()
         ? new Zab(env, settings, application)
@@ -62,7 +62,7 @@ public class Zab implements AtomicBroadcast {
     begin(opened);
   }
 
-  /** The data are damaged: a node that forgot what it has acknowledged must not vote. */
+  /** Halts on damaged data: a node that forgot what it has acknowledged must not vote. */
   void refuse(String damage) {
     env.halt("the data are damaged: " + damage + "; " + whatToDo());
   }
@@ -83,8 +83,8 @@ public class Zab implements AtomicBroadcast {
   }
 
   /**
-   * Without its data a node may be elected by others that lag. So they are given up only where the
-   * rest of the ensemble has all that was acknowledged, and keeps it.
+   * Advice for the operator. A node without its data could help elect a lagging leader, so the data
+   * may be discarded only if the rest of the ensemble has, and keeps, all that was acknowledged.
    */
   private String whatToDo() {
     if (!votes(self())) {
@@ -215,7 +215,7 @@ public class Zab implements AtomicBroadcast {
     return storage == null ? 0 : storage.history().heldBytes();
   }
 
-  // What the roles use.
+  // Used by the roles.
 
   Env env() {
     return env;
@@ -237,7 +237,7 @@ public class Zab implements AtomicBroadcast {
     return settings.self();
   }
 
-  /** Those who elect a leader and whose word makes a quorum. */
+  /** The nodes that elect a leader and form quorums. */
   List<Integer> voters() {
     return settings().voters();
   }
@@ -258,7 +258,7 @@ public class Zab implements AtomicBroadcast {
     return applied;
   }
 
-  /** What a leader must not take back: all that is applied. */
+  /** The last applied zxid, below which a leader must not truncate. */
   long unalterable() {
     return applied;
   }
@@ -289,7 +289,7 @@ public class Zab implements AtomicBroadcast {
     become(election());
   }
 
-  /** Whether an election waits a moment for this voter, though a quorum agrees. */
+  /** Whether an election waits briefly for this voter even though a quorum agrees. */
   boolean awaits(int voter) {
     return voter != lost;
   }
@@ -362,7 +362,7 @@ public class Zab implements AtomicBroadcast {
     return position <= applied;
   }
 
-  /** Replaces the state by a leader's snapshot. */
+  /** Replaces the state with a leader's snapshot. */
   void restore(long zxid, Iterator<byte[]> chunks) {
     env.trace(zxid < applied ? "rolled-back" : "restored", zxid);
     applied = zxid;
@@ -382,7 +382,7 @@ public class Zab implements AtomicBroadcast {
     }
   }
 
-  /** The position of what a snapshot of now shows. */
+  /** The position of a snapshot taken now. */
   long shownBySnapshot() {
     return applied;
   }

@@ -8,19 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How a node takes part.
+ * A node's replication settings.
  *
- * @param self this node's id
- * @param voters the ids of all voters
- * @param observers the ids of those that follow and serve clients, and have no vote; this node is
- *     among the voters or among them
- * @param tickMillis the unit of the limits
+ * @param self this node's id, which is among either the voters or the observers
+ * @param observers the ids of the nodes that follow and serve clients, but have no vote
  * @param initLimit ticks that discovery and synchronisation may take
- * @param syncLimit ticks of silence after which a link is given up
+ * @param syncLimit ticks of silence after which a link is closed
  * @param snapshotEvery entries between two snapshots
  * @param segmentBytes size at which the log begins a new segment
- * @param budget how much memory its log and its followers may take
- * @param bugs the seeded bugs that are on
+ * @param budget the memory for its log and its followers
  */
 public record ZabSettings(
     int self,
@@ -50,7 +46,7 @@ public record ZabSettings(
     bugs = Collections.unmodifiableSet(copy);
   }
 
-  /** Whether there is a node of that number. */
+  /** Whether this id is a voter or an observer. */
   public boolean knows(int node) {
     return voters.contains(node) || observers.contains(node);
   }

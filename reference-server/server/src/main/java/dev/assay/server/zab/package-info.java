@@ -2,15 +2,15 @@
  * ZAB, the atomic broadcast of ZooKeeper (Junqueira, Reed and Serafini, DSN 2011), with its four
  * phases: election, discovery, synchronisation and broadcast.
  *
- * <p>A node is in one {@link dev.assay.server.zab.Role} at a time: electing, following or leading.
- * A role ends by asking {@link dev.assay.server.zab.Zab} for the next one; what it had under way (a
- * sync, a timer) then finds it ended and does nothing.
+ * <p>A node has one {@link dev.assay.server.zab.Role} at a time: electing, following or leading. A
+ * role ends by asking {@link dev.assay.server.zab.Zab} for the next one; its pending callbacks (a
+ * sync, a timer) then do nothing.
  *
- * <p>Glossary: the <em>accepted epoch</em> (f.p in the paper) is the last NEWEPOCH that a node said
- * yes to, the <em>current epoch</em> (f.a) the last NEWLEADER; a <em>learner</em> is a follower as
- * its leader sees it; a leader is <em>established</em> once a quorum has acknowledged NEWLEADER.
+ * <p>The <em>accepted epoch</em> (f.p in the paper) is that of the last NEWEPOCH a node accepted,
+ * the <em>current epoch</em> (f.a) that of the last NEWLEADER. A <em>learner</em> is a leader's
+ * view of a follower. A leader is <em>established</em> once a quorum has acknowledged NEWLEADER.
  *
- * <p>What must be durable before which message leaves is written at each place as "durable first".
+ * <p>Comments marked "durable first" state what must be on disk before a message is sent.
  */
 @NullMarked
 package dev.assay.server.zab;
