@@ -144,11 +144,11 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
    * {@code nothing} if the node does not exist.
    *
    * <ul>
-   * <li>{@code enter} creates the user's node, and the box if necessary; {@code write} changes its
-   *       data, and {@code leave} deletes it;
-   * <li>{@code pry} accesses another user's node in the one of the {@link #WAYS} named by {@code
+   *   <li>{@code enter} creates the user's node, and the box if necessary; {@code write} changes
+   *       its data, and {@code leave} deletes it;
+   *   <li>{@code pry} accesses another user's node in the one of the {@link #WAYS} named by {@code
    *       by};
-   * <li>{@code listen} watches all changes until the session ends.
+   *   <li>{@code listen} watches all changes until the session ends.
    * </ul>
    */
   static final class AccessOperations {

@@ -26,11 +26,11 @@ import java.util.random.RandomGenerator;
  * a node that holds the balance and a mark that makes the data unique.
  *
  * <ul>
- * <li>{@code open} creates all accounts in one multi, or fails with {@value #EXISTS}.
- * <li>{@code transfer} reads both accounts, and writes both in one multi conditional on their
+ *   <li>{@code open} creates all accounts in one multi, or fails with {@value #EXISTS}.
+ *   <li>{@code transfer} reads both accounts, and writes both in one multi conditional on their
  *       versions. A {@code doomed} one requires an impossible version of the second account.
  *       Overdrafts fail.
- * <li>{@code read} reads all accounts, then checks all versions in one multi, so the balances
+ *   <li>{@code read} reads all accounts, then checks all versions in one multi, so the balances
  *       existed at one instant. It fails if a version changed.
  * </ul>
  *

@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
  * final reads: a barrier's guarantee concerns only the order of its parties' operations.
  *
  * <ul>
- * <li>{@code enter} creates the party's ephemeral node, and {@code leave} deletes it.
- * <li>{@code pass} checks after a {@code sync} that all are present, and then creates the node
+ *   <li>{@code enter} creates the party's ephemeral node, and {@code leave} deletes it.
+ *   <li>{@code pass} checks after a {@code sync} that all are present, and then creates the node
  *       {@value #READY} for parties that check after some have left.
- * <li>{@code exit} checks after a {@code sync} that all have left.
+ *   <li>{@code exit} checks after a {@code sync} that all have left.
  * </ul>
  *
  * <p>Nothing blocks: {@code pass} and {@code exit} fail with {@value #WAITS}, and are retried.

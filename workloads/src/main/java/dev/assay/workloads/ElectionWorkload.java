@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * concerns only the periods of leadership.
  *
  * <ul>
- * <li>{@code campaign} creates the node of a {@code candidate}, and returns its {@code epoch}.
- * <li>{@code lead} lists the candidates after a {@code sync}. It returns the {@code epoch} if the
+ *   <li>{@code campaign} creates the node of a {@code candidate}, and returns its {@code epoch}.
+ *   <li>{@code lead} lists the candidates after a {@code sync}. It returns the {@code epoch} if the
  *       {@code candidate} is first; otherwise it fails with {@value #WAITS}, or with {@value #GONE}
  *       if its node no longer exists.
- * <li>{@code publish} writes an {@code item} under an {@code epoch}: see {@link FencedResource}.
- * <li>{@code resign} deletes the node of a {@code candidate} and {@code epoch}. Names are unique,
+ *   <li>{@code publish} writes an {@code item} under an {@code epoch}: see {@link FencedResource}.
+ *   <li>{@code resign} deletes the node of a {@code candidate} and {@code epoch}. Names are unique,
  *       so it never deletes another candidate's node, whichever session sends it.
  * </ul>
  */

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * guarantee concerns only the periods in which a lock is held.
  *
  * <ul>
- * <li>{@code acquire} tries once to create the ephemeral lock node, with the item as its data. It
+ *   <li>{@code acquire} tries once to create the ephemeral lock node, with the item as its data. It
  *       returns the creation's position as the {@code token}, or fails with {@value #HELD}.
- * <li>{@code work} writes the item to the resource under a {@code token}. Without fencing, the
+ *   <li>{@code work} writes the item to the resource under a {@code token}. Without fencing, the
  *       write succeeds no matter which client holds the lock; if {@code fenced}, the resource is a
  *       {@code FencedResource}, which rejects a token below the highest that it has seen.
- * <li>{@code release}, with the {@code item} of the acquisition, deletes the lock node.
+ *   <li>{@code release}, with the {@code item} of the acquisition, deletes the lock node.
  * </ul>
  *
  * <p>A client may unknowingly lose its session and get a new one. It must then not delete the lock

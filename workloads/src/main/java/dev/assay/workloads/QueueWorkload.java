@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * delivered late.
  *
  * <ul>
- * <li>{@code enqueue} tries once to create the element's node.
- * <li>{@code dequeue} lists the folder after a {@code sync}, then reads and deletes the lowest
+ *   <li>{@code enqueue} tries once to create the element's node.
+ *   <li>{@code dequeue} lists the folder after a {@code sync}, then reads and deletes the lowest
  *       node. If another client took it, the next is tried, and after the last a new list. It
  *       returns the element, or nil for an empty list, and fails as {@code contended} if it loses
  *       every race.

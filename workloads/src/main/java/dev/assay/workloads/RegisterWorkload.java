@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * expected one at some point during the operation. Both of its causes imply that:
  *
  * <ul>
- * <li>the read, which is linearizable, returned another value or none;
- * <li>the version was refused, so another client wrote after the read. That changed the value,
+ *   <li>the read, which is linearizable, returned another value or none;
+ *   <li>the version was refused, so another client wrote after the read. That changed the value,
  *       because no value is written to a key twice: the generator counts up, for compare-and-sets
  *       too, and nothing is retried after an unknown reply.
  * </ul>

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * after the first has finished everywhere, so nothing that was seen may be missing or older.
  *
  * <ul>
- * <li>{@code change} takes a map whose op is create (with path, data, mode), set (path, data),
+ *   <li>{@code change} takes a map whose op is create (with path, data, mode), set (path, data),
  *       delete (path) or multi (parts). A create's result adds the actual path as {@code created}.
- * <li>{@code look} is a plain read of a path. It returns the path with all stat fields, or the path
- *       alone if the node is absent.
- * <li>{@code inspect} walks the tree after a {@code sync}, and returns each node's path, stat and
+ *   <li>{@code look} is a plain read of a path. It returns the path with all stat fields, or the
+ *       path alone if the node is absent.
+ *   <li>{@code inspect} walks the tree after a {@code sync}, and returns each node's path, stat and
  *       data. Nodes that are deleted meanwhile are left out.
  * </ul>
  */

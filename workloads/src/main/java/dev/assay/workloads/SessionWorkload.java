@@ -108,9 +108,10 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
    * list, each request followed by its result.
    *
    * <ul>
-   * <li>{@code ["w", key, value]}: the outcome and the version (-1 if unknown);
-   * <li>{@code ["r", key]}: the value (nil if absent), the outcome and the version (-1 if absent);
-   * <li>{@code ["sync"]} and {@code ["move", node]}: the outcome.
+   *   <li>{@code ["w", key, value]}: the outcome and the version (-1 if unknown);
+   *   <li>{@code ["r", key]}: the value (nil if absent), the outcome and the version (-1 if
+   *       absent);
+   *   <li>{@code ["sync"]} and {@code ["move", node]}: the outcome.
    * </ul>
    *
    * <p>An outcome is {@code ok}, {@code fail} (no effect) or {@code info} (unknown). {@code init}

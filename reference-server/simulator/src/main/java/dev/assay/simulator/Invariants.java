@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
  * Internal invariants, checked after each event regardless of what clients see:
  *
  * <ul>
- * <li>an epoch has one leader;
- * <li>all nodes, across restarts, apply the same sequence of entries, without gap, repetition or
+ *   <li>an epoch has one leader;
+ *   <li>all nodes, across restarts, apply the same sequence of entries, without gap, repetition or
  *       rollback;
- * <li>an entry applied anywhere is durable on a quorum, according to the bytes on disk, and no
+ *   <li>an entry applied anywhere is durable on a quorum, according to the bytes on disk, and no
  *       reply reveals a later one;
- * <li>in each log, entries are consecutive, epochs grow, and the current epoch is at most the
+ *   <li>in each log, entries are consecutive, epochs grow, and the current epoch is at most the
  *       accepted one; a node could start after a power loss at any moment;
- * <li>equal positions mean equal states, and a node's sessions and watches match its state; checked
- *       periodically (less often for a large state), after each restore, at the end, and in all
- *       snapshots;
- * <li>log writes never wait for a snapshot;
- * <li>no node halts unless its disk failed; exceeding its memory limit halts a node.
+ *   <li>equal positions mean equal states, and a node's sessions and watches match its state;
+ *       checked periodically (less often for a large state), after each restore, at the end, and in
+ *       all snapshots;
+ *   <li>log writes never wait for a snapshot;
+ *   <li>no node halts unless its disk failed; exceeding its memory limit halts a node.
  * </ul>
  */
 public final class Invariants implements DeliveryListener, Ensemble.Observer {

@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  * by a {@code watch} event. Anomalies:
  *
  * <ul>
- * <li>{@code trespass}: a {@code pry} gains access to the node;
- * <li>{@code overheard}: a process is notified about another user's node;
- * <li>{@code locked-out}: a user is denied access to its own node;
- * <li>{@code vanished}: a node is gone although its owner has not left;
- * <li>{@code missed}: a listening process changes its node and is not notified before the response,
- *       unless it lost its connection during the change;
- * <li>{@code twice}: a process is notified of a change to its own node that it did not make, or was
- *       already notified of.
+ *   <li>{@code trespass}: a {@code pry} gains access to the node;
+ *   <li>{@code overheard}: a process is notified about another user's node;
+ *   <li>{@code locked-out}: a user is denied access to its own node;
+ *   <li>{@code vanished}: a node is gone although its owner has not left;
+ *   <li>{@code missed}: a listening process changes its node and is not notified before the
+ *       response, unless it lost its connection during the change;
+ *   <li>{@code twice}: a process is notified of a change to its own node that it did not make, or
+ *       was already notified of.
  * </ul>
  *
  * <p>Each process is one sequential user, so its own entries determine its nodes and the

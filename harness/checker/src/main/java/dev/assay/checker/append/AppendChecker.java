@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * {@code read} (result: the list). Keys are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code lost}: an acknowledged element is in no later read, or does not precede an element
+ *   <li>{@code lost}: an acknowledged element is in no later read, or does not precede an element
  *       whose append began after the acknowledgement;
- * <li>{@code incompatible-order}: neither of two reads is a prefix of the other;
- * <li>{@code duplicated}: an element appears twice in a read;
- * <li>{@code phantom}: a read returns an element whose append had not begun, or failed;
- * <li>{@code out-of-order}: an element precedes one whose append completed before its own began;
- * <li>{@code stale}: a read misses an element that was acknowledged or read before it began, and
+ *   <li>{@code incompatible-order}: neither of two reads is a prefix of the other;
+ *   <li>{@code duplicated}: an element appears twice in a read;
+ *   <li>{@code phantom}: a read returns an element whose append had not begun, or failed;
+ *   <li>{@code out-of-order}: an element precedes one whose append completed before its own began;
+ *   <li>{@code stale}: a read misses an element that was acknowledged or read before it began, and
  *       that other reads return.
  * </ul>
  *

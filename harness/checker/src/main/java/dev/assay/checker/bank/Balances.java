@@ -1,7 +1,6 @@
 package dev.assay.checker.bank;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;

@@ -25,13 +25,13 @@ import java.util.TreeSet;
  * {@link Balances}). Keys are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code wrong-total}: the balances of a read do not add up to the total, or a read shows no
+ *   <li>{@code wrong-total}: the balances of a read do not add up to the total, or a read shows no
  *       account although the bank is known to be open;
- * <li>{@code torn}: a read shows an account that does not exist, or omits accounts and their money
- *       (an empty account may be omitted);
- * <li>{@code nil-balance}: a read shows nil as a balance or as an account;
- * <li>{@code negative-balance}: an account is overdrawn, unless that is allowed;
- * <li>{@code not-refused}: a transfer with an unsatisfiable condition was acknowledged.
+ *   <li>{@code torn}: a read shows an account that does not exist, or omits accounts and their
+ *       money (an empty account may be omitted);
+ *   <li>{@code nil-balance}: a read shows nil as a balance or as an account;
+ *   <li>{@code negative-balance}: an account is overdrawn, unless that is allowed;
+ *   <li>{@code not-refused}: a transfer with an unsatisfiable condition was acknowledged.
  * </ul>
  *
  * <p>Every transfer preserves the total whether it happened or not, so transfers of unknown outcome

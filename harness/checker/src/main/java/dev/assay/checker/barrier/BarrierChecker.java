@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Clients retry {@code pass} and {@code exit} until they succeed. Anomalies:
  *
  * <ul>
- * <li>{@code entered-early}: a party passed before all parties had begun to enter;
- * <li>{@code left-early}: a party exited before another had begun to leave, and the other's node
+ *   <li>{@code entered-early}: a party passed before all parties had begun to enter;
+ *   <li>{@code left-early}: a party exited before another had begun to leave, and the other's node
  *       provably existed: its {@code enter} was acknowledged before the exit began, and after the
  *       exit either its own {@code leave} deleted the node or its session invoked an operation that
  *       was acknowledged.

@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  * map of its invocation. Keys are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code phantom}: an observation returns a value whose write had not begun, or failed;
- * <li>{@code forked}: one version has two values, or one value two versions;
- * <li>{@code out-of-order}: a write's version is not above one that existed before it began;
- * <li>{@code went-back}: a session sees an older version than it has already seen or written;
- * <li>{@code stale}: a synced observation returns an older version than one that existed before it
- *       began. The final observations are synced, so every node must show the last change.
+ *   <li>{@code phantom}: an observation returns a value whose write had not begun, or failed;
+ *   <li>{@code forked}: one version has two values, or one value two versions;
+ *   <li>{@code out-of-order}: a write's version is not above one that existed before it began;
+ *   <li>{@code went-back}: a session sees an older version than it has already seen or written;
+ *   <li>{@code stale}: a synced observation returns an older version than one that existed before
+ *       it began. The final observations are synced, so every node must show the last change.
  * </ul>
  *
  * <p>A write of unknown outcome may take effect at any time after its invocation, or never.

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * one) and {@code read} (result: the count). Keys are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code lost-increment}: a read returns less than an earlier read (or the initial 0) plus the
- *       increments that were invoked after it and acknowledged before this read began;
- * <li>{@code phantom-increment}: a read returns more than another read (or the initial 0) plus all
- *       increments that can have taken effect since that one began;
- * <li>{@code went-back}: a read returns less than a read that completed before it began.
+ *   <li>{@code lost-increment}: a read returns less than an earlier read (or the initial 0) plus
+ *       the increments that were invoked after it and acknowledged before this read began;
+ *   <li>{@code phantom-increment}: a read returns more than another read (or the initial 0) plus
+ *       all increments that can have taken effect since that one began;
+ *   <li>{@code went-back}: a read returns less than a read that completed before it began.
  * </ul>
  *
  * <p>An increment of unknown outcome may take effect once at any time after its invocation, or

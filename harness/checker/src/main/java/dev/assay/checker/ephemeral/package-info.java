@@ -5,12 +5,12 @@
  * <p>Operations:
  *
  * <ul>
- * <li>{@code own} (value: a unique id) creates an ephemeral node of that name;
- * <li>{@code list} syncs through a quorum and returns the ids that existed at some point between
+ *   <li>{@code own} (value: a unique id) creates an ephemeral node of that name;
+ *   <li>{@code list} syncs through a quorum and returns the ids that existed at some point between
  *       its invocation and completion;
- * <li>{@code leave} ends the session, and is {@code ok} if the server confirmed that;
- * <li>{@code die} abandons the session to expire, and is {@code ok} at once;
- * <li>{@code touch} (any answered request) and {@code move} (the session switches servers) are
+ *   <li>{@code leave} ends the session, and is {@code ok} if the server confirmed that;
+ *   <li>{@code die} abandons the session to expire, and is {@code ok} at once;
+ *   <li>{@code touch} (any answered request) and {@code move} (the session switches servers) are
  *       ignored.
  * </ul>
  *
@@ -31,12 +31,12 @@
  * <p>Anomalies, worst first:
  *
  * <ul>
- * <li>{@code vanished}: a list misses a node whose session shows a sign of life afterwards.
- * <li>{@code survives}: a list shows a node although it began after a confirmed {@code leave} or an
- *       {@code expired} event of its session. Or a list in the final phase shows a node more than
- *       twice the session timeout plus 3 s after both its client's end and the {@code serving}
+ *   <li>{@code vanished}: a list misses a node whose session shows a sign of life afterwards.
+ *   <li>{@code survives}: a list shows a node although it began after a confirmed {@code leave} or
+ *       an {@code expired} event of its session. Or a list in the final phase shows a node more
+ *       than twice the session timeout plus 3 s after both its client's end and the {@code serving}
  *       event. Clients of the main phase are gone by the {@code healed} event at the latest.
- * <li>{@code expired-early}: a session was reported expired less than 0.7 times its timeout after
+ *   <li>{@code expired-early}: a session was reported expired less than 0.7 times its timeout after
  *       it invoked an {@code own} that was acknowledged.
  * </ul>
  *

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the windows in which a fault definitely spared a majority: its nodes are running, connected
  * and reachable by clients, and the others are not. With three nodes:
+ *
  * <pre>
  *  10.0 s  kill of n3 is invoked        unclear which nodes are healthy
  *  10.1 s  n3 is proven dead            n1 and n2 are spared

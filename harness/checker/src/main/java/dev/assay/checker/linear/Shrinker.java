@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * neither has the larger one.
  *
  * <ul>
- * <li>Cut off the end; operations open at the cut become optional. A legal order of the whole,
+ *   <li>Cut off the end; operations open at the cut become optional. A legal order of the whole,
  *       minus the operations after the cut, is a legal order of the prefix.
- * <li>Remove a read-only operation. A legal order of the whole stays legal without it.
- * <li>Remove an operation that changes the state, if {@link Removal} allows it.
+ *   <li>Remove a read-only operation. A legal order of the whole stays legal without it.
+ *   <li>Remove an operation that changes the state, if {@link Removal} allows it.
  * </ul>
  */
 record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
@@ -183,8 +183,9 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
    * {@code x} that tests the state. A write that produces {@code v} cannot be if:
    *
    * <ul>
-   * <li>{@code x} requires another state; or
-   * <li>a remaining mandatory write began after it completed and completed before {@code x} began.
+   *   <li>{@code x} requires another state; or
+   *   <li>a remaining mandatory write began after it completed and completed before {@code x}
+   *       began.
    * </ul>
    *
    * <p>For readability, the second rule applies only if a later operation that produces the same

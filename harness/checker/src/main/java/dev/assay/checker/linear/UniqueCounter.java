@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * is at <em>level</em> k, and the adds must be assigned to slots 1, 2, 3 ... of the order.
  *
  * <ul>
- * <li>Slot v has a <em>window</em>: after every read below level v began, and before any read at
+ *   <li>Slot v has a <em>window</em>: after every read below level v began, and before any read at
  *       level v or above completed. Windows advance with v. An empty window means that a read
  *       returned less than one that completed before it began.
- * <li>Every slot up to the highest level read must be filled, and every acknowledged add needs a
+ *   <li>Every slot up to the highest level read must be filled, and every acknowledged add needs a
  *       slot whose window meets its interval; above that level, slots are unlimited. Each slot in
  *       turn takes, of the adds that began before its window ends, the one that completed first
  *       (indeterminate adds come last). An add's feasible slots are contiguous, so this fills as
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *       matching in a convex bipartite graph", 1967). A matching that places every acknowledged add
  *       and one that fills every slot combine into one that does both (Mendelsohn and Dulmage,
  *       1958).
- * <li>Each add takes effect at the first moment of its interval within the window. Sorted by these
- *       moments, the adds are still in their windows, and each read fits after the add of its
+ *   <li>Each add takes effect at the first moment of its interval within the window. Sorted by
+ *       these moments, the adds are still in their windows, and each read fits after the add of its
  *       level.
  * </ul>
  *

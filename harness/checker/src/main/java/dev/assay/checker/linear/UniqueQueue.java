@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * empty although the queue never was. If none of these occurs, an order is built:
  *
  * <ul>
- * <li>Each element's intervals are narrowed: it was enqueued before its dequeue completed, and
+ *   <li>Each element's intervals are narrowed: it was enqueued before its dequeue completed, and
  *       dequeued after its enqueue began.
- * <li>Each empty dequeue gets the first moment at which the queue can be empty. Elements certainly
- *       enqueued before that are dequeued before it; all others are enqueued after it.
- * <li>In between, the next element is one whose enqueue and dequeue need not wait for any other.
+ *   <li>Each empty dequeue gets the first moment at which the queue can be empty. Elements
+ *       certainly enqueued before that are dequeued before it; all others are enqueued after it.
+ *   <li>In between, the next element is one whose enqueue and dequeue need not wait for any other.
  *       One always exists, since no element overtook another.
  * </ul>
  *

@@ -16,10 +16,10 @@
  * <p>The pruning rules, and why they are sound:
  *
  * <ol>
- * <li><b>A legal read-only candidate is taken at once.</b> If an order completes the configuration
- *       and takes the read later, move the read to the front: it is a candidate, is legal now and
- *       changes no state, so the rest stays legal.
- * <li><b>An optional operation must be useful.</b> Among the orders that complete a configuration
+ *   <li><b>A legal read-only candidate is taken at once.</b> If an order completes the
+ *       configuration and takes the read later, move the read to the front: it is a candidate, is
+ *       legal now and changes no state, so the rest stays legal.
+ *   <li><b>An optional operation must be useful.</b> Among the orders that complete a configuration
  *       and obey rule 1, pick one with the fewest optional operations. Suppose it takes the
  *       optional {@code o} from state {@code s} to {@code t}, and then {@code x}. A read-only
  *       {@code x} is illegal in {@code s}, or rule 1 would have taken it before {@code o}. If
@@ -27,14 +27,14 @@
  *       {@code o}, which no operation waits for, can be dropped, contradicting minimality. So after
  *       {@code o} the search tries only those {@code x} that are illegal in {@code s} or lead
  *       elsewhere from it, and {@code o} is never last.
- * <li><b>Equal optional operations are taken in invocation order.</b> The earlier one fits wherever
- *       the later one does, and no operation waits for either.
- * <li><b>Closed-form effects</b> only compare the state with those that some operation requires or
- *       excludes, so all other states are merged. By rule 2, an optional operation that produces
+ *   <li><b>Equal optional operations are taken in invocation order.</b> The earlier one fits
+ *       wherever the later one does, and no operation waits for either.
+ *   <li><b>Closed-form effects</b> only compare the state with those that some operation requires
+ *       or excludes, so all other states are merged. By rule 2, an optional operation that produces
  *       {@code v} is dropped unless another requires {@code v} or excludes a state other than
  *       {@code v}. This repeats to a fixed point, since dropping an operation drops its
  *       requirement.
- * <li><b>A state that is still required and can no longer be produced must not be left.</b>
+ *   <li><b>A state that is still required and can no longer be produced must not be left.</b>
  * </ol>
  *
  * <p><b>Hints.</b> The order that the server reported is tried before the search. A <em>plan</em>

@@ -7,13 +7,13 @@ import java.util.List;
  * Checks leader election among candidates with ephemeral nodes. Each key is one election:
  *
  * <ul>
- * <li>{@code campaign} (value: a map with a unique {@code candidate}) registers the candidate with
- *       an ephemeral node;
- * <li>{@code lead} (value: the {@code candidate}; result: includes the {@code epoch}) is {@code ok}
- *       if the candidate is first among those registered at some point during the call;
- * <li>{@code publish} (value: includes the {@code epoch}) writes to the leader's resource, which
+ *   <li>{@code campaign} (value: a map with a unique {@code candidate}) registers the candidate
+ *       with an ephemeral node;
+ *   <li>{@code lead} (value: the {@code candidate}; result: includes the {@code epoch}) is {@code
+ *       ok} if the candidate is first among those registered at some point during the call;
+ *   <li>{@code publish} (value: includes the {@code epoch}) writes to the leader's resource, which
  *       rejects an epoch below the highest it has seen;
- * <li>{@code resign} withdraws the candidate, whether it leads or not.
+ *   <li>{@code resign} withdraws the candidate, whether it leads or not.
  * </ul>
  *
  * <p>An election is a lock: leading is holding, the epoch is the token, and publishing is work.

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code two-holders}: the lock was granted while another client definitely held it;
- * <li>{@code token-order}: two acquisitions got the same token, or one got a smaller token than
+ *   <li>{@code two-holders}: the lock was granted while another client definitely held it;
+ *   <li>{@code token-order}: two acquisitions got the same token, or one got a smaller token than
  *       another that was acknowledged before it was invoked.
  * </ul>
  *
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * process nor its session has invoked a release (whatever the outcome), and a later acknowledged
  * operation proves the session alive. That operation must be totally ordered by the service, as all
  * in this history are; a read from a lagging server would prove nothing. For example:
+ *
  * <pre>
  *   session a   acquire -> token 5
  *   session b   acquire -> token 6

@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * independently. Anomalies:
  *
  * <ul>
- * <li>{@code lost}: the queue was found empty after an element's enqueue was acknowledged, and no
+ *   <li>{@code lost}: the queue was found empty after an element's enqueue was acknowledged, and no
  *       dequeue can have taken the element;
- * <li>{@code duplicated}: an element was dequeued twice;
- * <li>{@code phantom}: a dequeued element was never enqueued, or its enqueue failed;
- * <li>{@code out-of-order}: an element was dequeued while an earlier one was definitely present;
- * <li>{@code missed}: the queue was found empty while it held an element that was dequeued later.
+ *   <li>{@code duplicated}: an element was dequeued twice;
+ *   <li>{@code phantom}: a dequeued element was never enqueued, or its enqueue failed;
+ *   <li>{@code out-of-order}: an element was dequeued while an earlier one was definitely present;
+ *   <li>{@code missed}: the queue was found empty while it held an element that was dequeued later.
  * </ul>
  *
  * <p>Concurrent operations may take effect in either order. An enqueue of unknown outcome may take

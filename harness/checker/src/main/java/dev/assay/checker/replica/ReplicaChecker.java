@@ -36,11 +36,11 @@ import java.util.TreeMap;
  * Checks the {@code replicas-agree} guarantee on one tree of nodes. Operations:
  *
  * <ul>
- * <li>{@code change} (value: a map with {@code op} and {@code path}). Only the {@code op} {@code
+ *   <li>{@code change} (value: a map with {@code op} and {@code path}). Only the {@code op} {@code
  *       delete} and the self-deleting {@code mode}s {@code container} and {@code ttl} matter, also
  *       within the {@code parts} of a compound change;
- * <li>{@code look} (result: a map with {@code path} and, if the node exists, the stat fields);
- * <li>{@code inspect} (result: a list of such maps, with {@code data}, for all nodes).
+ *   <li>{@code look} (result: a map with {@code path} and, if the node exists, the stat fields);
+ *   <li>{@code inspect} (result: a list of such maps, with {@code data}, for all nodes).
  * </ul>
  *
  * <p>The anomaly {@code diverged} is two states at one position. A path and {@code czxid} determine

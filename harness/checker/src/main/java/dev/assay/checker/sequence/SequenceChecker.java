@@ -24,10 +24,10 @@ import java.util.Map;
  * {@code drop} (value: the number). Keys are checked independently. Anomalies:
  *
  * <ul>
- * <li>{@code duplicated}: two {@code next} operations returned the same number, even if they
+ *   <li>{@code duplicated}: two {@code next} operations returned the same number, even if they
  *       overlapped or the number was dropped in between;
- * <li>{@code out-of-order}: a {@code next} returned a smaller number than one that was acknowledged
- *       before it was invoked.
+ *   <li>{@code out-of-order}: a {@code next} returned a smaller number than one that was
+ *       acknowledged before it was invoked.
  * </ul>
  *
  * <p>Gaps are allowed: other activity, or an operation of unknown outcome, may consume numbers.

@@ -6,12 +6,12 @@
  * <p>A history consists of <em>bursts</em>, lists of requests that one session submits at once:
  *
  * <ul>
- * <li>{@code ["w", key, value]} writes a value that is unique in the history, and returns {@code
+ *   <li>{@code ["w", key, value]} writes a value that is unique in the history, and returns {@code
  *       ["w", key, value, outcome, version]};
- * <li>{@code ["r", key]} reads from the session's current server, and returns {@code ["r", key,
+ *   <li>{@code ["r", key]} reads from the session's current server, and returns {@code ["r", key,
  *       value, outcome, version]}, with nil and version -1 if the key is absent;
- * <li>{@code ["sync"]} returns {@code ["sync", outcome]};
- * <li>{@code ["move", node]} moves the session and its later requests to another server, and
+ *   <li>{@code ["sync"]} returns {@code ["sync", outcome]};
+ *   <li>{@code ["move", node]} moves the session and its later requests to another server, and
  *       returns {@code ["move", node, outcome]}.
  * </ul>
  *
@@ -26,16 +26,16 @@
  * <p>Anomalies, worst first:
  *
  * <ul>
- * <li>{@code diverged}: one version of a key has two values. All others may follow from this.
- * <li>{@code repeated}: one value has two versions, so its write took effect twice.
- * <li>{@code reordered}: two writes of a session took effect out of order, or a read returned a
+ *   <li>{@code diverged}: one version of a key has two values. All others may follow from this.
+ *   <li>{@code repeated}: one value has two versions, so its write took effect twice.
+ *   <li>{@code reordered}: two writes of a session took effect out of order, or a read returned a
  *       value that its session submitted later. A write of unknown outcome, say after a lost
  *       connection, may take effect before the session's next write or never, but not after it.
- * <li>{@code went-back}: after a session saw a version, it read an older one (say from a lagging
+ *   <li>{@code went-back}: after a session saw a version, it read an older one (say from a lagging
  *       server) or its write took effect as an older one.
- * <li>{@code lost-own-write}: a read returned an older version than an acknowledged write that
+ *   <li>{@code lost-own-write}: a read returned an older version than an acknowledged write that
  *       precedes it in the same session.
- * <li>{@code phantom}: a read returned a value whose write had not begun, or failed.
+ *   <li>{@code phantom}: a read returned a value whose write had not begun, or failed.
  * </ul>
  *
  * <p>These are not violations: reading an older version than another session has seen (reads are

@@ -27,6 +27,7 @@
  * pairs, not only the adjacent ones used to detect cycles.
  *
  * <p>Example: two transactions withdraw from different accounts, each having seen both.
+ *
  * <pre>
  *   T1   read x as nil, append 1 to y        T1 did not see T2's append: T1 rw T2
  *   T2   read y as nil, append 1 to x        T2 did not see T1's append: T2 rw T1

@@ -5,12 +5,12 @@
  * <p>Operations:
  *
  * <ul>
- * <li>{@code write} and {@code delete} change a key; {@code add} adds a child, named by its value
+ *   <li>{@code write} and {@code delete} change a key; {@code add} adds a child, named by its value
  *       as text, to a folder (the key). Written and added values are unique. A write's completion
  *       is {@code [value, version]}; without that, an observation can still reveal its version;
- * <li>{@code observe} reads and watches a key. Its value is {@code {"value":v, "version":n}}, with
- *       version -1 if the key does not exist (the watch then waits for its creation);
- * <li>{@code list} reads and watches a folder's children. Its value is {@code
+ *   <li>{@code observe} reads and watches a key. Its value is {@code {"value":v, "version":n}},
+ *       with version -1 if the key does not exist (the watch then waits for its creation);
+ *   <li>{@code list} reads and watches a folder's children. Its value is {@code
  *       {"children":[..],"version":n}}, where the version counts their changes.
  * </ul>
  *
@@ -33,30 +33,31 @@
  * <p>Anomalies, worst first:
  *
  * <ul>
- * <li>{@code before-data}: the session was notified of a change, and its next read missed it.
- * <li>{@code missed}: the session sees a change to watched key x without being notified. Or, before
- *       the event for x, it makes or observes a write to y that began after x's was acknowledged.
- * <li>{@code ordered}: the session watches x and y, a write to x is acknowledged before one to y
+ *   <li>{@code before-data}: the session was notified of a change, and its next read missed it.
+ *   <li>{@code missed}: the session sees a change to watched key x without being notified. Or,
+ *       before the event for x, it makes or observes a write to y that began after x's was
+ *       acknowledged.
+ *   <li>{@code ordered}: the session watches x and y, a write to x is acknowledged before one to y
  *       begins, and the event for y arrives before, or without, the event for x.
- * <li>{@code twice}: an event arrives that no registration asked for.
+ *   <li>{@code twice}: an event arrives that no registration asked for.
  * </ul>
  *
  * <p>These are not violations:
  *
  * <ul>
- * <li>One event for several changes or for two registrations: a watch fires once.
- * <li>No event, if the session did not read again: the event may be in flight.
- * <li>A lost connection: the client restores its watches and the server reports what changed, so
+ *   <li>One event for several changes or for two registrations: a watch fires once.
+ *   <li>No event, if the session did not read again: the event may be in flight.
+ *   <li>A lost connection: the client restores its watches and the server reports what changed, so
  *       the same events are due. A new session starts with no watches.
- * <li>Reading the state before an event, if the connection was lost (a {@code session} event with
+ *   <li>Reading the state before an event, if the connection was lost (a {@code session} event with
  *       the state {@code disconnected}) with no response since the event. ZooKeeper's client
  *       requires a new server to be only as current as the last response; an event does not count,
  *       since others may have been in flight with it (ZOOKEEPER-4655).
- * <li>An event during a pending registration. It may belong to an earlier one, and this one may
+ *   <li>An event during a pending registration. It may belong to an earlier one, and this one may
  *       still be armed on completion: the change preceded its execution, so it must show it.
- * <li>A failed or indeterminate registration (a lost read changes nothing and counts as failed) may
- *       or may not set the watch. It excuses one event, and nothing is due from it.
- * <li>A version that decreases without a deletion: that concerns session order, not watches.
+ *   <li>A failed or indeterminate registration (a lost read changes nothing and counts as failed)
+ *       may or may not set the watch. It excuses one event, and nothing is due from it.
+ *   <li>A version that decreases without a deletion: that concerns session order, not watches.
  * </ul>
  *
  * <p>Changes to different objects are ordered by real time only: one was acknowledged before the

@@ -13,11 +13,11 @@
  * <p>A legal order exists if and only if:
  *
  * <ol>
- * <li>every required value is the initial one or was written by exactly one operation, and no two
+ *   <li>every required value is the initial one or was written by exactly one operation, and no two
  *       compare-and-sets replaced it;
- * <li>within a chain, no operation completed before one began that must precede it (a write
+ *   <li>within a chain, no operation completed before one began that must precede it (a write
  *       precedes those that require its value, and a cluster precedes the next);
- * <li>no two forward zones overlap, and no backward zone lies within a forward one.
+ *   <li>no two forward zones overlap, and no backward zone lies within a forward one.
  * </ol>
  *
  * <p>These suffice: give each forward chain the time of its zone, and each backward chain a moment
@@ -35,6 +35,7 @@
  * is decided here.
  *
  * <p>Example, with time going down:
+ *
  * <pre>
  *   process 1   write 1 acknowledged                  zone of 1: forward, from here
  *   process 2   write 2 acknowledged                  zone of 2: forward, from here

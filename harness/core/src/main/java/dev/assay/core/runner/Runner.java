@@ -32,16 +32,16 @@ import org.jspecify.annotations.Nullable;
  * Executes one run, from starting the cluster to the final reads. Every wait has a deadline.
  *
  * <ul>
- * <li>Set-up: event {@code run}. The cluster starts and serves, and the workload's set-up succeeds
- *       on every node (outside the history).
- * <li>Main phase: event {@code phase main}. Clients run, and faults are timed from the first
+ *   <li>Set-up: event {@code run}. The cluster starts and serves, and the workload's set-up
+ *       succeeds on every node (outside the history).
+ *   <li>Main phase: event {@code phase main}. Clients run, and faults are timed from the first
  *       operation. After the time limit, once failover is tested, no new operations start; open
  *       ones complete or time out.
- * <li>Healing: the active faults end; event {@code healed}.
- * <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and an
+ *   <li>Healing: the active faults end; event {@code healed}.
+ *   <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and an
  *       operation succeeds on each. Event {@code serving} follows, unless the system's guaranteed
  *       recovery time passes first.
- * <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
+ *   <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
  * </ul>
  */
 public final class Runner {

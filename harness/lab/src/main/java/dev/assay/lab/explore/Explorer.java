@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
@@ -127,6 +128,10 @@ public final class Explorer {
       watcher.judged(run);
       return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
     } catch (NotStartedException failed) {
+      // Some servers do not start with the library that fakes their clock.
+      boolean clocks =
+          job.script().kinds().stream()
+              .anyMatch(kind -> FaultKind.named(kind).track() == FaultKind.Track.CLOCK);
       return new Outcome(
           job,
           Status.ERROR,
@@ -134,7 +139,7 @@ public final class Explorer {
           "",
           "",
           String.valueOf(failed.getMessage()),
-          Seen.NOTHING,
+          new Seen(List.of(), List.of(), "", 0, clocks),
           "",
           watch.millis(),
           0);

@@ -49,7 +49,7 @@ record Outcome(
    * @param templates hashes of the templates of its log lines
    * @param roles the sequence of its leaders
    * @param electionMillis the longest wait for a new leader; 0 if there was none
-   * @param ignoresClocks whether it had a clock fault that was not proven
+   * @param ignoresClocks whether it had a clock fault that was not proven, or did not start
    */
   record Seen(
       List<CrashPoint> points,

@@ -78,7 +78,8 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
     AtomicReference<@Nullable Run> shown = new AtomicReference<>();
     Explorer.Watcher signature =
         run -> {
-          boolean caused = bug.found("needs", run.judgement().kindsProven());
+          List<String> kinds = run.judgement().kindsProven();
+          boolean caused = bug.found("needs", kinds) && !kinds.contains(bug.field("without"));
           if (caused && bug.shownBy(run.judgement().guarantees(), outputs(run.files().nodes()))) {
             long millis = trials.elapsedNanos() / 1_000_000;
             shown.compareAndSet(

@@ -46,7 +46,14 @@ public final class PublishedBug {
         case "loses" -> sign("durable", "which was (acknowledged|seen), is missing", text);
         case "does-not-start" ->
             sign("recovers", "Without a process", "Unable to load database on disk\\s+" + text);
-        case "cause", "breaks", "needs", "reason", "printed", "never-printed", "reached" ->
+        case "cause",
+            "breaks",
+            "needs",
+            "without",
+            "reason",
+            "printed",
+            "never-printed",
+            "reached" ->
             fields.put(field[0], text);
         default -> throw new IllegalStateException("published.txt: unknown field: " + line);
       }

@@ -21,6 +21,7 @@ import java.util.Map;
 /**
  * Known violations. A run is waived only if every guarantee that it violates is. The file has one
  * waiver per line, as six fields separated by bars; blank lines and {@code #} comments are ignored:
+ *
  * <pre>
  * # workload | system    | guarantee    | anomaly          | until      | reason
  * register   | zookeeper | linearizable | non-linearizable | 2027-03-31 | ZOOKEEPER-1675

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * low bits are not. The columns, in order:
  *
  * <ol>
- * <li>row of the timeline
- * <li>microseconds since the previous start
- * <li>duration in microseconds
- * <li>4 × index into {@code kinds} + outcome: 0 ok, 1 fail, 2 info, 3 never completed
- * <li>how often the process was renumbered: its number is this × rows + row
- * <li>the invocation's line, minus that of the previous invocation
- * <li>key, argument, response and node, as four text columns
+ *   <li>row of the timeline
+ *   <li>microseconds since the previous start
+ *   <li>duration in microseconds
+ *   <li>4 × index into {@code kinds} + outcome: 0 ok, 1 fail, 2 info, 3 never completed
+ *   <li>how often the process was renumbered: its number is this × rows + row
+ *   <li>the invocation's line, minus that of the previous invocation
+ *   <li>key, argument, response and node, as four text columns
  * </ol>
  *
  * <p>A text is 0 for none, 2 × n + 1 for the number n, or 2 × (i + 1) for dictionary entry i.

@@ -18,11 +18,12 @@ import java.util.function.Consumer;
  * Adds or removes an ensemble, resuming wherever a previous attempt stopped.
  *
  * <ol>
- * <li><em>Frozen</em>: the next view blocks writes to the keys that move.
- * <li><em>Copied</em>: the keys are copied to their new owners.
- * <li><em>Flipped</em>: with the view after that, the new owners serve them.
- * <li><em>Released</em>: the old owners delete them.
+ *   <li><em>Frozen</em>: the next view blocks writes to the keys that move.
+ *   <li><em>Copied</em>: the keys are copied to their new owners.
+ *   <li><em>Flipped</em>: with the view after that, the new owners serve them.
+ *   <li><em>Released</em>: the old owners delete them.
  * </ol>
+ *
  * Every write, by a client or this class, is conditional on a view version, for which each ensemble
  * has a fence node. So a previous attempt has no effect once another has begun.
  */
