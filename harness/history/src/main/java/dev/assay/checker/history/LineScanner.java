@@ -154,8 +154,8 @@ public final class LineScanner {
     int length = at - from;
     boolean closed = bytes[at - 1] == ' ' || bytes[at - 1] == ':';
     if (closed && length < Label.LONGEST && from + Label.LONGEST <= bytes.length) {
-      long first = length < Long.BYTES ? (1L << Byte.SIZE * length) - 1 : -1;
-      long second = (1L << Byte.SIZE * Math.max(0, length - Long.BYTES)) - 1;
+      long first = length < Long.BYTES ? (1L << (Byte.SIZE * length)) - 1 : -1;
+      long second = (1L << (Byte.SIZE * Math.max(0, length - Long.BYTES))) - 1;
       labels[position] =
           new Label(
               name, length, eight(from) & first, first, eight(from + Long.BYTES) & second, second);

@@ -29,6 +29,9 @@ record NodeLog(List<String> lines) {
           .map(Pattern::compile)
           .toList();
 
+  /** An indented line continues a message, as in a stack trace, unless it starts with a time. */
+  private static final Pattern MESSAGE = Pattern.compile("^(\\S|\\s+\\[?\\d+[-/:]\\d)");
+
   private static final Pattern SEPARATOR = Pattern.compile("[^\\w/-]+");
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]+");
 
@@ -56,14 +59,13 @@ record NodeLog(List<String> lines) {
         .collect(Collectors.joining(" "));
   }
 
-  /** In order and with repetitions; without indented lines, such as those of a stack trace. */
+  /** In order and with repetitions. */
   List<String> templates() {
     return messages(lines).map(NodeLog::template).filter(each -> !each.isEmpty()).toList();
   }
 
   private static Stream<String> messages(List<String> lines) {
-    return lines.stream()
-        .filter(line -> !line.isEmpty() && !Character.isWhitespace(line.charAt(0)));
+    return lines.stream().filter(MESSAGE.asPredicate());
   }
 
   /** The template of the line that most likely says why the node exited. */

@@ -43,6 +43,16 @@ class ObserverTest {
   }
 
   @Test
+  void anIndentedLineIsAMessageOnlyIfItStartsWithATime() {
+    NodeLog log =
+        new NodeLog(
+            List.of(
+                "Starting", "    2026-01-02T03:04:05Z [ERROR] no node id", "\tat a.Error.fail(b)"));
+    assertThat(log.templates()).containsExactly("Starting", "ERROR no node id");
+    assertThat(log.cause()).isEqualTo("ERROR no node id");
+  }
+
+  @Test
   void anErrorExcusesNeitherOtherNodesNorLostData() {
     assertThat(excused("recovers", history(false, "n2"))).isFalse();
     assertThat(excused("durable", history(false, "n2", "n3"))).isFalse();
