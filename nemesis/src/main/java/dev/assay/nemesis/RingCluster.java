@@ -181,6 +181,11 @@ public final class RingCluster implements Cluster {
   }
 
   @Override
+  public String logEnd(String node) {
+    return cluster.logEnd(node);
+  }
+
+  @Override
   public boolean reachesPeers() {
     return cluster.reachesPeers();
   }

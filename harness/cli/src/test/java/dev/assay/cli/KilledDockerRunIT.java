@@ -48,6 +48,24 @@ final class KilledDockerRunIT {
         .toList();
   }
 
+  @Test
+  void aContainerIsKilledWhileItsDiskCallIsHeld() throws Exception {
+    engine().close();
+    assumeTrue(NodeDisk.lack(true).isEmpty(), NodeDisk.lack(true));
+    Files.writeString(
+        folder.resolve("s"),
+        """
+        workload=set
+        rate=100
+        millis=1500
+        disk-slow 400 30 roles=f1 at=write:log.*
+        kill 410 30 roles=f1 rejoin=leader+f1+f2
+        """);
+    AssayProcess run = AssayProcess.run(folder, "run", "--cluster", "docker", "--schedule", "s");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(run.out()).contains("2 asked, 2 proven");
+  }
+
   /** Whether clients work already. */
   private boolean works() throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {

@@ -16,6 +16,7 @@ import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Cgroup;
+import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
@@ -335,6 +336,15 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
                   client -> stop ? client.pauseContainerCmd(id) : client.unpauseContainerCmd(id));
             }
           });
+    }
+
+    @Override
+    public boolean killWithoutWaiting(Life life) throws IOException, InterruptedException {
+      for (ProcessState process : life.processes()) {
+        var _ = Signal.KILL.to(process.pid());
+      }
+      var _ = Signal.KILL.to(life.pid());
+      return true;
     }
 
     /** Ignores the refusal for a container that just exited; the caller sees its status. */

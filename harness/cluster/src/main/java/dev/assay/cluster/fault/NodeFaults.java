@@ -132,6 +132,9 @@ public final class NodeFaults implements FaultFamily {
       victims = running(action);
       down = joined(action, victims.keySet());
       victims.values().forEach(life -> life.provoked().set(true));
+      if (!stops) {
+        killHeld(victims);
+      }
       control.signal(stops ? Signal.TERM : Signal.KILL, victims.values());
       signalled.run();
       if (!stops) {
@@ -158,6 +161,16 @@ public final class NodeFaults implements FaultFamily {
           node.getKey().name() + " was down already" + (node.getValue() ? "" : ", unprovoked"));
     }
     return new Evidence(proven, String.join(", ", seen), details);
+  }
+
+  private void killHeld(Map<FaultyNode, FaultyNode.Life> victims)
+      throws IOException, InterruptedException {
+    for (Map.Entry<FaultyNode, FaultyNode.Life> victim : victims.entrySet()) {
+      String name = victim.getKey().name();
+      if (stalled.test(name) && control.killWithoutWaiting(victim.getValue())) {
+        killListeners.forEach(each -> each.accept(name));
+      }
+    }
   }
 
   /** Registers a listener for the name of each node that was sent SIGKILL. It must not block. */

@@ -11,6 +11,14 @@ public interface ProcessControl {
   void signal(Signal signal, Collection<? extends Life> lives)
       throws IOException, InterruptedException;
 
+  /**
+   * Sends SIGKILL ahead of {@link #signal}, if that waits for the exit: a process cannot exit while
+   * one of its disk calls is held. Returns whether it did.
+   */
+  default boolean killWithoutWaiting(Life life) throws IOException, InterruptedException {
+    return false;
+  }
+
   /** The kernel's view of whether a process is paused. */
   Held look(Life life) throws IOException;
 

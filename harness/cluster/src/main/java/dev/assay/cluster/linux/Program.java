@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs short-lived local programs. */
@@ -71,6 +72,12 @@ public final class Program {
     } catch (IOException e) {
       throw new EnvironmentException("cannot start " + words.getFirst(), e);
     }
+    // Reading blocks while the program runs, so the limit must not wait for it.
+    var _ =
+        process
+            .onExit()
+            .orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete((_, _) -> process.toHandle().destroyForcibly());
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -274,10 +274,10 @@ final class Frontier {
     return roles.size();
   }
 
-  /** All points, with the result of each crash that was tried there. */
+  /** All points, with the result of each crash there; none if the system keeps no data. */
   List<ExploreTable.Point> table() {
     List<ExploreTable.Point> rows = new ArrayList<>();
-    for (Reachable each : points.values()) {
+    for (Reachable each : target.keepsData() ? points.values() : List.<Reachable>of()) {
       CrashPoint point = each.point();
       Map<String, Status> tried = new TreeMap<>();
       for (Crash crash : Crash.values()) {

@@ -63,7 +63,9 @@ public record ExploreTable(
   public record Trial(
       String purpose, Status status, boolean proven, long endMillis, int coverage) {}
 
-  /** Without findings, valid only if it got past learning and most trials had a verdict. */
+  /**
+   * Without findings, valid only if it hit a crash point, if any, and most trials had a verdict.
+   */
   public static ExploreTable of(
       String system,
       long seed,
@@ -84,6 +86,8 @@ public record ExploreTable(
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
       reason = "No trial after learning was valid; a larger --time-budget may help: ";
+    } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
+      reason = "No crash point was hit; a larger --time-budget may help: ";
     } else if (2 * passed.size() < trials.size()) {
       reason = "Most trials had no verdict or missed a fault: ";
     } else {

@@ -1,0 +1,30 @@
+package dev.assay.report.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ExploreTableTest {
+  private static String verdict(List<ExploreTable.Point> points) {
+    List<ExploreTable.Trial> trials =
+        List.of(
+            new ExploreTable.Trial("learn", Status.VALID, true, 1, 1),
+            new ExploreTable.Trial("mix", Status.VALID, true, 2, 1));
+    return ExploreTable.of("s", 1, "", List.of(), List.of(), points, 0, 0, trials).verdict();
+  }
+
+  private static List<ExploreTable.Point> point(Map<String, Status> tried) {
+    return List.of(new ExploreTable.Point("restart", "leader", "write:a", "", tried));
+  }
+
+  @Test
+  void aSearchThatHitNoneOfItsCrashPointsIsNoPass() {
+    assertThat(verdict(point(Map.of()))).isEqualTo("unknown");
+    assertThat(verdict(point(Map.of("kill", Status.NOT_RUN)))).isEqualTo("unknown");
+    assertThat(verdict(point(Map.of("kill", Status.VALID)))).isEqualTo("valid");
+    assertThat(verdict(List.of())).isEqualTo("valid");
+  }
+}
