@@ -60,8 +60,11 @@ public record ExploreTable(
    * One run. {@code proven} means that all its faults were proven; {@code coverage} counts the
    * crash points, log templates and role sequences known after it.
    */
-  public record Trial(
-      String purpose, Status status, boolean proven, long endMillis, int coverage) {}
+  public record Trial(String purpose, Status status, boolean proven, long endMillis, int coverage) {
+    private boolean passed() {
+      return status == Status.VALID && proven;
+    }
+  }
 
   /**
    * Without findings, valid only if it hit a crash point, if any, and most trials had a verdict.
@@ -76,8 +79,7 @@ public record ExploreTable(
       int logTemplates,
       int roleSequences,
       List<Trial> trials) {
-    List<Trial> passed =
-        trials.stream().filter(each -> each.status() == Status.VALID && each.proven()).toList();
+    List<Trial> passed = trials.stream().filter(Trial::passed).toList();
     Verdict verdict = Verdict.UNKNOWN;
     String reason;
     if (!findings.isEmpty()) {
