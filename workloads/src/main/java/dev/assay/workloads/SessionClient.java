@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 
 /**
  * A client on one session: performs the set-up that all workloads share, passes other operations to
- * {@code work}, and turns session notices into events. {@code told} sees each notice before the
+ * {@code work}, and turns session notices into events. {@code onNotice} sees each notice before the
  * history does.
  */
 record SessionClient(
     Coordination coordination,
     NodePaths paths,
     BiConsumer<Operation, Conversation> work,
-    Consumer<Coordination.Notice> told)
+    Consumer<Coordination.Notice> onNotice)
     implements Client {
   /** The operation that creates the run's folders. */
   static final Operation SET_UP = new Operation("set-up", null, null);
@@ -26,7 +26,7 @@ record SessionClient(
   public void listen(Consumer<Notice> listener) {
     Notices notices = new Notices(paths);
     coordination.listen(notice -> {
-      told.accept(notice);
+      onNotice.accept(notice);
       listener.accept(notices.of(notice));
     });
   }

@@ -242,24 +242,24 @@ final class Explainer<S, C> {
    * Recognizes common register anomalies in a shrunk history.
    *
    * @param all all operations on the register, to see what happened later
-   * @param told the shrunk history, in completion order
+   * @param shrunk the minimised history, in completion order
    */
   record RegisterAnomalies<S, C>(
       RegisterLike<S, C> model,
       Order order,
       List<OperationRecord> all,
-      List<NamedOperation<C>> told) {
+      List<NamedOperation<C>> shrunk) {
 
     /** An anomaly's name and its explanation, a sentence that begins with "However,". */
     record Shape(String anomaly, String however) {}
 
     @Nullable Shape recognise() {
-      NamedOperation<C> last = told.getLast();
+      NamedOperation<C> last = shrunk.getLast();
       S wanted = required(last.call());
       if (wanted == null) {
         return null;
       }
-      if (told.size() == 1) {
+      if (shrunk.size() == 1) {
         return outOfNowhere(last, wanted);
       }
       Shape twice = succeededTwice(last, wanted);
@@ -317,12 +317,12 @@ final class Explainer<S, C> {
       if (!compares(last.call())) {
         return null;
       }
-      for (NamedOperation<C> other : told) {
+      for (NamedOperation<C> other : shrunk) {
         if (!other.name().equals(last.name())
             && other.mandatory()
             && compares(other.call())
             && wanted.equals(required(other.call()))
-            && told.stream().filter(each -> wanted.equals(produced(each.call()))).count() <= 1) {
+            && shrunk.stream().filter(each -> wanted.equals(produced(each.call()))).count() <= 1) {
           return new Shape(
               "double-cas",
               ("However, both %s and %s claim to have replaced the value %s,"
@@ -335,7 +335,7 @@ final class Explainer<S, C> {
 
     /** Detects that the last operation saw a value that had already been overwritten. */
     private @Nullable Shape overwritten(NamedOperation<C> last, S wanted) {
-      for (NamedOperation<C> newer : told) {
+      for (NamedOperation<C> newer : shrunk) {
         S value = produced(newer.call());
         S seen = value != null ? value : required(newer.call());
         if (seen == null
@@ -380,13 +380,13 @@ final class Explainer<S, C> {
 
     private @Nullable NamedOperation<C> onlyProducer(S value) {
       List<NamedOperation<C>> producers =
-          told.stream().filter(each -> value.equals(produced(each.call()))).toList();
+          shrunk.stream().filter(each -> value.equals(produced(each.call()))).toList();
       return producers.size() == 1 ? producers.getFirst() : null;
     }
 
     /** Whether an operation that could follow {@code change} produces the value. */
     private boolean producedAfter(NamedOperation<C> change, S wanted) {
-      return told.stream()
+      return shrunk.stream()
           .anyMatch(each ->
               !each.name().equals(change.name())
                   && wanted.equals(produced(each.call()))
