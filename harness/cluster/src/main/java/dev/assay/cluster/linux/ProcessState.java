@@ -47,8 +47,11 @@ public record ProcessState(
     return endedThread() && threads <= 1;
   }
 
-  /** Whether this thread itself has exited. */
+  /**
+   * Whether this thread itself has exited. The kernel reads the state before the other fields: if
+   * the thread is reaped in between, the line has its old state and the group -1.
+   */
   public boolean endedThread() {
-    return state == 'Z' || state == 'X';
+    return state == 'Z' || state == 'X' || group < 0;
   }
 }

@@ -31,6 +31,12 @@ final class ProcessTableTest {
     assertThat(ProcessState.parse(line.formatted(1)).dead()).isTrue();
   }
 
+  @Test
+  void aProcessThatWasReapedWhileItsLineWasWrittenIsDead() {
+    String line = "4711 (sh) R 0 -1 -1 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 0 0 987654 11 12";
+    assertThat(ProcessState.parse(line).dead()).isTrue();
+  }
+
   /** The kernel keeps 15 bytes of a name, and the last one here is half of a letter. */
   @Test
   void findsAProcessWhoseNameIsCutInsideOfALetter() throws Exception {
