@@ -44,10 +44,14 @@ public final class Doctor {
   /** The faults of a backend on this machine. */
   public static Faults of(Backend backend) {
     String why = backend.unavailable();
-    Capabilities can =
+    return of(
         why.isEmpty()
             ? backend.capabilities(RunSpec.Own.NONE)
-            : Capabilities.of(FaultKinds.actions(), why);
+            : Capabilities.of(FaultKinds.actions(), why));
+  }
+
+  /** The faults that these actions allow. */
+  public static Faults of(Capabilities can) {
     Faults faults = new Faults(new TreeSet<>(), new TreeMap<>());
     can.actions().forEach(action -> faults.kinds.addAll(FaultKinds.of(action)));
     for (ActionKind action : FaultKinds.actions()) {

@@ -15,7 +15,8 @@ public final class RepeatCommand {
     // A description file has its own defaults, so no option is omitted for it.
     boolean described = !spec.own().file().isEmpty();
     if (spec.own().endpoints().isEmpty() && spec.own().compose().isEmpty()) {
-      command.option("--nodes", spec.nodes(), described ? "" : "3");
+      command.option(
+          "--nodes", spec.nodes(), described || !spec.own().hosts().isEmpty() ? "" : "3");
     }
     return command
         .option("--workload", spec.workload())
@@ -34,7 +35,7 @@ public final class RepeatCommand {
   /** A command with the options that select a run's system and its kind of cluster. */
   public static PastedCommand system(String name, RunSpec spec) {
     RunSpec.Own own = spec.own();
-    boolean started = own.endpoints().isEmpty() && own.compose().isEmpty();
+    boolean started = own.endpoints().isEmpty() && own.compose().isEmpty() && own.hosts().isEmpty();
     return new PastedCommand(name)
         .words(own.options())
         .option(

@@ -80,6 +80,7 @@ public final class Run {
       JudgedRun judged =
           new JudgedRun(chosen, files, judgement, watch.millis(), seeded, run.unavailable());
       judged.write(history);
+      backend.collect(run.spec(), judgement.verdict() != Verdict.VALID, listener);
       deleteDataIfValid(judged);
       return judged;
     } catch (IOException | RuntimeException failed) {

@@ -177,7 +177,8 @@ public record RunRequest(
   /** The run for a seeded bug; in the simulator, by default, exactly the one a search tries. */
   private RunSpec hunted(Hunt hunt, long drawn) {
     boolean processes = hunt.where().contains("process");
-    boolean simulated = cluster == null ? !processes : Backends.named(cluster).simulated();
+    boolean local = own.given().hosts().isEmpty();
+    boolean simulated = cluster == null ? local && !processes : Backends.named(cluster).simulated();
     if (simulated && workloads.isEmpty() && faults.isEmpty()) {
       return hunt.spec(seed == null ? drawn : seed);
     }
@@ -193,7 +194,7 @@ public record RunRequest(
 
   private RunSpec spec(RunSpec base, String workload, List<String> words, long drawn)
       throws IOException {
-    RunSpec.Own mine = own.chosen(base.own());
+    RunSpec.Own mine = own.chosen(cluster == null ? base.own() : base.own().withHosts(List.of()));
     boolean outside = !mine.endpoints().isEmpty();
     if (outside) {
       requireNothingOfServers(base);
@@ -242,6 +243,12 @@ public record RunRequest(
       int services = ComposeBackend.read(mine).nodes();
       return UsageException.within("the number of nodes in --compose", services, 1, MOST_NODES);
     }
+    if (!mine.hosts().isEmpty()) {
+      int most = UsageException.within("the number of --hosts", mine.hosts().size(), 1, MOST_NODES);
+      int usual = from == null ? most : base.nodes();
+      return UsageException.within(
+          "on these hosts, --nodes", nodes == null ? usual : nodes, 1, most);
+    }
     return mine.endpoints().isEmpty()
         ? UsageException.within("--nodes", nodes == null ? base.nodes() : nodes, 1, MOST_NODES)
         : UsageException.within(
@@ -254,6 +261,10 @@ public record RunRequest(
     }
     if (!mine.endpoints().isEmpty()) {
       return Backends.ENDPOINTS;
+    }
+    if (!mine.hosts().isEmpty()) {
+      refuse(cluster != null, "--hosts says where the nodes run: leave out --cluster");
+      return Backends.HOSTS;
     }
     if (own.brought() != null && own.brought().containers() != null) {
       return Backends.BORROWED;

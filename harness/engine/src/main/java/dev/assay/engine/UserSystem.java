@@ -5,6 +5,7 @@ import static dev.assay.engine.UsageException.refuse;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.node.Endpoint;
+import dev.assay.cluster.ssh.Host;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.SystemUnderTest;
@@ -53,9 +54,11 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
             (given.faultTimeoutMillis() == 0 ? place : given).faultTimeoutMillis(),
             UsageException.unlessGiven(() -> ClientSecurity.checked(connect)),
             absolute(speaker.file()),
-            absolute((given.compose().isEmpty() ? place : given).compose()));
+            absolute((given.compose().isEmpty() ? place : given).compose()),
+            given.hosts().isEmpty() ? base.hosts() : given.hosts());
     requireConsistent(own);
     requireCommands(own);
+    requireHosts(own);
     return own;
   }
 
@@ -91,6 +94,23 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     return own.nodeNames().isEmpty()
         ? parsed(own.endpoints()).stream().map(Endpoint::host).toList()
         : own.nodeNames();
+  }
+
+  private static void requireHosts(RunSpec.Own own) {
+    refuse(
+        !hosts(own.hosts()).isEmpty()
+            && !(own.endpoints().isEmpty()
+                && (own.compose() + own.server() + own.plugin()).isEmpty()),
+        "--hosts runs a built-in system or a description: leave out --endpoints, --compose,"
+            + " --server and --plugin");
+  }
+
+  /** Parses hosts, and rejects duplicates. */
+  public static List<Host> hosts(List<String> texts) {
+    refuse(
+        Set.copyOf(texts).size() < texts.size(),
+        "--hosts names a host twice: " + String.join(",", texts));
+    return UsageException.unlessGiven(() -> texts.stream().map(Host::parse).toList());
   }
 
   private static void requireCommands(RunSpec.Own own) {

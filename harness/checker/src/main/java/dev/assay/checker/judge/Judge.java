@@ -5,6 +5,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.ReadHistory;
@@ -13,9 +14,13 @@ import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** Runs all checkers on a history and merges their verdicts. */
 public final class Judge {
+  /** The guarantees that are not about safety. */
+  public static final Set<String> LIVENESS = Set.of("survives", "recovers", "progress");
+
   private Judge() {}
 
   /**
@@ -27,9 +32,16 @@ public final class Judge {
   public static Judgement judge(List<Entry> entries, List<Checker> checkers, Limits limits) {
     ReadHistory history = ReadHistory.of(entries);
     List<Guarantee> guarantees = new ArrayList<>();
+    Disconnection lost = Disconnection.in(history).orElse(null);
+    ReadHistory checked = lost == null ? history : ReadHistory.of(lost.before(history));
     for (Checker checker : checkers) {
-      ask(checker, history, limits)
-          .forEach(each -> guarantees.add(Circumstance.addedTo(each, history)));
+      ask(checker, checked, limits)
+          .forEach(each -> guarantees.add(Circumstance.addedTo(each, checked)));
+    }
+    if (lost != null) {
+      // A host that is about to fail can explain any of these.
+      guarantees.removeIf(each -> LIVENESS.contains(each.name()));
+      guarantees.addFirst(Guarantee.unknown("connected", lost.reason()));
     }
     Verdict verdict = Verdict.merge(guarantees.stream().map(Guarantee::verdict).toList());
     List<OperationTally> operations = OperationTally.of(history);

@@ -4,16 +4,22 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.reaper.Reaper;
+import dev.assay.cluster.ssh.Hosts;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.engine.Doctor;
 import dev.assay.engine.Doctor.Faults;
 import dev.assay.engine.JsonText;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.UserSystem;
 import dev.assay.engine.backend.Backends;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,8 +31,19 @@ public final class DoctorCommand extends Subcommand.WithResults {
   @Option(names = "--clean", description = "Kill what dead runs left running.")
   private boolean clean;
 
+  @Option(
+      names = "--hosts",
+      paramLabel = "HOST",
+      split = ",",
+      description = "Check these machines over SSH instead, and clean up after killed runs there.")
+  private @Nullable List<String> hosts;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (hosts != null) {
+      UsageException.refuse(hosts.isEmpty(), "--hosts is empty");
+      return checkHosts(Hosts.check(UserSystem.hosts(hosts)));
+    }
     if (clean) {
       List<String> done = new ArrayList<>(Reaper.clean(out));
       done.addAll(ContainerReaper.clean(false));
@@ -50,6 +67,24 @@ public final class DoctorCommand extends Subcommand.WithResults {
       print("containers", containers);
     }
     return ExitCode.VALID;
+  }
+
+  /** Prints one line for each host. */
+  private int checkHosts(List<Hosts.Checked> checked) {
+    for (Hosts.Checked host : checked) {
+      Faults faults = Doctor.of(host.capabilities());
+      faults.kinds().remove(ActionKind.MEMBERSHIP.word());
+      Map<String, Object> fields = json(faults);
+      fields.putAll(
+          Map.of("host", host.name(), "address", host.address(), "problem", host.problem()));
+      printJson(fields);
+      List<String> lacks = FaultKinds.lines(faults.lacking());
+      String state = lacks.isEmpty() ? "ready" : "ready, but without " + String.join("; ", lacks);
+      String line = "host %s (%s): %s".formatted(host.name(), host.address(), state);
+      text().println(TerminalText.line(host.problem().isEmpty() ? line : host.problem()));
+    }
+    boolean usable = checked.stream().allMatch(host -> host.problem().isEmpty());
+    return usable ? ExitCode.VALID : ExitCode.ENVIRONMENT;
   }
 
   private static void print(String system, String missing) {

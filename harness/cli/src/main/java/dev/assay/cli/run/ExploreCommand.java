@@ -63,7 +63,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
   private int mostFindings = MOST_FINDINGS;
 
   @Option(names = "--parallel", description = "Trials at a time (one for two cores).")
-  private int parallel = Math.max(1, Trials.CORES / 2);
+  private @Nullable Integer parallel;
 
   @Option(names = "--seed", description = "The seed of all random choices.")
   private @Nullable Long seed;
@@ -79,7 +79,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    int _ = UsageException.within("--parallel", parallel, 1, MOST_PARALLEL);
+    int _ = parallel();
     int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
     UsageException.refuse(
         target.times().paced(),
@@ -89,6 +89,15 @@ public final class ExploreCommand extends Subcommand.WithResults {
     long from = givenOrRandom(seed == null ? earlier : seed);
     Target explored = Target.of(target.place(system).withSeed(from), workloads, faults);
     return explore(explored, from);
+  }
+
+  private int parallel() {
+    if (!target.own().given().hosts().isEmpty()) {
+      return UsageException.within(
+          "with --hosts, --parallel", parallel == null ? 1 : parallel, 1, 1);
+    }
+    int asked = parallel == null ? Math.max(1, Trials.CORES / 2) : parallel;
+    return UsageException.within("--parallel", asked, 1, MOST_PARALLEL);
   }
 
   private int explore(Target explored, long from) throws IOException, InterruptedException {
@@ -117,7 +126,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
             command + (shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts()));
     Explorer explorer = new Explorer(explored, part.shard(), files);
     notice("explore " + folder + ", seed " + from);
-    Trials trials = new Trials(parallel, budget);
+    Trials trials = new Trials(parallel(), budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       ExploreTable table = explorer.run(trials, mostFindings, new ExploreProgress(), _ -> {});
       print(table, files.page());

@@ -152,6 +152,10 @@ public final class SuiteCommand extends Subcommand.WithResults {
       return UsageException.within(
           "with fault commands, --parallel", parallel == null ? 1 : parallel, 1, 1);
     }
+    if (!target.own().given().hosts().isEmpty()) {
+      return UsageException.within(
+          "with --hosts, --parallel", parallel == null ? 1 : parallel, 1, 1);
+    }
     int usual = Math.max(1, simulated() ? Trials.CORES : Trials.CORES / CORES_OF_A_RUN);
     return UsageException.within(
         "--parallel", parallel == null ? usual : parallel, 1, MOST_PARALLEL);

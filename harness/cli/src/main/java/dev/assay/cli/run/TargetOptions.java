@@ -55,6 +55,13 @@ final class TargetOptions {
   private @Nullable List<String> endpoints;
 
   @Option(
+      names = "--hosts",
+      paramLabel = "HOST",
+      split = ",",
+      description = "Run one node on each of these machines, over SSH (docs/hosts.md).")
+  private @Nullable List<String> hosts;
+
+  @Option(
       names = "--server",
       paramLabel = "COMMAND",
       description = "With --client: the command that starts a node (docs/clients.md).")
@@ -113,6 +120,7 @@ final class TargetOptions {
   /** Throws {@link UsageException} for an option that says nothing. */
   UserSystem own() {
     UsageException.refuse(endpoints != null && endpoints.isEmpty(), "--endpoints is empty");
+    UsageException.refuse(hosts != null && hosts.isEmpty(), "--hosts is empty");
     String set = given("--fault-set", faultSet);
     Map<String, String> commands =
         set.isEmpty()
@@ -130,7 +138,8 @@ final class TargetOptions {
             faultTimeout == null ? 0 : faultTimeout.toMillis(),
             connect,
             given("--file", file),
-            given("--compose", compose)),
+            given("--compose", compose),
+            hosts == null ? List.of() : hosts),
         null);
   }
 

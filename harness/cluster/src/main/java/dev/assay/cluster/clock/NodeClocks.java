@@ -8,6 +8,7 @@ import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.linux.KernelText;
+import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.fault.ActionKind;
@@ -33,13 +34,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The wall clocks of a cluster's nodes; empty unless a clock fault is planned. */
 public final class NodeClocks implements AutoCloseable {
+  /** The file of libfaketime, below a folder of libraries. */
+  public static final String LIBRARY = "faketime/libfaketimeMT.so.1";
+
   private final Map<String, NodeClock> clocks = new TreeMap<>();
   private final @Nullable ClockLibrary library;
   private final List<ClockFaults> families = new ArrayList<>();
@@ -103,16 +106,10 @@ public final class NodeClocks implements AutoCloseable {
     /** The library rereads the file once a second. */
     static final Duration DELAY = Duration.ofMillis(1_100);
 
-    private static final String NAME = "faketime/libfaketimeMT.so.1";
     private static final double MILLIS_PER_SECOND = 1e3;
 
     static Optional<ClockLibrary> find() {
-      String machine = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";
-      return Stream.of("/usr/lib/" + machine + "-linux-gnu", "/usr/lib64", "/usr/lib")
-          .map(folder -> Path.of(folder, NAME))
-          .filter(Files::isReadable)
-          .findFirst()
-          .map(ClockLibrary::new);
+      return Libraries.find(LIBRARY).map(ClockLibrary::new);
     }
 
     /**

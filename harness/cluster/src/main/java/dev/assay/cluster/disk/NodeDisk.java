@@ -3,6 +3,8 @@ package dev.assay.cluster.disk;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.linux.Libraries;
+import dev.assay.cluster.linux.Privileges;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +42,7 @@ public final class NodeDisk implements AutoCloseable {
    * libfuse 3.17 bumped the soname because the layout of some structures had changed. Those parts
    * are not used here, so both work.
    */
-  private static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
+  public static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
 
   private final Path mount;
   private final FileNames names;
@@ -80,17 +82,13 @@ public final class NodeDisk implements AutoCloseable {
     if (!root && others) {
       return "it needs root, for a file system that the containers see";
     }
-    return root || Files.isExecutable(Path.of("/usr/bin/fusermount3"))
+    return root || Privileges.admin() || Files.isExecutable(Path.of("/usr/bin/fusermount3"))
         ? ""
         : "it needs root, or the program fusermount3 (package fuse3)";
   }
 
   private static Optional<Path> library() {
-    String machine = System.getProperty("os.arch").equals("amd64") ? "x86_64" : "aarch64";
-    return library(
-        Stream.of("/usr/lib/" + machine + "-linux-gnu", "/usr/lib64", "/usr/lib", "/usr/local/lib")
-            .map(Path::of)
-            .toList());
+    return library(Libraries.folders());
   }
 
   static Optional<Path> library(List<Path> folders) {

@@ -13,6 +13,7 @@ import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Cgroup;
@@ -94,7 +95,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     List<FaultFamily> families =
         nodeFaults(
             versions,
-            new ContainerControl(engine),
+            new NodeFaults(nodes, health, new ContainerControl(engine)),
             disks,
             clocks,
             Optional.of(new ContainerLimiter(engine, nodes)));

@@ -33,8 +33,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeFaults implements FaultFamily {
 
+  /**
+   * A parameter that marks an action as one host's part of a fault. The caller then waits for a
+   * running node, and checks that one was killed.
+   */
+  public static final String PART = "part";
+
   /** How long to wait for nodes that another fault holds down, or that fail to start. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  public static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(200);
   private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(5);
@@ -55,6 +61,7 @@ public final class NodeFaults implements FaultFamily {
 
   private final List<Consumer<String>> killListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
+  private volatile Deadline.Condition majority = this::majorityRuns;
 
   public NodeFaults(
       Map<String, ? extends FaultyNode> nodes, NodeHealth health, ProcessControl control) {
@@ -102,6 +109,9 @@ public final class NodeFaults implements FaultFamily {
    */
   public Evidence killRunning(FaultAction action, Runnable signalled)
       throws IOException, InterruptedException {
+    if (action.parameters().containsKey(PART)) {
+      return kill(action, signalled);
+    }
     var _ =
         Deadline.in(patience)
             .poll(() -> named(action).stream().anyMatch(node -> node.running().isPresent()));
@@ -183,6 +193,11 @@ public final class NodeFaults implements FaultFamily {
     stalled = test;
   }
 
+  /** Replaces the test of whether most nodes run, for a cluster that has nodes elsewhere. */
+  public void majorityIf(Deadline.Condition test) {
+    majority = test;
+  }
+
   /** Until {@link #allow}, only the healing of this fault may start the node. */
   public synchronized void forbid(String node, int fault) {
     faults(forbidden, node).add(fault);
@@ -230,8 +245,7 @@ public final class NodeFaults implements FaultFamily {
       }
       life = begin(node);
     }
-    boolean answers =
-        health.started(node, life, this::majorityRuns, stalled) == NodeHealth.Started.ANSWERS;
+    boolean answers = health.started(node, life, majority, stalled) == NodeHealth.Started.ANSWERS;
     return answers ? Tried.ANSWERS : Tried.DOES_NOT_ANSWER;
   }
 
@@ -284,7 +298,7 @@ public final class NodeFaults implements FaultFamily {
     for (Map.Entry<FaultyNode, FaultyNode.Life> start : started.entrySet()) {
       FaultyNode node = start.getKey();
       FaultyNode.Life life = start.getValue();
-      NodeHealth.Started came = health.started(node, life, this::majorityRuns, stalled);
+      NodeHealth.Started came = health.started(node, life, majority, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was started again as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);

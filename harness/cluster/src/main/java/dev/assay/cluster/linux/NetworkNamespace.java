@@ -33,7 +33,9 @@ public final class NetworkNamespace {
         .daemon()
         .start(() -> {
           try {
-            enter(pid);
+            if (pid != ProcessHandle.current().pid()) {
+              enter(pid);
+            }
             T made = task.call();
             if (!answer.complete(made) && made instanceof AutoCloseable late) {
               late.close();

@@ -9,7 +9,6 @@ import dev.assay.cluster.fault.MembershipFaults;
 import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.cluster.fault.NodeVersions;
-import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.fault.UpgradeFaults;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.resource.ResourceFaults;
@@ -49,11 +48,10 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   /** The faults that processes and containers have in common. */
   protected final List<FaultFamily> nodeFaults(
       NodeVersions versions,
-      ProcessControl control,
+      NodeFaults processes,
       NodeDisks disks,
       NodeClocks clocks,
       Optional<ResourceLimiter> limiter) {
-    NodeFaults processes = new NodeFaults(nodes, health, control);
     List<FaultFamily> families = new ArrayList<>(List.of(processes));
     families.addAll(disks.faults(system, processes));
     families.addAll(clocks.faults(processes));

@@ -8,6 +8,7 @@ import static dev.assay.core.fault.ActionKind.RESET;
 
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.packet.NetworkFaults.LinkQuality;
+import dev.assay.cluster.packet.PacketRule.Kind;
 import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
@@ -72,45 +73,43 @@ final class LinkRules {
     return new ArrayList<>(addresses.keySet()).indexOf(from) + 1;
   }
 
-  /** The numbers of all queues in the namespace of a node. */
-  List<Integer> queues(String node) {
-    return addresses.keySet().stream().filter(name -> !name.equals(node)).map(this::queue).toList();
+  /** The shaping of each queue in the namespace of a node. */
+  Map<Integer, NetworkStack.Shape> shapes(String node) {
+    Map<Integer, NetworkStack.Shape> shapes = new TreeMap<>();
+    addresses.keySet().forEach(from -> shapes.put(queue(from), shape(new Link(from, node))));
+    shapes.remove(queue(node));
+    return shapes;
   }
 
   /** The shaping that a link's receiver must apply. */
-  TrafficShaper.Shape shape(Link link) {
+  NetworkStack.Shape shape(Link link) {
     Map<Integer, LinkDelay> delays = new TreeMap<>();
     Map<Integer, Long> rates = new TreeMap<>();
     faults(link, DELAY).forEach(fault -> delays.put(fault.id(), LinkFaults.delayOf(fault)));
     faults(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkQuality.rate(fault)));
-    return new TrafficShaper.Shape(delays, rates);
-  }
-
-  /** Whether packets to a node must be queued. */
-  boolean holds(String node) {
-    return addresses.keySet().stream()
-        .anyMatch(from -> has(new Link(from, node), DELAY, BANDWIDTH));
+    return new NetworkStack.Shape(delays, rates);
   }
 
   /**
    * All rules for a node. A link cut in both directions passes nothing, not even ACKs. Drops come
    * first, so that lost packets are not queued.
    */
-  List<String> of(String node) {
-    List<String> rules = new ArrayList<>();
+  List<PacketRule> of(String node) {
+    List<PacketRule> rules = new ArrayList<>();
     addresses.forEach((from, address) -> {
       Link link = new Link(from, node);
       if (has(link, RESET)) {
-        rules.addAll(PacketRules.resetting(address));
+        rules.add(new PacketRule(Kind.RESET, address, 0));
       }
       if (cut(link)) {
         boolean both = cut(new Link(node, from));
-        rules.addAll(both ? PacketRules.deaf(address) : PacketRules.deafToData(address));
+        rules.add(new PacketRule(both ? Kind.DROP_ALL : Kind.DROP_DATA, address, 0));
       }
       faults(link, LOSS)
-          .forEach(fault -> rules.addAll(PacketRules.losing(address, LinkQuality.percent(fault))));
+          .map(LinkQuality::percent)
+          .forEach(percent -> rules.add(new PacketRule(Kind.LOSE, address, percent)));
       if (has(link, DELAY, BANDWIDTH)) {
-        rules.addAll(PacketRules.held(address, queue(from)));
+        rules.add(new PacketRule(Kind.QUEUE, address, queue(from)));
       }
     });
     return rules;

@@ -129,7 +129,7 @@ public final class NetworkFaults implements FaultFamily {
           List<Link> beside = network.openBeside(links).stream().limit(CONTROLS).toList();
           List<LinkProbe> dead = network.look(links, SILENCE, 0);
           List<LinkProbe> control = network.look(beside, LIMIT, 0);
-          PacketRules.Stopped stopped = network.stopped(links);
+          NetworkStack.Stopped stopped = network.stopped(links);
           boolean silent = !dead.isEmpty() && dead.stream().noneMatch(LinkProbe::arrived);
           boolean alive = control.stream().allMatch(LinkProbe::arrived);
           String proof =
@@ -253,7 +253,9 @@ public final class NetworkFaults implements FaultFamily {
     for (Link link : links) {
       OptionalLong pid = network.node(link.to()).namespace();
       if (pid.isPresent()) {
-        SocketTable.established(pid.getAsLong(), network.node(link.from()).address())
+        network
+            .stack(link.to())
+            .connections(pid.getAsLong(), network.node(link.from()).address())
             .forEach(ports -> ends.add(new ConnectionEnd(link, ports)));
       }
     }

@@ -1,5 +1,6 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.cluster.linux.ProcessTable;
 import java.util.OptionalLong;
 
 /** A node with an IPv4 address in a network namespace of its own. Called from any thread. */
@@ -13,4 +14,14 @@ public interface NetworkedNode {
 
   /** Whether its server is running. */
   boolean runs();
+
+  /** Access to its namespace. Called once. */
+  default NetworkStack stack() {
+    return new LocalStack();
+  }
+
+  /** Whether the process of a {@link #namespace} has exited; an engine reports that later. */
+  default boolean gone(long pid) {
+    return ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty();
+  }
 }

@@ -2,15 +2,12 @@ package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,21 +15,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The nodes' network namespaces: their active rules, and probes of their links. */
 public final class NodeNetworks implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeNetworks.class);
+
   /** How long a killed process may take to die. */
   private static final Duration DYING = Duration.ofSeconds(1);
 
   private final Map<String, ? extends NetworkedNode> nodes;
   private final LinkRules rules;
 
-  /** A shaper for each node whose links are currently delayed or throttled. */
-  private final Map<String, TrafficShaper> shapers = new TreeMap<>();
-
-  /** The processes whose namespaces have the iptables chain. */
-  private final Set<Long> chained = new HashSet<>();
+  private final Map<String, NetworkStack> stacks = new TreeMap<>();
 
   /** By node, the process whose namespace has the rules; a new process gets them later. */
   private final Map<String, Long> ruled = new ConcurrentHashMap<>();
@@ -40,6 +36,7 @@ public final class NodeNetworks implements AutoCloseable {
   public NodeNetworks(Map<String, ? extends NetworkedNode> nodes) {
     this.nodes = nodes;
     this.rules = new LinkRules(addresses());
+    nodes.forEach((name, node) -> stacks.put(name, node.stack()));
   }
 
   Map<String, String> addresses() {
@@ -75,11 +72,10 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   /** The number of packets queued on these links since they were delayed or throttled. */
-  synchronized long held(Collection<Link> links) {
+  synchronized long held(Collection<Link> links) throws IOException {
     long count = 0;
     for (Link link : links) {
-      TrafficShaper shaper = shapers.get(link.to());
-      count += shaper == null ? 0 : shaper.held(rules.queue(link.from()));
+      count += stack(link.to()).held(rules.queue(link.from()));
     }
     return count;
   }
@@ -95,75 +91,46 @@ public final class NodeNetworks implements AutoCloseable {
   public synchronized void apply(String name) throws IOException, InterruptedException {
     long pid = node(name).namespace().orElse(0);
     if (pid == 0) {
-      unshape(name);
+      stack(name).release();
       return;
     }
     try {
-      shape(name, pid);
-      List<String> needed = rules.of(name);
-      boolean first = !chained.contains(pid);
-      if (!first || !needed.isEmpty()) {
-        PacketRules.apply(pid, needed, first);
-        chained.add(pid);
-      }
+      stack(name).apply(pid, rules.of(name), rules.shapes(name));
       ruled.put(name, pid);
-      if (!rules.holds(name)) {
-        unshape(name);
-      }
     } catch (IOException e) {
-      if (!ends(pid)) {
+      if (!ends(Map.of(name, pid))) {
         throw e;
       }
       // It was killed meanwhile, and its namespace is gone; the next one gets the rules.
-      unshape(name);
-    }
-  }
-
-  /** Starts serving the queues that the rules will use. */
-  private void shape(String node, long pid) throws IOException, InterruptedException {
-    TrafficShaper known = shapers.get(node);
-    if (known != null && known.pid() != pid) {
-      unshape(node);
-    }
-    if (rules.holds(node) && !shapers.containsKey(node)) {
-      shapers.put(node, TrafficShaper.open(pid, rules.queues(node)));
-    }
-    TrafficShaper shaper = shapers.get(node);
-    if (shaper != null) {
-      for (String from : nodes.keySet()) {
-        if (!from.equals(node)) {
-          shaper.shape(rules.queue(from), rules.shape(new Link(from, node)));
-        }
-      }
-    }
-  }
-
-  private void unshape(String node) {
-    TrafficShaper shaper = shapers.remove(node);
-    if (shaper != null) {
-      shaper.close();
+      stack(name).release();
     }
   }
 
   /** Releases all held packets. */
   @Override
   public synchronized void close() {
-    nodes.keySet().forEach(this::unshape);
+    for (NetworkStack stack : stacks.values()) {
+      try {
+        stack.release();
+      } catch (IOException e) {
+        LOG.warn("packets are not released: {}", e.toString());
+      }
+    }
   }
 
   /** Destroys the sockets at the links' receiving ends, if the kernel supports that. */
-  void destroySockets(Collection<Link> links) throws InterruptedException {
+  void destroySockets(Collection<Link> links) throws IOException, InterruptedException {
     for (Link link : links) {
       for (long pid : node(link.to()).namespace().stream().toArray()) {
-        PacketRules.destroySockets(pid, node(link.from()).address());
+        stack(link.to()).destroySockets(pid, node(link.from()).address());
       }
     }
   }
 
   /** How many packets the rules have stopped on these links since the rules last changed. */
-  synchronized PacketRules.Stopped stopped(Collection<Link> links)
+  synchronized NetworkStack.Stopped stopped(Collection<Link> links)
       throws IOException, InterruptedException {
-    PacketRules.Stopped count = PacketRules.Stopped.NONE;
+    NetworkStack.Stopped count = NetworkStack.Stopped.NONE;
     for (String to : links.stream().map(Link::to).distinct().toList()) {
       long pid = node(to).namespace().orElse(0);
       List<String> senders =
@@ -172,9 +139,9 @@ public final class NodeNetworks implements AutoCloseable {
               .map(link -> node(link.from()).address())
               .toList();
       try {
-        count = chained.contains(pid) ? count.plus(PacketRules.stopped(pid, senders)) : count;
+        count = count.plus(stack(to).stopped(pid, senders));
       } catch (IOException e) {
-        if (!ends(pid)) {
+        if (!ends(Map.of(to, pid))) {
           throw e;
         }
       }
@@ -183,13 +150,9 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   /** A process that is being killed loses its namespaces a moment before it is dead. */
-  private static boolean ends(Long... pids) throws IOException, InterruptedException {
-    return Deadline.in(DYING).poll(() -> Stream.of(pids).anyMatch(NodeNetworks::gone));
-  }
-
-  /** Whether a process has exited; the engine reports that a moment later. */
-  private static boolean gone(long pid) {
-    return ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty();
+  private boolean ends(Map<String, Long> pids) throws IOException, InterruptedException {
+    return Deadline.in(DYING)
+        .poll(() -> pids.entrySet().stream().anyMatch(it -> node(it.getKey()).gone(it.getValue())));
   }
 
   /** The pids of the running nodes that have their rules. A probe is void if these change. */
@@ -197,7 +160,7 @@ public final class NodeNetworks implements AutoCloseable {
     Map<String, Long> lives = new TreeMap<>();
     nodes.forEach((name, node) -> {
       long pid = node.namespace().orElse(0);
-      if (node.runs() && Objects.equals(ruled.get(name), pid) && !gone(pid)) {
+      if (node.runs() && Objects.equals(ruled.get(name), pid) && !node.gone(pid)) {
         lives.put(name, pid);
       }
     });
@@ -222,7 +185,7 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   private interface Look<T> {
-    T at(Link link, LinkProbe.End from, LinkProbe.End to) throws IOException, InterruptedException;
+    T at(Link link, LinkEnd from, LinkEnd to) throws IOException, InterruptedException;
   }
 
   private <T> List<T> each(Collection<Link> links, Look<T> look)
@@ -234,12 +197,12 @@ public final class NodeNetworks implements AutoCloseable {
             .filter(link -> lives.containsKey(link.from()) && lives.containsKey(link.to()))
             .toList(),
         link -> {
-          LinkProbe.End from = end(link.from(), lives);
-          LinkProbe.End to = end(link.to(), lives);
+          LinkEnd from = end(link.from(), lives);
+          LinkEnd to = end(link.to(), lives);
           try {
             seen.add(look.at(link, from, to));
           } catch (IOException e) {
-            if (!ends(from.pid(), to.pid())) {
+            if (!ends(Map.of(link.from(), from.pid(), link.to(), to.pid()))) {
               throw e;
             }
             // One end was killed meanwhile, so there is no result.
@@ -248,9 +211,12 @@ public final class NodeNetworks implements AutoCloseable {
     return List.copyOf(seen);
   }
 
-  private LinkProbe.End end(String name, Map<String, Long> lives) {
-    return new LinkProbe.End(
-        lives.getOrDefault(name, 0L), InetAddress.ofLiteral(node(name).address()));
+  private LinkEnd end(String name, Map<String, Long> lives) {
+    return new LinkEnd(stack(name), lives.getOrDefault(name, 0L), node(name).address());
+  }
+
+  NetworkStack stack(String name) {
+    return Objects.requireNonNull(stacks.get(name), name);
   }
 
   NetworkedNode node(String name) {

@@ -1,12 +1,9 @@
 package dev.assay.cluster.packet;
 
 import dev.assay.cluster.fault.LinkUse;
-import dev.assay.cluster.linux.SocketTable;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +41,14 @@ final class NodeTraffic {
   }
 
   private void observe(String node, long pid, boolean untouched) throws IOException {
-    List<String> neighbours =
-        untouched ? Files.readAllLines(Path.of("/proc/" + pid + "/net/arp")) : List.of();
+    NetworkStack stack = network.stack(node);
+    List<String> neighbours = untouched ? stack.neighbours(pid) : List.of();
     for (Map.Entry<String, String> peer : network.addresses().entrySet()) {
       Link link = new Link(node, peer.getKey());
       if (!peer.getKey().equals(node)
           && !used.contains(link)
-          && (neighbours.stream().anyMatch(line -> line.startsWith(peer.getValue() + " "))
-              || !SocketTable.established(pid, peer.getValue()).isEmpty())) {
+          && (neighbours.contains(peer.getValue())
+              || !stack.connections(pid, peer.getValue()).isEmpty())) {
         used.addAll(List.of(link, new Link(link.to(), link.from())));
       }
     }

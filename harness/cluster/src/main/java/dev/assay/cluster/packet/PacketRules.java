@@ -2,6 +2,7 @@ package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.linux.Program;
+import dev.assay.cluster.packet.NetworkStack.Stopped;
 import dev.assay.core.fault.ActionKind;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,47 +17,61 @@ import org.slf4j.LoggerFactory;
 public final class PacketRules {
   private static final Logger LOG = LoggerFactory.getLogger(PacketRules.class);
   private static final String CHAIN = "ASSAY";
+  private static final String TRIED = "198.18.0.1";
 
   /** Legacy iptables locks a file in /run, which only root may open. Only we change these rules. */
   private static final Map<String, String> UNLOCKED = Map.of("XTABLES_LOCKFILE", "/dev/null");
 
   /** The maximum length of the IP and TCP headers of a segment without data. */
-  private static final int LONGEST_EMPTY = 80;
+  static final int LONGEST_EMPTY = 80;
 
   /** Probes listen on these ports, above the ephemeral range, so that rules count them apart. */
-  static final int FIRST_PROBE_PORT = 61_000;
+  public static final int FIRST_PROBE_PORT = 61_000;
 
   static final int LAST_PROBE_PORT = 61_199;
   private static final String PROBES = FIRST_PROBE_PORT + ":" + LAST_PROBE_PORT;
 
   private PacketRules() {}
 
-  /** Packets that rules have dropped or rejected: all, and those that were not probes of a cut. */
-  record Stopped(long all, long ofServers) {
-    static final Stopped NONE = new Stopped(0, 0);
-
-    Stopped plus(Stopped other) {
-      return new Stopped(all + other.all, ofServers + other.ofServers);
-    }
-  }
-
   /**
    * The link faults that this kernel and its tools support. {@code unshare} runs a program in a new
    * network namespace; {@code lack} is why no rule can be set, or empty.
    */
   public static Capabilities capabilities(List<String> unshare, String lack) {
-    String tried = "198.18.0.1";
     String statistic = "iptables' match statistic (CONFIG_NETFILTER_XT_MATCH_STATISTIC)";
-    String queues =
-        "packet queues, NFQUEUE (CONFIG_NETFILTER_NETLINK_QUEUE and"
-            + " CONFIG_NETFILTER_XT_TARGET_NFQUEUE)";
     String cuts =
-        lack.isEmpty() ? lacking(unshare, deaf(tried), "a packet filter for iptables") : lack;
-    String losses = cuts.isEmpty() ? lacking(unshare, losing(tried, 50), statistic) : cuts;
-    String delays = cuts.isEmpty() ? lacking(unshare, held(tried, 1), queues) : cuts;
+        lack.isEmpty() ? lacking(unshare, deaf(TRIED), "a packet filter for iptables") : lack;
+    String losses = cuts.isEmpty() ? lacking(unshare, losing(TRIED, 50), statistic) : cuts;
+    return capabilities(cuts, losses, cuts.isEmpty() ? queuesLack(unshare) : cuts);
+  }
+
+  /** Each argument is why those faults do not work, or empty. */
+  static Capabilities capabilities(String cuts, String losses, String delays) {
     return Capabilities.of(Set.of(ActionKind.CUT, ActionKind.RESET), cuts)
         .and(Capabilities.of(Set.of(ActionKind.LOSS), losses))
         .and(Capabilities.of(Set.of(ActionKind.DELAY, ActionKind.BANDWIDTH), delays));
+  }
+
+  static String queuesLack(List<String> unshare) {
+    String queues =
+        "packet queues, NFQUEUE (CONFIG_NETFILTER_NETLINK_QUEUE and"
+            + " CONFIG_NETFILTER_XT_TARGET_NFQUEUE)";
+    return lacking(unshare, held(TRIED, 1), queues);
+  }
+
+  /** The rules in the syntax of iptables. */
+  static List<String> of(List<PacketRule> rules) {
+    return rules.stream().map(PacketRules::of).flatMap(List::stream).toList();
+  }
+
+  private static List<String> of(PacketRule rule) {
+    return switch (rule.kind()) {
+      case RESET -> resetting(rule.address());
+      case DROP_ALL -> deaf(rule.address());
+      case DROP_DATA -> deafToData(rule.address());
+      case LOSE -> losing(rule.address(), rule.number());
+      case QUEUE -> held(rule.address(), rule.number());
+    };
   }
 
   /** Drops everything from that address. */
@@ -138,12 +153,12 @@ public final class PacketRules {
     return count(Program.run("", enter(pid, "iptables", "-w", "-vnxL", CHAIN), UNLOCKED), senders);
   }
 
-  /** Destroys the sockets connected to an address, if the kernel supports that. */
-  static void destroySockets(long pid, String address) throws InterruptedException {
+  /** Destroys the sockets that a filter of {@code ss} selects, if the kernel supports that. */
+  static void destroySockets(long pid, String filter) throws InterruptedException {
     try {
-      var _ = Program.run("", enter(pid, "ss", "-K", "dst", address));
+      var _ = Program.run("", enter(pid, "ss", "-K", filter));
     } catch (IOException e) {
-      LOG.debug("sockets to {} are not destroyed: {}", address, e.toString());
+      LOG.debug("sockets with {} are not destroyed: {}", filter, e.toString());
     }
   }
 

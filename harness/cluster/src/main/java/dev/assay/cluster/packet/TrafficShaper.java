@@ -3,7 +3,7 @@ package dev.assay.cluster.packet;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.linux.PacketQueue;
 import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
-import dev.assay.cluster.proxy.LinkDelay;
+import dev.assay.cluster.packet.NetworkStack.Shape;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,9 +36,6 @@ final class TrafficShaper implements AutoCloseable {
     this.queue = queue;
     this.thread = Thread.ofPlatform().name("shaper-" + pid).daemon().unstarted(this::run);
   }
-
-  /** The delays and rate limits of one queue, by fault id. */
-  record Shape(Map<Integer, LinkDelay> delays, Map<Integer, Long> rates) {}
 
   /** Binds the queues in the namespace of a node's process; holds no packets yet. */
   static TrafficShaper open(long pid, List<Integer> queues)

@@ -201,7 +201,7 @@ final class NodeProcess implements FaultyNode {
 
   private static boolean isServer(List<String> command) {
     return !command.isEmpty()
-        && !command.getFirst().matches(".*(" + LAUNCHER + "|nsenter|unshare)")
+        && !command.getFirst().matches(".*(" + LAUNCHER + "|nsenter|unshare|setpriv)")
         && !NodeCgroups.entering(command);
   }
 

@@ -8,8 +8,10 @@ import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
+import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Cgroup;
@@ -18,6 +20,7 @@ import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.cluster.node.StartedCluster;
+import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.cluster.resource.ResourceFaults;
@@ -95,7 +98,9 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
               this::tell));
     }
     Optional<ResourceLimiter> limiter = groups.used() ? Optional.of(groups) : Optional.empty();
-    List<FaultFamily> families = nodeFaults(versions, new SignalControl(), disks, clocks, limiter);
+    NodeFaults processes = new NodeFaults(nodes, health, new SignalControl());
+    wiring.majority().ifPresent(processes::majorityIf);
+    List<FaultFamily> families = nodeFaults(versions, processes, disks, clocks, limiter);
     families.add(wiring.linkFaults(nodes, name -> question(name).ask()));
     this.dispatcher = new FaultDispatcher(families);
   }
@@ -162,6 +167,29 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
         planned,
         RunRecord.keptOutside(mark),
         bridge);
+  }
+
+  /**
+   * Lays out one node of a cluster whose other nodes are on other machines. The plan's folder is
+   * {@code nodes/<name>} in a run's folder; {@code majority} tests whether most of all nodes run.
+   */
+  public static ProcessCluster onHost(
+      SystemUnderTest system,
+      SystemUnderTest.NodePlan plan,
+      Set<ActionKind> planned,
+      Deadline.Condition majority)
+      throws IOException {
+    Path folder = plan.folder().resolve("../..").normalize();
+    Wiring.Factory alone =
+        (_, present) ->
+            new HostWiring(
+                LinkProxy.open(List.of()), List.of(plan.withSettings(present)), majority);
+    return open(system, folder, plan.settings(), planned, RunRecord.open(folder), alone);
+  }
+
+  /** A node, for a caller that starts it by itself. */
+  public FaultyNode faultyNode(String name) {
+    return node(name);
   }
 
   private static ProcessCluster open(

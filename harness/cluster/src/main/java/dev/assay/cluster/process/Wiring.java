@@ -1,5 +1,6 @@
 package dev.assay.cluster.process;
 
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** How the nodes of a {@link ProcessCluster} are connected, and how their links are broken. */
@@ -26,6 +28,11 @@ interface Wiring extends Placement, AutoCloseable {
       throws IOException, InterruptedException;
 
   boolean reachesPeers();
+
+  /** The test of whether most nodes run, if some are not among the {@link #plans}. */
+  default Optional<Deadline.Condition> majority() {
+    return Optional.empty();
+  }
 
   /** Called when the nodes have stopped. */
   @Override

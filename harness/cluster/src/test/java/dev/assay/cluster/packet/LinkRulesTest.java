@@ -67,14 +67,13 @@ final class LinkRulesTest {
     rules.begin(fault(0, ActionKind.LOSS, "lossPercent", 5, LINK));
     rules.begin(fault(1, ActionKind.DELAY, "delayMillis", 7, LINK, OTHER));
     assertThat(rules.of("n1")).isEmpty();
-    assertThat(rules.of("n2"))
+    assertThat(PacketRules.of(rules.of("n2")))
         .containsExactly(
             "-s 10.0.0.1 -m statistic --mode random --probability 0.05 -j DROP",
             "-s 10.0.0.1 -j NFQUEUE --queue-num 1 --queue-bypass",
             "-s 10.0.0.3 -j NFQUEUE --queue-num 3 --queue-bypass");
-    assertThat(rules.queues("n2")).containsExactly(1, 3);
-    assertThat(rules.holds("n2")).isTrue();
-    assertThat(rules.holds("n3")).isFalse();
+    assertThat(rules.shapes("n2")).containsOnlyKeys(1, 3);
+    assertThat(rules.of("n3")).isEmpty();
   }
 
   @Test
@@ -86,7 +85,7 @@ final class LinkRulesTest {
     rules.heal(0);
     assertThat(rules.shape(LINK))
         .isEqualTo(
-            new TrafficShaper.Shape(Map.of(2, new LinkDelay(9_000_000, 0)), Map.of(1, 4_000L)));
+            new NetworkStack.Shape(Map.of(2, new LinkDelay(9_000_000, 0)), Map.of(1, 4_000L)));
     assertThat(rules.of("n2")).hasSize(1);
     rules.heal(1);
     rules.heal(2);

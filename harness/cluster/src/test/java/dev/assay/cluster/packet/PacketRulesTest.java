@@ -83,6 +83,6 @@ final class PacketRulesTest {
                9      540 ACCEPT     all  --  *      *       0.0.0.0/0            0.0.0.0/0
         """;
     assertThat(PacketRules.count(listing, List.of("198.18.0.12", "198.18.0.13")))
-        .isEqualTo(new PacketRules.Stopped(22, 20));
+        .isEqualTo(new NetworkStack.Stopped(22, 20));
   }
 }

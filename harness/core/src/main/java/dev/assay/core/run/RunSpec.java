@@ -112,6 +112,7 @@ public record RunSpec(
    * @param connect TLS and credentials for the endpoints: paths and user names, never a secret
    * @param file the system's description file
    * @param compose the Compose file that defines the nodes
+   * @param hosts the machines that run the nodes, as {@code --hosts} names them
    */
   public record Own(
       List<String> endpoints,
@@ -124,7 +125,8 @@ public record RunSpec(
       long faultTimeoutMillis,
       Map<String, String> connect,
       String file,
-      String compose) {
+      String compose,
+      List<String> hosts) {
     public static final Own NONE = new Own(List.of(), "", "");
 
     public Own {
@@ -132,6 +134,7 @@ public record RunSpec(
       faultCommands = new TreeMap<>(faultCommands);
       nodeNames = List.copyOf(nodeNames);
       connect = new TreeMap<>(connect);
+      hosts = List.copyOf(hosts);
     }
 
     public Own(
@@ -153,16 +156,22 @@ public record RunSpec(
           0,
           Map.of(),
           "",
-          "");
+          "",
+          List.of());
     }
 
     /** A system that a file describes; {@link #NONE} for an empty path. */
     public static Own described(String file) {
-      return new Own(List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), file, "");
+      return new Own(
+          List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), file, "", List.of());
     }
 
     public Own(List<String> endpoints, String client, String plugin) {
       this(endpoints, client, plugin, "", "", Map.of(), List.of());
+    }
+
+    public Own withHosts(List<String> others) {
+      return copyWith(Own.class, this, "hosts", others);
     }
 
     /** The equivalent command-line options, one word per element. */
@@ -172,6 +181,7 @@ public record RunSpec(
           (name, value) -> words.addAll(value.isEmpty() ? List.of() : List.of(name, value));
       option.accept("--file", file);
       option.accept("--compose", compose);
+      option.accept("--hosts", String.join(",", hosts));
       option.accept("--plugin", plugin);
       option.accept("--server", server);
       option.accept("--client", client);

@@ -77,6 +77,7 @@ public final class RunSpecJson {
       @Omissible Map<String, String> connect,
       @Omissible String file,
       @Omissible String compose,
+      @Omissible List<String> hosts,
       String started,
       Map<String, String> versions,
       List<PlannedFault> plan) {
@@ -114,6 +115,7 @@ public final class RunSpecJson {
           own.connect(),
           own.file(),
           own.compose(),
+          own.hosts(),
           run.started(),
           run.versions(),
           run.plan());
@@ -132,7 +134,8 @@ public final class RunSpecJson {
               faultTimeoutMillis,
               connect,
               file,
-              compose);
+              compose,
+              hosts);
       RunSpec spec =
           new RunSpec(
               system,

@@ -1,6 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -75,6 +76,7 @@ public final class Runner {
 
   private final boolean duringStart;
   private boolean struck;
+  private boolean disconnected;
   private final KeysSeen keys = new KeysSeen();
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
   private Stage stage = Stage.WAITING;
@@ -240,6 +242,10 @@ public final class Runner {
     value.put("provoked", event.provoked());
     value.put("detail", event.detail());
     journal.event(new Actor.Node(event.node()), event.kind(), value);
+    if (event.kind().equals(Disconnection.EVENT) && stage != Stage.INTERRUPTED) {
+      disconnected = true;
+      interrupt();
+    }
     if (scripted && event.kind().equals(Events.DIED)) {
       if (!event.provoked()) {
         stopMain();
@@ -481,7 +487,7 @@ public final class Runner {
       journal.event("end", Map.of("entries", journal.entries()));
     }
     closeAll();
-    ended.complete(end);
+    ended.complete(disconnected ? new RunCompletion.Disconnected() : end);
   }
 
   private void crashed(Throwable e) {
@@ -556,6 +562,9 @@ public final class Runner {
     record Completed() implements RunCompletion {}
 
     record Interrupted() implements RunCompletion {}
+
+    /** The connection to a node's host was lost. The history so far can be checked. */
+    record Disconnected() implements RunCompletion {}
 
     /** The cluster did not start, or never served. */
     record NotStarted(String reason) implements RunCompletion {}

@@ -106,6 +106,11 @@ public interface SystemUnderTest {
     return Optional.empty();
   }
 
+  /** The installed programs that {@link #command} finds on the {@code PATH}; hosts get a copy. */
+  default List<Path> programs() {
+    return List.of();
+  }
+
   /**
    * Bootstraps a new cluster. Called once, after all nodes were started and before {@link #status}.
    * May block for {@link #initMillis}, and should give up once {@code allRun} is false.

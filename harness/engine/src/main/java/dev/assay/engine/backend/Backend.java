@@ -73,6 +73,12 @@ public interface Backend {
     return recording.here();
   }
 
+  /**
+   * Called after a run is checked, if its nodes' files are elsewhere: fetches their {@code data}.
+   */
+  default void collect(RunSpec spec, boolean data, RunListener listener)
+      throws IOException, InterruptedException {}
+
   /** Why it does not work on this machine at all; empty if it does. May take a second. */
   default String unavailable() {
     return "";

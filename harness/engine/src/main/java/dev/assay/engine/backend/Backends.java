@@ -10,12 +10,13 @@ public final class Backends {
   public static final Backend NAMESPACE = new NamespaceBackend(null);
   public static final Backend DOCKER = new DockerBackend();
   public static final Backend COMPOSE = new ComposeBackend();
+  public static final Backend HOSTS = new HostsBackend();
   public static final Backend SIMULATOR = new SimulatorBackend();
   public static final Backend ENDPOINTS = new EndpointBackend();
   public static final Backend BORROWED = new BorrowedBackend();
 
   private static final List<Backend> ALL =
-      List.of(PROCESS, NAMESPACE, DOCKER, COMPOSE, SIMULATOR, ENDPOINTS, BORROWED);
+      List.of(PROCESS, NAMESPACE, DOCKER, COMPOSE, HOSTS, SIMULATOR, ENDPOINTS, BORROWED);
 
   private Backends() {}
 

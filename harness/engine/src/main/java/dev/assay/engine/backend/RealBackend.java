@@ -50,7 +50,7 @@ abstract class RealBackend implements Backend {
       throws IOException, InterruptedException;
 
   /** Whether data may outlive a run, as in every cluster that the user supplies. */
-  final boolean outlivesRuns() {
+  boolean outlivesRuns() {
     return !notSelectable.isEmpty();
   }
 
@@ -109,12 +109,17 @@ abstract class RealBackend implements Backend {
     return first.equals(last) ? last : first + ", upgraded to " + last;
   }
 
+  /** Whether the nodes can get fault-injecting disks. */
+  boolean hasDisks(RunSpec spec) {
+    return NodeDisk.lack(this instanceof DockerBackend).isEmpty();
+  }
+
   /** The actions for which the cluster must be prepared. */
   final Set<ActionKind> planned(ChosenRun chosen) {
     Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(chosen.spec().faults()));
     if (chosen.plan() != null
         && PlanStep.all(chosen.plan(), PlanStep.WATCH_DISKS)
-        && NodeDisk.lack(this instanceof DockerBackend).isEmpty()) {
+        && hasDisks(chosen.spec())) {
       planned.add(ActionKind.DISK_SLOW);
     }
     return planned;

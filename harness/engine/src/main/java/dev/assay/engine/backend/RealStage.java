@@ -160,7 +160,7 @@ final class RealStage implements Stage {
                   "check", files.history().toString(), "--workload", spec.workload()));
       throw new InterruptedRunException();
     }
-    if (listener.keep()) {
+    if (listener.keep() && end instanceof RunCompletion.Completed) {
       cluster.nodes().forEach(node -> listener.tell(node + " at " + cluster.address(node)));
       listener.tell("the cluster stays up; Ctrl-C ends it");
       interruption.await();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Turns description files into systems, and into the defaults of their runs. */
 public final class Descriptions {
@@ -58,7 +59,7 @@ public final class Descriptions {
 
   /** Nodes of a description use fixed ports, and so need addresses of their own. */
   public static void requireCluster(Description description, String cluster) {
-    boolean namespace = cluster.equals(Backends.NAMESPACE.name());
+    boolean namespace = Set.of(Backends.NAMESPACE.name(), Backends.HOSTS.name()).contains(cluster);
     UsageException.refuse(
         !namespace && !cluster.equals(Backends.DOCKER.name()),
         "each node of a description needs its own address: use --cluster namespace or docker");

@@ -6,11 +6,13 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
+import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.CallLog;
 import dev.assay.core.fault.PlanStep;
+import dev.assay.core.run.HostClock;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.JudgedRun;
 import dev.assay.lab.RunFindings;
@@ -74,11 +76,12 @@ final class Observer {
       logs.put(node, NodeLog.read(folder.resolve("server.log")));
       Path file = folder.resolve(CallLog.FILE);
       List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+      long origin = originMillis + HostClock.aheadMillis(folder);
       calls.put(
           node,
           lines.stream()
               .map(line -> line.split(" ", 2))
-              .map(pair -> new Call(Long.parseLong(pair[0]) - originMillis, pair[1]))
+              .map(pair -> new Call(Long.parseLong(pair[0]) - origin, pair[1]))
               .toList());
     }
   }
@@ -122,7 +125,7 @@ final class Observer {
   }
 
   private static boolean ofLiveness(Guarantee guarantee) {
-    return Set.of("survives", "recovers", "progress").contains(guarantee.name());
+    return Judge.LIVENESS.contains(guarantee.name());
   }
 
   /** A node that exited by itself, or whose last process is gone. */

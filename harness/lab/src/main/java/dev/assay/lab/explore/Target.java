@@ -47,8 +47,10 @@ public record Target(
       throws IOException {
     Backend backend = Backends.of(place);
     UsageException.refuse(
-        backend.simulated() || !backend.notSelectable().isEmpty(),
-        "explore starts and kills real nodes: use --cluster process, namespace or docker");
+        backend.simulated()
+            || (!backend.notSelectable().isEmpty() && place.own().hosts().isEmpty()),
+        "explore starts and kills real nodes: use --cluster process, namespace or docker, or"
+            + " --hosts");
     SystemUnderTest system = Systems.of(new ChosenRun(place, faults));
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
     if (workloads.isEmpty()) {
@@ -86,7 +88,10 @@ public record Target(
   /** The command that explores this system. */
   public PastedCommand command() {
     return RepeatCommand.system("explore", place)
-        .option("--nodes", place.nodes(), place.own().file().isEmpty() ? "3" : "")
+        .option(
+            "--nodes",
+            place.nodes(),
+            place.own().file().isEmpty() && place.own().hosts().isEmpty() ? "3" : "")
         .option("--bug", place.bug())
         .settings(place.settings());
   }

@@ -136,9 +136,14 @@ public final class DescribedSystem implements SystemUnderTest {
           image -> Image.existing(image.fill(description.placeholders.global(given))));
     }
     List<Path> programs = new ArrayList<>(List.of(Path.of("/bin/sh")));
-    description.programs.forEach(program -> find(program).ifPresent(programs::add));
+    programs.addAll(programs());
     Image built = new Image("assay-" + name(), false, List.of(), List.of(), programs, List.of());
     return missing(given).isEmpty() ? Optional.of(built) : Optional.empty();
+  }
+
+  @Override
+  public List<Path> programs() {
+    return description.programs.stream().flatMap(program -> find(program).stream()).toList();
   }
 
   @Override

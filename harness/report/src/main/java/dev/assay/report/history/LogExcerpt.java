@@ -1,5 +1,6 @@
 package dev.assay.report.history;
 
+import dev.assay.core.run.HostClock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -100,7 +101,8 @@ public record LogExcerpt(String file, List<Line> lines) {
   }
 
   private static void scan(Path log, Instant started, Consumer<Line> each) {
-    LogClock clock = new LogClock(started);
+    LogClock clock =
+        new LogClock(started.plusMillis(HostClock.aheadMillis(log.resolveSibling(""))));
     try (BufferedReader in =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {

@@ -1,0 +1,102 @@
+package dev.assay.cluster.packet;
+
+import dev.assay.cluster.linux.SocketTable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A network namespace of this machine that belongs to one node, filtered with iptables. */
+class LocalStack implements NetworkStack {
+  private final ProbeSockets probes = new ProbeSockets();
+
+  /** Exists while a link to the node is delayed or throttled. */
+  private @Nullable TrafficShaper shaper;
+
+  /** The process whose namespace has the iptables chain. */
+  private long chained;
+
+  @Override
+  public final synchronized void apply(long pid, List<PacketRule> rules, Map<Integer, Shape> shapes)
+      throws IOException, InterruptedException {
+    boolean holds = rules.stream().anyMatch(rule -> rule.kind() == PacketRule.Kind.QUEUE);
+    if (shaper != null && shaper.pid() != pid) {
+      release();
+    }
+    if (holds && shaper == null) {
+      shaper = TrafficShaper.open(pid, List.copyOf(shapes.keySet()));
+    }
+    if (shaper != null) {
+      shapes.forEach(shaper::shape);
+    }
+    filter(pid, rules);
+    if (!holds) {
+      release();
+    }
+  }
+
+  /** Replaces the rules in the kernel. Called under this object's lock. */
+  void filter(long pid, List<PacketRule> rules) throws IOException, InterruptedException {
+    if (chained == pid || !rules.isEmpty()) {
+      PacketRules.apply(pid, PacketRules.of(rules), chained != pid);
+      chained = pid;
+    }
+  }
+
+  @Override
+  public final synchronized void release() {
+    if (shaper != null) {
+      shaper.close();
+      shaper = null;
+    }
+  }
+
+  @Override
+  public final synchronized long held(int queue) {
+    return shaper == null ? 0 : shaper.held(queue);
+  }
+
+  @Override
+  public synchronized Stopped stopped(long pid, List<String> senders)
+      throws IOException, InterruptedException {
+    return chained == pid && pid != 0 ? PacketRules.stopped(pid, senders) : Stopped.NONE;
+  }
+
+  @Override
+  public void destroySockets(long pid, String peer) throws InterruptedException {
+    PacketRules.destroySockets(pid, "dst " + peer);
+  }
+
+  @Override
+  public Set<SocketTable.Pair> connections(long pid, String peer) throws IOException {
+    return SocketTable.established(pid, peer);
+  }
+
+  @Override
+  public List<String> neighbours(long pid) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + pid + "/net/arp")).stream()
+        .map(line -> line.split(" ", 2)[0])
+        .toList();
+  }
+
+  @Override
+  public final int receive(ProbeEnd end) throws IOException, InterruptedException {
+    return probes.receive(end);
+  }
+
+  @Override
+  public final long send(ProbeEnd end, String peer, int port)
+      throws IOException, InterruptedException {
+    return ProbeSockets.send(end, new InetSocketAddress(InetAddress.ofLiteral(peer), port));
+  }
+
+  @Override
+  public final int received(int port) throws IOException, InterruptedException {
+    return probes.received(port);
+  }
+}

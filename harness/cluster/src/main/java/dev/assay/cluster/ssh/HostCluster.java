@@ -1,0 +1,270 @@
+package dev.assay.cluster.ssh;
+
+import dev.assay.checker.history.Disconnection;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.Parallel;
+import dev.assay.cluster.fault.FaultDispatcher;
+import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.cluster.node.AddressedPlans;
+import dev.assay.cluster.node.StartedCluster;
+import dev.assay.cluster.packet.NetworkFaults;
+import dev.assay.cluster.packet.NodeNetworks;
+import dev.assay.cluster.proxy.LinkProxy;
+import dev.assay.cluster.proxy.Route;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.HostClock;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A cluster with one node on each host. Clients reach the nodes through the proxy and tunnels. */
+public final class HostCluster extends StartedCluster<RemoteNode> {
+  private static final Logger LOG = LoggerFactory.getLogger(HostCluster.class);
+
+  /** {@code ssh} gives up on a silent server after this time at most. */
+  private static final Duration SSH_SILENCE = Duration.ofSeconds(20);
+
+  private static final int USUAL_SSH_PORT = 22;
+
+  private final Map<String, Tunnel> tunnels;
+  private final NodeNetworks network;
+  private final FaultDispatcher dispatcher;
+  private volatile boolean closed;
+  private boolean kill;
+
+  /** The parts of a cluster that exist before its proxy. */
+  private record Layout(
+      List<HostConnection> hosts,
+      List<NodePlan> plans,
+      Shipment shipment,
+      Map<String, Tunnel> tunnels) {
+    HostConnection host(NodePlan plan) {
+      return hosts.get(plan.number() - 1);
+    }
+
+    int tunnel(String node) {
+      return Objects.requireNonNull(tunnels.get(node)).port();
+    }
+
+    List<Route> routes() {
+      return plans.stream()
+          .map(NodePlan::name)
+          .map(node -> new Route(new Link(FaultAction.CLIENTS, node), CLIENT_PORT, tunnel(node)))
+          .toList();
+    }
+  }
+
+  private HostCluster(SystemUnderTest system, Layout layout) throws IOException {
+    super(system, LinkProxy.open(layout.routes()));
+    this.tunnels = layout.tunnels();
+    RemoteNode.Peers peers = new RemoteNode.Peers(this::tell, this::majorityRuns);
+    for (NodePlan plan : layout.plans()) {
+      int tunnel = layout.tunnel(plan.name());
+      nodes.put(
+          plan.name(),
+          new RemoteNode(layout.host(plan), system, plan, layout.shipment(), tunnel, peers));
+    }
+    Set<ActionKind> ofNodes = new TreeSet<>(layout.hosts().getFirst().capabilities.actions());
+    ofNodes.removeAll(LinkFaults.KINDS);
+    this.network = new NodeNetworks(nodes);
+    NetworkFaults links = new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS);
+    this.dispatcher = new FaultDispatcher(List.of(new HostFaults(nodes, ofNodes), links));
+  }
+
+  /**
+   * Copies what the system needs, and lays out a node on each host. Starts nothing yet.
+   *
+   * @throws IllegalArgumentException if the system rejects the settings
+   * @throws EnvironmentException if a host cannot run its node
+   */
+  public static HostCluster open(
+      SystemUnderTest system,
+      List<Host> names,
+      Path runFolder,
+      Map<String, String> settings,
+      Set<ActionKind> planned)
+      throws IOException, InterruptedException {
+    List<HostConnection> hosts = Hosts.connect(names);
+    NodeVersions versions = NodeVersions.of(settings, system);
+    Path parent = runFolder.toAbsolutePath().normalize().resolve("nodes");
+    List<NodePlan> plans =
+        AddressedPlans.of(
+            system,
+            hosts.size(),
+            parent,
+            versions.present(),
+            n -> hosts.get(n - 1).survey.address());
+    Shipment shipment = shipment(system, plans.getFirst(), versions.first(planned));
+    Layout layout = new Layout(hosts, plans, shipment, new ConcurrentHashMap<>());
+    HostCluster cluster = null;
+    try {
+      connect(layout, planned);
+      cluster = new HostCluster(system, layout);
+      cluster.prepare(system, layout, settings, planned);
+      return cluster;
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      if (cluster != null) {
+        cluster.close();
+      }
+      closeAll(layout.tunnels());
+      throw e;
+    }
+  }
+
+  private static Shipment shipment(SystemUnderTest system, NodePlan plan, Map<String, String> first)
+      throws IOException, InterruptedException {
+    String missing = system.missing(plan.settings());
+    if (!missing.isEmpty()) {
+      throw new EnvironmentException(missing);
+    }
+    Shipment shipment = new Shipment();
+    Path nodes = plan.folder().resolveSibling("");
+    // A description's command starts in the description's folder.
+    String here = system.command(plan).environment().get("ASSAY_HERE");
+    if (here != null) {
+      shipment.addFolder(
+          Path.of(here),
+          file -> nodes.startsWith(file) || ("" + file.getFileName()).matches("\\..*|results"));
+    }
+    for (Path program : system.programs()) {
+      shipment.addProgram(program);
+    }
+    for (Map<String, String> version : Stream.of(plan.settings(), first).distinct().toList()) {
+      shipment.addCommand(system.command(plan.withSettings(version)).words(), nodes);
+    }
+    return shipment;
+  }
+
+  private static void connect(Layout layout, Set<ActionKind> planned)
+      throws IOException, InterruptedException {
+    Parallel.each(
+        layout.plans(),
+        plan -> {
+          HostConnection host = layout.host(plan);
+          host.requireFree(plan.clientPort());
+          host.copy(layout.shipment());
+          HostClock.write(plan.folder(), host.clockOffset());
+          layout.tunnels().put(plan.name(), new Tunnel(host, plan.clientPort()));
+        });
+    if (planned.stream().anyMatch(LinkFaults.KINDS::contains)) {
+      Optional<EnvironmentException> problem =
+          Hosts.unreachable(layout.hosts()).values().stream().findAny();
+      if (problem.isPresent()) {
+        throw problem.get();
+      }
+    }
+  }
+
+  private void prepare(
+      SystemUnderTest system, Layout layout, Map<String, String> settings, Set<ActionKind> planned)
+      throws IOException, InterruptedException {
+    Set<Integer> sshPorts = new TreeSet<>(Set.of(USUAL_SSH_PORT));
+    layout.hosts().forEach(host -> sshPorts.add(host.survey.sshPort()));
+    Parallel.each(
+        nodes.values(),
+        node -> {
+          Set<String> bundles = new TreeSet<>(node.host.own);
+          layout.shipment().bundles().forEach(bundle -> bundles.add(bundle.checksum()));
+          node.host.channel.serve(HarnessCalls.class, node);
+          node.host.open(
+              new AgentCalls.Order(
+                  node.planOnHost(settings),
+                  planned,
+                  sshPorts,
+                  bundles,
+                  system.recoveryMillis(),
+                  system.answersAlone(),
+                  system.inheritsEnvironment(),
+                  system.versionLine(),
+                  system.olderVersion()));
+          watch(node, Objects.requireNonNull(tunnels.get(node.name())).ssh());
+        });
+    network.applyAll();
+  }
+
+  /** Reports the loss of either connection to a node's host. */
+  private void watch(RemoteNode node, Ssh tunnel) {
+    RpcChannel channel = node.host.channel;
+    node.host.onLoss(why -> lost(node, why, channel.silent()));
+    var _ =
+        tunnel
+            .process()
+            .onExit()
+            .thenRunAsync(
+                () -> {
+                  boolean silent = tunnel.errors().contains("not responding");
+                  Duration since = silent ? SSH_SILENCE : Duration.ofSeconds(1);
+                  lost(node, "the tunnel for its clients has ended", since);
+                },
+                Thread::startVirtualThread);
+  }
+
+  private void lost(RemoteNode node, String why, Duration since) {
+    if (!closed) {
+      String detail = Disconnection.detail(node.host.host().name(), why, since.toMillis());
+      tell(new NodeEvent(node.name(), Disconnection.EVENT, false, detail));
+    }
+  }
+
+  private boolean majorityRuns() {
+    long up = nodes.values().stream().filter(node -> node.runs() || node.healing.get() > 0).count();
+    return 2 * up > nodes.size();
+  }
+
+  @Override
+  protected FaultDispatcher dispatcher() {
+    return dispatcher;
+  }
+
+  @Override
+  protected void startAll() throws IOException, InterruptedException {
+    Parallel.each(nodes.values(), RemoteNode::start);
+  }
+
+  @Override
+  public void skipShutdown() {
+    kill = true;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    dispatcher.close();
+    proxy().close();
+    try {
+      Parallel.each(nodes.values(), node -> node.host.stop(kill));
+    } catch (IOException e) {
+      LOG.warn("nodes not stopped in order: {}", e.toString());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      closeAll(tunnels);
+    }
+  }
+
+  private static void closeAll(Map<String, Tunnel> tunnels) {
+    for (Tunnel tunnel : tunnels.values()) {
+      try {
+        tunnel.close();
+      } catch (IOException e) {
+        LOG.warn("a port is not freed: {}", e.toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,230 @@
+package dev.assay.cluster.ssh;
+
+import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.NodeDisk;
+import dev.assay.cluster.linux.Libraries;
+import dev.assay.cluster.packet.NetworkStack;
+import dev.assay.core.run.JvmFlags;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The agent on one host. It serves all runs of this process, and exits with it. */
+final class HostConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
+  private static final Duration COPY_LIMIT = Duration.ofMinutes(30);
+  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final int MOST_BANNER_BYTES = 1 << 20;
+  private static final int CLOCK_READINGS = 5;
+
+  /** The jars that the agent needs. Class folders occur only in tests. */
+  private static final Pattern NEEDED =
+      Pattern.compile(
+          "(assay-(cluster|core|history)|jfuse|slf4j-api|jackson-(annotations|\\w+-3))-?.*jar"
+              + "|classes");
+
+  private static final String COPY =
+      "cd %s && t=%2$s.$$ && mkdir $t && tar xf - -C $t && test -f $t/%3$s"
+          + " && { test -d %2$s || mv $t %2$s; }; rm -rf $t; test -d %2$s";
+
+  /** The shell outlives the agent, and cleans up if the agent could not. */
+  private static final String SUPERVISE =
+      "trap : HUP TERM; \"$@\" || \"$@\" " + AgentMain.CLEAN + " </dev/null >/dev/null 2>&1";
+
+  final HostSurvey survey;
+  final RpcChannel channel;
+  final AgentCalls agent;
+  final NetworkStack stack;
+  final long pid;
+  final Capabilities capabilities;
+
+  /** The checksums of the agent's own bundles. */
+  final Set<String> own = new TreeSet<>();
+
+  private final Set<String> copied = ConcurrentHashMap.newKeySet();
+  private final Ssh ssh;
+  private volatile Consumer<String> onLoss = _ -> {};
+
+  /** Whether the agent has a node of this process that is not stopped yet. */
+  private volatile boolean opened;
+
+  /** The agent's files, and its command with their local paths. */
+  record AgentFiles(Shipment shipment, List<String> words, String libraries) {
+    static AgentFiles find() throws IOException, InterruptedException {
+      List<String> words = JvmFlags.of("agent", "native", "quick", "collector", "sandboxed");
+      words.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      words.add("-cp");
+      words.add(
+          Stream.of(System.getProperty("java.class.path").split(":"))
+              .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+              .filter(entry -> NEEDED.matcher(String.valueOf(entry.getFileName())).matches())
+              .map(Path::toString)
+              .sorted()
+              .collect(Collectors.joining(":")));
+      Shipment shipment = new Shipment();
+      shipment.addCommand(words, Path.of("/dev"));
+      Map<String, Path> libraries = new TreeMap<>();
+      Stream.concat(NodeDisk.LIBRARIES.stream(), Stream.of(NodeClocks.LIBRARY))
+          .forEach(name -> Libraries.find(name).ifPresent(file -> libraries.put(name, file)));
+      return new AgentFiles(shipment, words, shipment.add(new Bundle(libraries, Map.of())));
+    }
+  }
+
+  /** Copies the agent if necessary, and starts it. */
+  HostConnection(HostSurvey survey, AgentFiles files) throws IOException, InterruptedException {
+    this.survey = survey;
+    copied.addAll(survey.bundles());
+    files.shipment().bundles().forEach(bundle -> own.add(bundle.checksum()));
+    copy(files.shipment());
+    this.ssh = Ssh.run(host(), command(files));
+    Process process = ssh.process();
+    try {
+      awaitGreeting();
+      this.channel =
+          new RpcChannel(process.getInputStream(), process.getOutputStream(), RpcChannel.SILENCE);
+      this.agent = channel.remote(AgentCalls.class);
+      this.stack = channel.remote(NetworkStack.class);
+      channel.start();
+      this.pid = agent.pid();
+      this.capabilities = agent.capabilities(survey.noRoot());
+    } catch (IOException e) {
+      String why = ssh.failure(String.valueOf(e.getMessage()));
+      ssh.close();
+      throw host().problem("the agent does not start: " + why);
+    }
+    var _ = channel.closed().thenAccept(this::lost);
+  }
+
+  private void lost(String why) {
+    onLoss.accept(why);
+    ssh.close();
+  }
+
+  /** Replaces the listener that gets the reason when the connection is lost. */
+  void onLoss(Consumer<String> listener) {
+    onLoss = listener;
+  }
+
+  /** Another server on a node's port would be tested, and written to, in its place. */
+  void requireFree(int port) throws IOException {
+    if (agent.listens(port)) {
+      throw host().problem("port " + port + " is in use: stop the program that listens there");
+    }
+  }
+
+  void open(AgentCalls.Order order) throws IOException {
+    try {
+      agent.open(order);
+      opened = true;
+    } catch (IOException e) {
+      throw host().problem(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Stops the node, if there is one. After a lost connection the agent does so by itself. */
+  void stop(boolean kill) throws IOException, InterruptedException {
+    if (opened && !channel.closed().isDone()) {
+      opened = false;
+      agent.stop(kill);
+    }
+  }
+
+  Host host() {
+    return survey.host();
+  }
+
+  /** The host's folder of bundles. */
+  Path files() {
+    return survey.directory().resolve(Agent.FILES);
+  }
+
+  private String command(AgentFiles files) {
+    List<String> words = new ArrayList<>(files.words());
+    words.replaceAll(files.shipment().rewriter(files(), Map.of()));
+    words.add("-D" + Libraries.PROPERTY + "=" + files().resolve(files.libraries()));
+    words.addAll(
+        List.of(AgentMain.class.getName(), survey.directory().toString(), survey.address()));
+    return "cd %s && exec %s env \"HOME=$HOME\" \"PATH=$PATH\" LC_ALL=C.UTF-8 sh -c %s sh %s"
+        .formatted(
+            survey.directory(),
+            survey.sudo(),
+            Ssh.quoted(SUPERVISE),
+            words.stream().map(Ssh::quoted).collect(Collectors.joining(" ")));
+  }
+
+  private void awaitGreeting() throws IOException {
+    CompletableFuture<Boolean> late = ssh.killAfter(START_LIMIT);
+    StringBuilder line = new StringBuilder();
+    for (int count = 0; !line.toString().endsWith(AgentMain.GREETING); count++) {
+      int next = ssh.process().getInputStream().read();
+      if (next < 0 || count > MOST_BANNER_BYTES) {
+        throw new IOException("it printed no greeting");
+      }
+      line.append((char) next).delete(0, Math.max(0, line.length() - AgentMain.GREETING.length()));
+    }
+    late.complete(false);
+  }
+
+  /** Copies the bundles that the host lacks. */
+  void copy(Shipment shipment) throws IOException, InterruptedException {
+    for (Bundle bundle : shipment.bundles()) {
+      if (!copied.contains(bundle.checksum())) {
+        copy(bundle);
+        copied.add(bundle.checksum());
+      }
+    }
+  }
+
+  private void copy(Bundle bundle) throws IOException, InterruptedException {
+    String script =
+        "umask 077; mkdir -p %s && ".formatted(files())
+            + COPY.formatted(files(), bundle.checksum(), Bundle.COMPLETE);
+    try (Ssh tar = Ssh.run(host(), script)) {
+      CompletableFuture<Boolean> late = tar.killAfter(COPY_LIMIT);
+      String why = "tar failed";
+      try {
+        bundle.write(tar.process().getOutputStream());
+      } catch (IOException e) {
+        LOG.debug("the copy to {} failed", host().name(), e);
+        why = e.toString();
+      }
+      boolean done = tar.process().waitFor(COPY_LIMIT) && tar.process().exitValue() == 0;
+      late.complete(false);
+      if (!done) {
+        throw host().problem("cannot copy files to " + files() + ": " + tar.failure(why));
+      }
+    }
+  }
+
+  /** How many milliseconds the host's clock is ahead, from the fastest of several round trips. */
+  long clockOffset() throws IOException {
+    long fastest = Long.MAX_VALUE;
+    long offset = 0;
+    for (int reading = 0; reading < CLOCK_READINGS; reading++) {
+      long before = MonotonicClock.wallMillis();
+      long there = agent.wallMillis();
+      long took = MonotonicClock.wallMillis() - before;
+      if (took < fastest) {
+        fastest = took;
+        offset = there - before - took / 2;
+      }
+    }
+    return offset;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.assay.cluster.ssh;
+
+import dev.assay.cluster.Deadline;
+import dev.assay.cluster.Parallel;
+import dev.assay.cluster.fault.FaultFamily;
+import dev.assay.cluster.fault.NodeFaults;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+
+/** Sends each node's part of a fault to its agent, all at once, and merges their evidence. */
+record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implements FaultFamily {
+  private static final Set<ActionKind> KILLING =
+      Set.of(ActionKind.KILL, ActionKind.STOP, ActionKind.POWER_LOSS);
+
+  private interface Step {
+    Evidence on(RemoteNode node, FaultAction part) throws IOException, InterruptedException;
+  }
+
+  @Override
+  public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+    Step inject = (node, part) -> node.host.agent.inject(part);
+    if (!KILLING.contains(action.kind())) {
+      return merged(action, inject);
+    }
+    // As on one machine, some nodes may be down already, but one must be killed.
+    var _ =
+        Deadline.in(NodeFaults.PATIENCE)
+            .poll(() -> action.nodes().stream().map(this::node).anyMatch(RemoteNode::runs));
+    Map<String, Object> parameters = new TreeMap<>(action.parameters());
+    parameters.put(NodeFaults.PART, true);
+    Evidence all =
+        merged(
+            new FaultAction(action.id(), action.kind(), action.nodes(), List.of(), parameters),
+            inject);
+    boolean killed = action.nodes().stream().anyMatch(all.details()::containsKey);
+    return new Evidence(all.proven() && killed, all.proof(), all.details());
+  }
+
+  @Override
+  public Evidence heal(FaultAction action) throws IOException, InterruptedException {
+    action.nodes().forEach(name -> node(name).healing.incrementAndGet());
+    return merged(
+        action,
+        (node, part) -> {
+          try {
+            return node.host.agent.heal(part);
+          } finally {
+            node.healing.decrementAndGet();
+          }
+        });
+  }
+
+  private RemoteNode node(String name) {
+    return Objects.requireNonNull(nodes.get(name), name);
+  }
+
+  private Evidence merged(FaultAction action, Step step) throws IOException, InterruptedException {
+    Map<String, Evidence> parts = new ConcurrentSkipListMap<>();
+    Parallel.each(
+        action.nodes(), name -> parts.put(name, step.on(node(name), action.on(List.of(name)))));
+    Map<String, Object> details = new TreeMap<>();
+    parts.values().forEach(part -> details.putAll(part.details()));
+    return new Evidence(
+        !parts.isEmpty() && parts.values().stream().allMatch(Evidence::proven),
+        parts.values().stream().map(Evidence::proof).collect(Collectors.joining(", ")),
+        details);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.assay.cluster.ssh;
+
+import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.Parallel;
+import dev.assay.cluster.packet.LinkEnd;
+import dev.assay.cluster.packet.PacketRules;
+import dev.assay.core.fault.ActionKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/** This process's connections to hosts. A lost one is opened again for the next run. */
+public final class Hosts {
+  private static final Map<Host, HostConnection> OPEN = new ConcurrentHashMap<>();
+
+  private Hosts() {}
+
+  /** What {@code doctor} found on a host. {@code problem} is why it is unusable, or empty. */
+  public record Checked(String name, String address, String problem, Capabilities capabilities) {}
+
+  /**
+   * Connects to the hosts, and returns the faults that work on all of them.
+   *
+   * @throws EnvironmentException with one line that names a host and its problem
+   */
+  public static Capabilities capabilities(List<Host> hosts)
+      throws IOException, InterruptedException {
+    Map<ActionKind, String> lacking = new TreeMap<>();
+    List<HostConnection> connected = connect(hosts);
+    for (HostConnection each : connected) {
+      each.capabilities
+          .lacking()
+          .forEach((kind, why) ->
+              lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
+    }
+    lacking.put(ActionKind.MEMBERSHIP, "members are not removed and added on --hosts");
+    return connected.getFirst().capabilities.without(lacking);
+  }
+
+  static synchronized List<HostConnection> connect(List<Host> hosts)
+      throws IOException, InterruptedException {
+    OPEN.values().removeIf(each -> each.channel.closed().isDone());
+    Map<Host, HostSurvey> surveys = new ConcurrentHashMap<>();
+    // No copy starts before every host has answered, so that a mistake is reported at once.
+    Parallel.each(
+        hosts,
+        host ->
+            surveys.put(host, OPEN.containsKey(host) ? open(host).survey : HostSurvey.of(host)));
+    requireDistinct(hosts.stream().map(surveys::get).toList());
+    List<Host> missing = hosts.stream().filter(host -> !OPEN.containsKey(host)).toList();
+    if (!missing.isEmpty()) {
+      HostConnection.AgentFiles files = HostConnection.AgentFiles.find();
+      Parallel.each(
+          missing,
+          host ->
+              OPEN.put(host, new HostConnection(Objects.requireNonNull(surveys.get(host)), files)));
+    }
+    return hosts.stream().map(Hosts::open).toList();
+  }
+
+  private static HostConnection open(Host host) {
+    return Objects.requireNonNull(OPEN.get(host));
+  }
+
+  private static void requireDistinct(List<HostSurvey> surveys) throws IOException {
+    Map<String, Host> byAddress = new TreeMap<>();
+    for (HostSurvey each : surveys) {
+      Host other = byAddress.put(each.address(), each.host());
+      if (other != null) {
+        throw each.host()
+            .problem("its address %s is that of %s too".formatted(each.address(), other.name()));
+      }
+    }
+  }
+
+  /**
+   * Deletes the last run's files on the hosts, after fetching its {@code data} if asked to. Returns
+   * a line for each host on which they stay.
+   */
+  public static List<String> collect(List<Host> hosts, boolean data)
+      throws IOException, InterruptedException {
+    Set<String> left = new ConcurrentSkipListSet<>();
+    Parallel.each(
+        hosts.stream().map(Hosts::open).toList(),
+        each -> {
+          try {
+            each.agent.collect(data);
+          } catch (IOException e) {
+            Path runs = each.survey.directory().resolve(Agent.RUNS);
+            left.add(
+                "host %s keeps its node's files in %s until its next run: %s"
+                    .formatted(each.host().name(), runs, e.getMessage()));
+          }
+        });
+    return List.copyOf(left);
+  }
+
+  /** Checks each host, its port forwarding, and the links between those that work. */
+  public static synchronized List<Checked> check(List<Host> hosts)
+      throws IOException, InterruptedException {
+    HostConnection.AgentFiles files = HostConnection.AgentFiles.find();
+    Map<Host, String> problems = new ConcurrentHashMap<>();
+    Parallel.each(
+        hosts,
+        host -> {
+          try {
+            HostConnection opened = new HostConnection(HostSurvey.of(host), files);
+            new Tunnel(opened, PacketRules.FIRST_PROBE_PORT).close();
+            OPEN.put(host, opened);
+          } catch (EnvironmentException e) {
+            problems.put(host, String.valueOf(e.getMessage()));
+          }
+        });
+    List<HostConnection> usable =
+        hosts.stream().filter(OPEN::containsKey).map(Hosts::open).toList();
+    unreachable(usable).forEach((host, why) -> problems.put(host, "" + why.getMessage()));
+    return hosts.stream().map(host -> checked(host, problems.getOrDefault(host, ""))).toList();
+  }
+
+  private static Checked checked(Host host, String problem) {
+    HostConnection opened = OPEN.get(host);
+    return opened == null
+        ? new Checked(host.name(), host.address(), problem, Capabilities.of(Set.of(), ""))
+        : new Checked(host.name(), opened.survey.address(), problem, opened.capabilities);
+  }
+
+  /** The hosts that another one's probes do not reach, each with its problem. */
+  static Map<Host, EnvironmentException> unreachable(List<HostConnection> hosts)
+      throws IOException, InterruptedException {
+    Map<Host, EnvironmentException> problems = new ConcurrentHashMap<>();
+    Parallel.each(
+        hosts,
+        to -> {
+          for (HostConnection from : hosts) {
+            if (!from.equals(to) && !end(from).reaches(end(to))) {
+              String why =
+                  "%s cannot reach it at %s: allow ports 61000-61199, or name it as %s=ADDRESS"
+                      .formatted(from.host().name(), to.survey.address(), to.host().name());
+              problems.put(to.host(), to.host().problem(why));
+              return;
+            }
+          }
+        });
+    return problems;
+  }
+
+  private static LinkEnd end(HostConnection host) {
+    return new LinkEnd(host.stack, host.pid, host.survey.address());
+  }
+}

@@ -1,0 +1,235 @@
+package dev.assay.cluster.ssh;
+
+import dev.assay.cluster.fault.FaultyNode;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.packet.NetworkStack;
+import dev.assay.cluster.packet.NetworkedNode;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The harness's view of a node on a host. Faults reach the node through its agent instead. */
+final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteNode.class);
+
+  final HostConnection host;
+
+  /** The number of faults that are being healed here, and so may restart the node. */
+  final AtomicInteger healing = new AtomicInteger();
+
+  private final SystemUnderTest system;
+  private final NodePlan plan;
+  private final NodePlan statusPlan;
+  private final NodeMirror mirror;
+  private final List<String> path;
+  private final Peers peers;
+  private volatile @Nullable RemoteLife life;
+
+  /** The rest of the node's cluster. */
+  record Peers(Consumer<NodeEvent> events, BooleanSupplier majorityRuns) {}
+
+  /** {@code plan} has the node's local folder and its own client port. */
+  RemoteNode(
+      HostConnection host,
+      SystemUnderTest system,
+      NodePlan plan,
+      Shipment shipment,
+      int tunnel,
+      Peers peers) {
+    this.host = host;
+    this.system = system;
+    this.plan = plan;
+    this.statusPlan = plan.withClientPort(tunnel);
+    this.peers = peers;
+    this.path = shipment.path(host.files());
+    Map<String, String> folders =
+        Map.of(plan.folder().resolveSibling("").toString(), nodesFolder().toString());
+    this.mirror = new NodeMirror(plan.folder(), shipment.rewriter(host.files(), folders));
+  }
+
+  private Path nodesFolder() {
+    return host.survey.directory().resolve(Agent.RUNS, "run", "nodes");
+  }
+
+  /** Its plan with the host's folder and these settings. */
+  NodePlan planOnHost(Map<String, String> settings) {
+    return new NodePlan(
+        plan.name(),
+        plan.number(),
+        nodesFolder().resolve(plan.name()),
+        plan.clientPort(),
+        plan.listen(),
+        plan.peers(),
+        plan.numbers(),
+        plan.hosts(),
+        0,
+        settings);
+  }
+
+  @Override
+  public Launch launch(Map<String, String> settings) throws IOException {
+    return mirror.launch(system.command(plan.withSettings(settings)), path);
+  }
+
+  @Override
+  public NodeStatus status() {
+    return system.status(statusPlan);
+  }
+
+  @Override
+  public SystemUnderTest.DurableFiles durableFiles(List<String> names) {
+    return system.durableFiles(names);
+  }
+
+  @Override
+  public boolean majorityRuns() {
+    return peers.majorityRuns().getAsBoolean();
+  }
+
+  @Override
+  public void changed(NodeEvent event, ProcessView process) {
+    life = new RemoteLife(process, host.agent);
+    peers.events().accept(event);
+  }
+
+  @Override
+  public void write(String name, long offset, byte[] gzipped) throws IOException {
+    mirror.write(name, offset, gzipped);
+  }
+
+  @Override
+  public String name() {
+    return plan.name();
+  }
+
+  @Override
+  public String address() {
+    return host.survey.address();
+  }
+
+  @Override
+  public OptionalLong namespace() {
+    return OptionalLong.of(host.pid);
+  }
+
+  @Override
+  public NetworkStack stack() {
+    return host.stack;
+  }
+
+  /** The host's namespace outlasts the node's processes. */
+  @Override
+  public boolean gone(long pid) {
+    return false;
+  }
+
+  @Override
+  public boolean runs() {
+    return running().isPresent();
+  }
+
+  @Override
+  public boolean listens() {
+    return runs();
+  }
+
+  @Override
+  public NodePlan statusPlan() {
+    return statusPlan;
+  }
+
+  @Override
+  public Optional<? extends Life> latest() {
+    return Optional.ofNullable(life);
+  }
+
+  @Override
+  public Optional<? extends Life> running() {
+    return latest().filter(Life::running);
+  }
+
+  @Override
+  public Set<Integer> excuses() {
+    return Set.of();
+  }
+
+  @Override
+  public Life start() throws IOException, InterruptedException {
+    host.agent.start();
+    return latest().orElseThrow(() -> new IOException(name() + " reported no start"));
+  }
+
+  @Override
+  public String program() {
+    throw new UnsupportedOperationException("the agent upgrades " + name());
+  }
+
+  @Override
+  public void upgrade() {
+    throw new UnsupportedOperationException("the agent upgrades " + name());
+  }
+
+  @Override
+  public void renew() {
+    throw new UnsupportedOperationException("the members on hosts are fixed");
+  }
+
+  /** A process as the agent last reported it. */
+  private record RemoteLife(ProcessView view, AgentCalls agent) implements Life {
+    @Override
+    public long pid() {
+      return view.pid();
+    }
+
+    @Override
+    public boolean running() {
+      return view.running();
+    }
+
+    @Override
+    public OptionalInt exit() {
+      return view.exit() < 0 ? OptionalInt.empty() : OptionalInt.of(view.exit());
+    }
+
+    @Override
+    public boolean leftItsProcess() {
+      return view.daemon();
+    }
+
+    @Override
+    public void served() {
+      try {
+        agent.served();
+      } catch (IOException e) {
+        LOG.warn("the agent does not know that its node has served: {}", e.toString());
+      }
+    }
+
+    /** None of them is on this machine. */
+    @Override
+    public List<ProcessState> processes() {
+      return List.of();
+    }
+
+    @Override
+    public AtomicBoolean provoked() {
+      return new AtomicBoolean(view.provoked());
+    }
+  }
+}

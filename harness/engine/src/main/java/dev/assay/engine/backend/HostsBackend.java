@@ -1,0 +1,93 @@
+package dev.assay.engine.backend;
+
+import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.node.RealCluster;
+import dev.assay.cluster.ssh.Host;
+import dev.assay.cluster.ssh.HostCluster;
+import dev.assay.cluster.ssh.Hosts;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.engine.ChosenRun;
+import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.RunListener;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.UserSystem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One node on each of the user's hosts, reached over SSH. */
+final class HostsBackend extends RealBackend {
+  HostsBackend() {
+    super("ssh", "which hosts? Give --hosts HOST,...");
+  }
+
+  /** The first {@code count} hosts; throws {@link UsageException} if there are fewer. */
+  private static List<Host> hosts(RunSpec.Own own, int count) {
+    UsageException.refuse(
+        own.hosts().size() < count,
+        "%d nodes need as many --hosts, not %d".formatted(count, own.hosts().size()));
+    return UserSystem.hosts(own.hosts().subList(0, count));
+  }
+
+  @Override
+  boolean outlivesRuns() {
+    return false;
+  }
+
+  /** Connects to the hosts, unless this process has done so. */
+  @Override
+  public Capabilities capabilities(RunSpec.Own own) {
+    try {
+      return Hosts.capabilities(UserSystem.hosts(own.hosts()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedRunException();
+    }
+  }
+
+  @Override
+  public boolean controlsLinks(@Nullable SystemUnderTest tested) {
+    return true;
+  }
+
+  @Override
+  public String missing(SystemUnderTest system, Map<String, String> settings) {
+    return system.missing(settings);
+  }
+
+  @Override
+  SystemUnderTest attach(SystemUnderTest system, RunSpec spec) {
+    var _ = hosts(spec.own(), spec.nodes());
+    return system;
+  }
+
+  @Override
+  boolean hasDisks(RunSpec spec) {
+    return capabilities(spec.own()).actions().contains(ActionKind.DISK_SLOW);
+  }
+
+  @Override
+  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+      throws IOException, InterruptedException {
+    RunSpec spec = chosen.spec();
+    List<Host> hosts = hosts(spec.own(), spec.nodes());
+    try {
+      return HostCluster.open(system, hosts, files.folder(), settings(spec), planned(chosen));
+    } catch (IllegalArgumentException unfit) {
+      throw new UsageException(unfit);
+    }
+  }
+
+  @Override
+  public void collect(RunSpec spec, boolean data, RunListener listener)
+      throws IOException, InterruptedException {
+    Hosts.collect(hosts(spec.own(), spec.nodes()), data).forEach(listener::tell);
+  }
+}
