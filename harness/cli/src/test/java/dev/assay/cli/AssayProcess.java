@@ -32,13 +32,25 @@ record AssayProcess(int exitCode, String out, String err) {
 
   /** Begins a command, with results below a folder; what it says is in files there. */
   static Process begin(Path folder, String... arguments) throws IOException {
-    return begin(folder, List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), arguments);
+    return beginBehind(List.of(), folder, arguments);
+  }
+
+  /** The same behind a command such as {@code nsenter}, which must exec its arguments. */
+  static Process beginBehind(List<String> prefix, Path folder, String... arguments)
+      throws IOException {
+    return start(prefix, folder, List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), arguments);
   }
 
   /** The same with these options of Java for the heap. */
   static Process begin(Path folder, List<String> heap, String... arguments) throws IOException {
+    return start(List.of(), folder, heap, arguments);
+  }
+
+  private static Process start(
+      List<String> prefix, Path folder, List<String> heap, String... arguments) throws IOException {
     Path dist = distribution();
-    List<String> words = new ArrayList<>(List.of(java()));
+    List<String> words = new ArrayList<>(prefix);
+    words.add(java());
     words.addAll(heap);
     words.addAll(
         List.of(
@@ -60,10 +72,16 @@ record AssayProcess(int exitCode, String out, String err) {
   /** Runs a command to its end, with results below a folder. */
   static AssayProcess run(Path folder, String... arguments)
       throws IOException, InterruptedException {
-    Process process = begin(folder, arguments);
+    return await(folder, begin(folder, arguments));
+  }
+
+  /** Waits for the end of a command that has begun in this folder. */
+  static AssayProcess await(Path folder, Process process) throws IOException, InterruptedException {
     try {
       assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
-          .as("ended in time: %s", String.join(" ", arguments))
+          .as(
+              "ended in time: %s",
+              process.info().commandLine().orElse("").replaceFirst(".*cli.Main ", ""))
           .isTrue();
     } finally {
       process.destroyForcibly();

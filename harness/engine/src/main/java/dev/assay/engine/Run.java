@@ -80,8 +80,7 @@ public final class Run {
       JudgedRun judged =
           new JudgedRun(chosen, files, judgement, watch.millis(), seeded, run.unavailable());
       judged.write(history);
-      backend.collect(run.spec(), judgement.verdict() != Verdict.VALID, listener);
-      deleteDataIfValid(judged);
+      keepDataUnlessValid(judged, listener);
       return judged;
     } catch (IOException | RuntimeException failed) {
       if (!(failed instanceof InterruptedRunException)) {
@@ -194,10 +193,13 @@ public final class Run {
     }
   }
 
-  private static void deleteDataIfValid(JudgedRun judged) throws IOException {
+  private static void keepDataUnlessValid(JudgedRun judged, RunListener listener)
+      throws IOException, InterruptedException {
+    boolean valid = judged.judgement().verdict() == Verdict.VALID;
+    Backends.of(judged.spec()).collect(judged.spec(), !valid, listener);
     for (String node : judged.spec().nodeNames()) {
       Path data = judged.files().nodes().resolve(node).resolve("data");
-      if (judged.judgement().verdict() == Verdict.VALID && Files.isDirectory(data)) {
+      if (valid && Files.isDirectory(data)) {
         RunFiles.delete(data);
       }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.RunHistory;
+import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
@@ -58,6 +59,22 @@ class JudgeTest {
             """);
     assertThat(judgement.leaders()).hasSize(2);
     assertThat(judgement.kindsProven()).containsExactly("kill");
+  }
+
+  private static Judgement disconnected(RunHistory history, long silentMillis) {
+    String detail = Disconnection.detail("a", "it was closed", silentMillis);
+    return judge(history.event(Disconnection.EVENT, Map.of("detail", detail)).build());
+  }
+
+  @Test
+  void afterALostConnectionOnlyAnEarlierSafetyViolationIsInvalid() {
+    Judgement died = disconnected(run().event("died", Map.of("provoked", false)), 0);
+    assertThat(died.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(died.reason()).startsWith("The SSH connection").contains("host a: it was closed");
+    assertThat(disconnected(run().operation("read", 1L, EntryType.OK), 0).verdict())
+        .isEqualTo(Verdict.INVALID);
+    assertThat(disconnected(run().operation("read", 1L, EntryType.OK), 15_000).verdict())
+        .isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test

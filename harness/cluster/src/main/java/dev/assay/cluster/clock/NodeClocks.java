@@ -63,6 +63,16 @@ public final class NodeClocks implements AutoCloseable {
     return Program.isThere("date") ? "" : "it needs the program date (package coreutils)";
   }
 
+  /** Deletes the shared memory that the library leaves behind when a process is killed. */
+  public static void removeLeftovers(List<Long> pids) throws IOException {
+    for (long pid : pids) {
+      if (ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty()) {
+        Files.deleteIfExists(Path.of("/dev/shm/faketime_shm_" + pid));
+        Files.deleteIfExists(Path.of("/dev/shm/sem.faketime_sem_" + pid));
+      }
+    }
+  }
+
   /** Gives each node a clock if a planned action needs one. */
   public static NodeClocks open(Set<ActionKind> planned, Collection<NodePlan> plans)
       throws IOException {

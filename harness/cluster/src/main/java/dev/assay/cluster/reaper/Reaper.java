@@ -64,6 +64,15 @@ public final class Reaper {
     }
   }
 
+  /** The pids of the processes that the run in that folder has started so far. */
+  public static List<Long> started(Path run) {
+    try {
+      return lines(run.resolve(RunRecord.FILE)).stream().skip(1).map(Line::pid).toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
   private static List<Line> lines(Path file) throws IOException {
     return Files.readAllLines(file).stream().flatMap(text -> Line.parse(text).stream()).toList();
   }

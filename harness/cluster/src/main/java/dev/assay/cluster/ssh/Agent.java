@@ -2,6 +2,7 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.cluster.linux.SocketTable;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the nodes of successive runs on a host, below its directory. */
 final class Agent implements AgentCalls {
   static final String RUNS = "runs";
+  static final String RUN = RUNS + "/run";
   static final String FILES = "files";
 
   private static final Duration FAULT_LIMIT = Duration.ofMinutes(20);
@@ -61,7 +63,9 @@ final class Agent implements AgentCalls {
     if (Privileges.admin()) {
       HostStack.removeLeftovers();
     }
+    List<Long> pids = Reaper.started(directory.resolve(RUN));
     var _ = Reaper.clean(directory.resolve(RUNS));
+    NodeClocks.removeLeftovers(pids);
   }
 
   @Override
@@ -182,14 +186,16 @@ final class Agent implements AgentCalls {
     hosted().reporter().sendLogs(Long.MAX_VALUE);
   }
 
-  private synchronized void stopNode(boolean kill) {
+  private synchronized void stopNode(boolean kill) throws IOException {
     if (!stopped) {
       stopped = true;
       hosted().reporter().close();
       if (kill) {
         hosted().cluster().skipShutdown();
       }
+      List<Long> pids = Reaper.started(directory.resolve(RUN));
       hosted().cluster().close();
+      NodeClocks.removeLeftovers(pids);
     }
   }
 

@@ -39,10 +39,6 @@ final class HostConnection {
           "(assay-(cluster|core|history)|jfuse|slf4j-api|jackson-(annotations|\\w+-3))-?.*jar"
               + "|classes");
 
-  private static final String COPY =
-      "cd %s && t=%2$s.$$ && mkdir $t && tar xf - -C $t && test -f $t/%3$s"
-          + " && { test -d %2$s || mv $t %2$s; }; rm -rf $t; test -d %2$s";
-
   /** The shell outlives the agent, and cleans up if the agent could not. */
   private static final String SUPERVISE =
       "trap : HUP TERM; \"$@\" || \"$@\" " + AgentMain.CLEAN + " </dev/null >/dev/null 2>&1";
@@ -193,8 +189,12 @@ final class HostConnection {
 
   private void copy(Bundle bundle) throws IOException, InterruptedException {
     String script =
-        "umask 077; mkdir -p %s && ".formatted(files())
-            + COPY.formatted(files(), bundle.checksum(), Bundle.COMPLETE);
+        """
+        umask 077; mkdir -p %1$s && cd %1$s || exit; t=%2$s.$$; \
+        mkdir $t && tar xf - -C $t && test -f $t/%3$s && { test -d %2$s || mv $t %2$s; }; \
+        rm -rf $t; test -d %2$s\
+        """
+            .formatted(files(), bundle.checksum(), Bundle.COMPLETE);
     try (Ssh tar = Ssh.run(host(), script)) {
       CompletableFuture<Boolean> late = tar.killAfter(COPY_LIMIT);
       String why = "tar failed";

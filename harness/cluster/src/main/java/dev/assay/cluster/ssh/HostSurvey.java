@@ -39,18 +39,20 @@ record HostSurvey(
               .formatted(CAPABILITIES);
 
   /** The directory is named after the address, since hosts may share their home directory. */
-  private static final String SCRIPT =
-      """
-      set -- $SSH_CONNECTION; a=%s; d=$HOME/.assay/$a; echo; \
-      echo "assay:address=$a"; echo "assay:port=$4"; echo "assay:directory=$d"; \
-      echo "assay:machine=$(uname -sm)"; echo "assay:user=$(id -u)"; \
-      for p in tar setsid; do command -v $p >/dev/null || echo "assay:missing=$p"; done; \
-      echo assay:bundles=$(ls "$d/files" 2>/dev/null); \
-      if [ "$(id -u)" = 0 ]; then echo "assay:sudo=root lacks CAP_SYS_ADMIN"; \
-      elif ! command -v sudo >/dev/null; then echo "assay:sudo=sudo is not installed"; \
-      elif ! e=$(%s true 2>&1 </dev/null); then echo "assay:sudo=sudo -n fails:" $e; fi; \
-      echo assay:end=\
-      """;
+  private static String script(String address) {
+    return """
+    set -- $SSH_CONNECTION; a=%s; d=$HOME/.assay/$a; echo; \
+    echo "assay:address=$a"; echo "assay:port=$4"; echo "assay:directory=$d"; \
+    echo "assay:machine=$(uname -sm)"; echo "assay:user=$(id -u)"; \
+    for p in tar setsid; do command -v $p >/dev/null || echo "assay:missing=$p"; done; \
+    echo assay:bundles=$(ls "$d/files" 2>/dev/null); \
+    if [ "$(id -u)" = 0 ]; then echo "assay:sudo=root lacks CAP_SYS_ADMIN"; \
+    elif ! command -v sudo >/dev/null; then echo "assay:sudo=sudo is not installed"; \
+    elif ! e=$(%s true 2>&1 </dev/null); then echo "assay:sudo=sudo -n fails:" $e; fi; \
+    echo assay:end=\
+    """
+        .formatted(address, SUDO);
+  }
 
   static HostSurvey of(Host host) throws IOException, InterruptedException {
     Map<String, String> found = ask(host);
@@ -86,7 +88,7 @@ record HostSurvey(
   private static Map<String, String> ask(Host host) throws IOException, InterruptedException {
     String address = host.address().isEmpty() ? "$3" : host.address();
     Map<String, String> found = new TreeMap<>();
-    try (Ssh ssh = Ssh.run(host, SCRIPT.formatted(address, SUDO))) {
+    try (Ssh ssh = Ssh.run(host, script(address))) {
       CompletableFuture<Boolean> late = ssh.killAfter(LIMIT);
       try (InputStream in = ssh.process().getInputStream()) {
         new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8)

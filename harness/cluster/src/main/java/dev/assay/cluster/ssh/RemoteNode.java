@@ -64,7 +64,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   }
 
   private Path nodesFolder() {
-    return host.survey.directory().resolve(Agent.RUNS, "run", "nodes");
+    return host.survey.directory().resolve(Agent.RUN, "nodes");
   }
 
   /** Its plan with the host's folder and these settings. */

@@ -20,18 +20,18 @@ final class PacketRulesTest {
   @Test
   void whereBothDirectionsAreCutNothingPasses() {
     cut(0, new Link("n1", "n2"), new Link("n2", "n1"));
-    assertThat(cuts.of("n1"))
+    assertThat(PacketRules.of(cuts.of("n1")))
         .containsExactly("-s 10.0.0.2 -p tcp --dport 61000:61199 -j DROP", "-s 10.0.0.2 -j DROP");
-    assertThat(cuts.of("n2"))
+    assertThat(PacketRules.of(cuts.of("n2")))
         .containsExactly("-s 10.0.0.1 -p tcp --dport 61000:61199 -j DROP", "-s 10.0.0.1 -j DROP");
-    assertThat(cuts.of("n3")).isEmpty();
+    assertThat(PacketRules.of(cuts.of("n3"))).isEmpty();
   }
 
   @Test
   void aOneWayCutLetsAcknowledgementsPass() {
     cut(0, new Link("n1", "n2"));
-    assertThat(cuts.of("n1")).isEmpty();
-    assertThat(cuts.of("n2"))
+    assertThat(PacketRules.of(cuts.of("n1"))).isEmpty();
+    assertThat(PacketRules.of(cuts.of("n2")))
         .hasSize(4)
         .doesNotContain("-s 10.0.0.1 -j DROP")
         .anyMatch(rule -> rule.contains("PSH PSH"))
@@ -42,11 +42,11 @@ final class PacketRulesTest {
   void twoOneWayCutsOfDifferentFaultsMakeUpAWholeOneUntilOneIsHealed() {
     cut(0, new Link("n1", "n2"));
     cut(1, new Link("n2", "n1"));
-    assertThat(cuts.of("n2"))
+    assertThat(PacketRules.of(cuts.of("n2")))
         .containsExactly("-s 10.0.0.1 -p tcp --dport 61000:61199 -j DROP", "-s 10.0.0.1 -j DROP");
     cuts.heal(1);
-    assertThat(cuts.of("n1")).isEmpty();
-    assertThat(cuts.of("n2")).hasSize(4);
+    assertThat(PacketRules.of(cuts.of("n1"))).isEmpty();
+    assertThat(PacketRules.of(cuts.of("n2"))).hasSize(4);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.assay.report.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.run.HostClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,14 @@ final class LogExcerptTest {
                 5,
                 21 * SECOND + SECOND / 2,
                 "{\"level\":\"warn\",\"ts\":\"2026-11-20T10:00:21.500Z\",\"msg\":\"json\"}"));
+  }
+
+  @Test
+  void theClockOffsetOfAHostIsSubtracted() throws IOException {
+    log("n1", "2026-11-20T10:00:20.000Z too early\n2026-11-20T10:02:00.000Z near\n");
+    HostClock.write(folder.resolve("nodes/n1"), 100_000);
+    assertThat(around(20, 21).getFirst().lines())
+        .containsExactly(new LogExcerpt.Line(2, 20 * SECOND, "2026-11-20T10:02:00.000Z near"));
   }
 
   @Test
