@@ -103,7 +103,7 @@ final class SshHostsIT {
     assertThat(assay(0, "run " + options + " " + CORE_FAULTS))
         .contains("proven (kill, partition, pause)");
     assertThat(latest("nodes/n2/server.log")).isNotEmptyFile();
-    assertThat(latest("nodes/n2/data").resolve("state")).doesNotExist();
+    assertThat(latest("nodes/n2/data")).doesNotExist();
   }
 
   @Test
@@ -131,6 +131,11 @@ final class SshHostsIT {
     assertValid(THREE + "--system etcd --time-limit 10s");
     assertValid("--hosts h1,h2,h3,h4,h5 --rate 50 --seed 1 --system etcd --time-limit 10s");
     assertThat(latest("nodes/n5/server.log")).isNotEmptyFile();
+  }
+
+  @Test
+  void zooKeeperIsValidAlthoughItsStatusIsInItsData() throws Exception {
+    assertValid(THREE + "--system zookeeper --workload set --time-limit 10s");
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +25,11 @@ public interface FaultyNode {
   /** False if it is known not to listen for clients, so that a status query is pointless. */
   default boolean listens() {
     return true;
+  }
+
+  /** Queries its status. */
+  default NodeStatus status(SystemUnderTest system) {
+    return system.status(statusPlan());
   }
 
   /** The file that holds its output. */

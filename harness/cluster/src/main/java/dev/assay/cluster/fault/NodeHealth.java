@@ -31,7 +31,7 @@ public final class NodeHealth {
 
   public NodeStatus status(FaultyNode node) {
     return node.listens()
-        ? system.status(node.statusPlan())
+        ? node.status(system)
         : new NodeStatus(false, "", -1, "nothing listens on its client port");
   }
 

@@ -14,6 +14,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -146,6 +147,16 @@ final class Agent implements AgentCalls {
   public void start() throws IOException, InterruptedException {
     var _ = hosted().node().start();
     hosted().reporter().flush();
+  }
+
+  @Override
+  public byte[] read(String name) {
+    Path file = hosted().node().statusPlan().folder().resolve(name);
+    try (InputStream in = Files.newInputStream(file)) {
+      return in.readNBytes(NodeReporter.CHUNK_BYTES);
+    } catch (IOException _) {
+      return new byte[0];
+    }
   }
 
   @Override

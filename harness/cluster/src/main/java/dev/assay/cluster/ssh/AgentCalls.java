@@ -44,6 +44,9 @@ interface AgentCalls {
   /** Starts the node's process. The harness has its state when this or a fault returns. */
   void start() throws IOException, InterruptedException;
 
+  /** The start of a file in the node's folder; empty if it cannot be read. */
+  byte[] read(String name) throws IOException;
+
   /** See {@code Life#served}. */
   void served() throws IOException;
 

@@ -12,11 +12,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -34,6 +37,7 @@ final class NodeMirror {
   private final Path folder;
   private final UnaryOperator<String> toHost;
   private final Map<Path, FileTime> sent = new HashMap<>();
+  private final Set<String> fetched = new HashSet<>(Set.of(HostClock.FILE));
   private final AtomicLong received = new AtomicLong();
 
   NodeMirror(Path folder, UnaryOperator<String> toHost) {
@@ -60,7 +64,7 @@ final class NodeMirror {
         String name = folder.relativize(file).toString();
         if (Files.isDirectory(file)) {
           folders.add(name);
-        } else if (!NodeReporter.LOGS.contains(name) && !name.equals(HostClock.FILE)) {
+        } else if (!NodeReporter.LOGS.contains(name) && !fetched.contains(name)) {
           bytes += Files.size(file);
           if (bytes > MOST_CONFIGURATION_BYTES) {
             throw new IOException("the configuration in " + folder + " exceeds 8 MiB");
@@ -83,6 +87,15 @@ final class NodeMirror {
     }
     boolean changed = !time.equals(sent.put(file, time));
     return new HarnessCalls.NodeFile(name, content, Files.isExecutable(file), changed);
+  }
+
+  /** Stores a copy of a host's file, atomically. It is never sent back. */
+  synchronized void replace(String name, byte[] content) throws IOException {
+    fetched.add(name);
+    Path file = folder.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    Path next = Files.write(file.resolveSibling(".next"), content);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Stores a part of a log or of a data file; a host can write nowhere else. */

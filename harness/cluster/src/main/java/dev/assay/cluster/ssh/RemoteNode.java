@@ -89,7 +89,19 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public NodeStatus status() {
-    return system.status(statusPlan);
+    return status(system);
+  }
+
+  @Override
+  public NodeStatus status(SystemUnderTest asked) {
+    try {
+      for (String name : asked.statusFiles()) {
+        mirror.replace(name, host.agent.read(name));
+      }
+    } catch (IOException e) {
+      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+    }
+    return asked.status(statusPlan);
   }
 
   @Override

@@ -31,17 +31,12 @@ final class Ssh implements AutoCloseable {
           "-oServerAliveInterval=3",
           "-oServerAliveCountMax=5");
 
-  /** {@code ssh -N} does not read its input, so a shell waits for the end of it. */
-  private static final List<String> UNTIL_INPUT_ENDS =
-      List.of("sh", "-c", "exec 3<&0; (read _ <&3; kill 0) >/dev/null 2>&1 & exec \"$@\"", "sh");
-
   private final Host host;
   private final Process process;
   private final Thread reader;
   private volatile String errors = "";
 
-  private Ssh(Host host, List<String> prefix, List<String> options, List<String> command)
-      throws IOException {
+  private Ssh(Host host, List<String> options, String script) throws IOException {
     if (!Program.isThere("ssh")) {
       throw new EnvironmentException("--hosts needs the program ssh (package openssh-client)");
     }
@@ -50,13 +45,10 @@ final class Ssh implements AutoCloseable {
     this.process =
         new ProcessBuilder(
                 Stream.of(
-                        List.of("setsid"),
-                        prefix,
-                        List.of("ssh"),
+                        List.of("setsid", "ssh"),
                         OPTIONS,
                         options,
-                        List.of("--", host.name()),
-                        command)
+                        List.of("--", host.name(), "sh -c " + quoted(script)))
                     .flatMap(List::stream)
                     .toList())
             .start();
@@ -65,21 +57,23 @@ final class Ssh implements AutoCloseable {
 
   /** Runs a script of one line with {@code sh}, whatever the user's login shell is. */
   static Ssh run(Host host, String script) throws IOException {
-    return new Ssh(
-        host, List.of(), List.of("-oClearAllForwardings=yes"), List.of("sh -c " + quoted(script)));
+    return new Ssh(host, List.of("-oClearAllForwardings=yes"), script);
   }
 
   /**
-   * Forwards a port of 127.0.0.1 to {@code target}, an address and a port as the host sees them.
+   * Forwards a port of 127.0.0.1 to {@code target}, an address and a port as the host sees them,
+   * while the process {@code agent} runs there. It runs a command, because without one {@code sshd}
+   * delays small packets.
    */
-  static Ssh tunnel(Host host, int port, String target) throws IOException {
+  static Ssh tunnel(Host host, int port, String target, long agent) throws IOException {
     List<String> options =
         List.of(
-            "-N",
             "-oClearAllForwardings=no",
             "-oExitOnForwardFailure=yes",
             "-L127.0.0.1:" + port + ":" + target);
-    return new Ssh(host, UNTIL_INPUT_ENDS, options, List.of());
+    String script =
+        "exec 3<&0; (read _ <&3; kill 0) & while kill -0 %d; do sleep 1; done 2>/dev/null; kill 0";
+    return new Ssh(host, options, script.formatted(agent));
   }
 
   static String quoted(String word) {

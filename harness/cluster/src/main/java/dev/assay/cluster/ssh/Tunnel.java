@@ -20,7 +20,7 @@ final class Tunnel implements AutoCloseable {
   /** Opens it; nothing may listen on {@code target} yet. */
   Tunnel(HostConnection to, int target) throws IOException, InterruptedException {
     ports.release(port);
-    this.ssh = Ssh.tunnel(to.host(), port, to.survey.address() + ":" + target);
+    this.ssh = Ssh.tunnel(to.host(), port, to.survey.address() + ":" + target, to.pid);
     try {
       requireForwarding(to.host());
     } catch (IOException | InterruptedException e) {

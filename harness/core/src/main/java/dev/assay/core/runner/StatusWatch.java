@@ -127,9 +127,16 @@ final class StatusWatch {
     if (late >= LATE_NANOS) {
       journal.event(Events.LATE, Map.of("millis", late / 1_000_000));
     }
+    // Answers that take longer than a tick could otherwise never all be complete at once.
+    boolean aligning =
+        keen != null
+            && healthy(answers, keen.sinceNanos())
+            && asked.values().stream().anyMatch(each -> each.answer() == null);
     for (String node : cluster.nodes()) {
       @Nullable Asked before = asked.get(node);
-      if (before == null || before.answer() != null || now - before.atNanos() >= GIVE_UP_NANOS) {
+      if (before == null
+          || (before.answer() != null && !aligning)
+          || now - before.atNanos() >= GIVE_UP_NANOS) {
         ask(node, now);
       }
     }

@@ -136,6 +136,11 @@ public interface SystemUnderTest {
   /** Queries a node's status on its own client port, bypassing all faults. May block for 1 s. */
   Cluster.NodeStatus status(NodePlan plan);
 
+  /** The small files that {@link #status} reads, relative to the node's folder; hosts send them. */
+  default List<String> statusFiles() {
+    return List.of();
+  }
+
   /**
    * Like {@link #status}, for a node that the harness did not start. The result is shown but
    * affects no verdict. Returns "not reachable" if the node does not answer.

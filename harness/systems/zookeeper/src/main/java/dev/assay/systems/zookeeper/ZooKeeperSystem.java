@@ -23,6 +23,7 @@ import java.util.function.Function;
 
 /** ZooKeeper's released server, one JVM for each node. */
 public final class ZooKeeperSystem implements SystemUnderTest {
+  private static final String EPOCH_FILE = "data/version-2/currentEpoch";
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
   private static final String QUORUM = "quorum";
   private static final String ELECTION = "election";
@@ -223,9 +224,14 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     return new NodeStatus(said.reachable(), said.mode(), epoch, said.detail());
   }
 
+  @Override
+  public List<String> statusFiles() {
+    return List.of(EPOCH_FILE);
+  }
+
   /** The node's current epoch, from ZooKeeper's {@code currentEpoch} file. */
   static long epoch(NodePlan plan, long otherwise) {
-    Path file = data(plan).resolve("version-2").resolve("currentEpoch");
+    Path file = plan.folder().resolve(EPOCH_FILE);
     try {
       return Long.parseLong(Files.readString(file).strip());
     } catch (IOException | NumberFormatException _) {
