@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-workloads</artifactId>
   <name>assay-workloads</name>
-  <description>Workloads: the operations that clients perform</description>
+  <description>What clients do and what must hold</description>
   <properties>
     <assay.module>dev.assay.workloads</assay.module>
     <test.forks>2</test.forks>

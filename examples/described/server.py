@@ -1,4 +1,4 @@
-"""A placeholder for your server. The first peer is a fixed leader, and only it stores registers."""
+"""Stands for your server: registers on a fixed leader, the first peer. Other nodes have no data."""
 
 import json
 import os

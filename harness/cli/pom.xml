@@ -83,7 +83,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Modules build in parallel, and the tests here need these in target/dist first. -->
+    <!-- Modules are built side by side, and tests here need these in the distribution. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-system-zookeeper</artifactId>

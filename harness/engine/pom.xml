@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-engine</artifactId>
   <name>assay-engine</name>
-  <description>Executes one run and checks its history</description>
+  <description>Carries out one run and judges it</description>
   <properties>
     <assay.module>dev.assay.engine</assay.module>
   </properties>

@@ -32,7 +32,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Adds src/bug: the seeded bugs, which override steps of the ring's classes. -->
+        <!-- The seeded bugs stand beside the ring: they override steps of its classes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>

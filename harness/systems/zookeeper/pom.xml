@@ -12,7 +12,7 @@
   <description>Apache ZooKeeper as a system under test</description>
   <properties>
     <assay.module>dev.assay.systems.zookeeper</assay.module>
-    <!-- The release that the upgrade test starts from. -->
+    <!-- From which a test upgrades. -->
     <zookeeper.older.version>3.8.4</zookeeper.older.version>
   </properties>
   <dependencies>

@@ -1,4 +1,4 @@
-// A client for Assay: reads operations from stdin and writes completions to stdout.
+// Assay's client: operations on standard input, completions on standard output.
 package main
 
 import (
@@ -60,7 +60,7 @@ func carryOut(op operation) map[string]any {
 	answer, err := ask(words)
 	var value any
 	switch {
-	case err != nil: // The operation may have taken effect, or still may.
+	case err != nil: // The server may have done it, or may do it yet.
 		return map[string]any{"id": op.ID, "type": "info", "error": err.Error()}
 	case answer[0] == "no":
 		return map[string]any{"id": op.ID, "type": "fail", "error": answer[1]}

@@ -1,4 +1,4 @@
-/** An example server, and the plugin through which Assay tests it. */
+/** A server of one's own, and the few lines by which Assay judges it. */
 @NullMarked
 package own;
 

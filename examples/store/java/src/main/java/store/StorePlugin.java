@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The plugin for {@link StoreServer}: operations, start command, readiness and client. */
+/** All that Assay must know of the server. */
 public final class StorePlugin implements OwnServer {
   @Override
   public String name() {
@@ -75,7 +75,7 @@ public final class StorePlugin implements OwnServer {
     return socket;
   }
 
-  /** NotDoneException means a definite failure; any other exception means an unknown outcome. */
+  /** After any other exception than NotDoneException the server may have done it, or may yet. */
   private record Client(Socket socket, InputStream in) implements OperationClient {
     @Override
     public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {
