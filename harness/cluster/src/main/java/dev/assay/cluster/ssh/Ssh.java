@@ -72,8 +72,9 @@ final class Ssh implements AutoCloseable {
             "-oExitOnForwardFailure=yes",
             "-L127.0.0.1:" + port + ":" + target);
     String script =
-        "exec 3<&0; (read _ <&3; kill 0) & while kill -0 %d; do sleep 1; done 2>/dev/null; kill 0";
-    return new Ssh(host, options, script.formatted(agent));
+        "exec 3<&0; (read _ <&3; kill 0) & while kill -0 %d; do sleep 1; done 2>/dev/null; kill 0"
+            .formatted(agent);
+    return new Ssh(host, options, script);
   }
 
   static String quoted(String word) {
