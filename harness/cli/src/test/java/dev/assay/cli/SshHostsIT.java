@@ -222,6 +222,20 @@ final class SshHostsIT {
     }
   }
 
+  @Test
+  void aFullDiskOnAHostIsNotBlamedOnTheServer() throws Exception {
+    String runs = ".assay/10.45.0.15/runs";
+    var _ =
+        hosts().on("h5", "mkdir -p " + runs + " && sudo mount -t tmpfs -o size=64k none " + runs);
+    try {
+      assertThat(assay(75, "run --hosts h5 --workload set --faults none --time-limit 3s --seed 1"))
+          .contains("host h5: cannot write", "No space left");
+      assertThat(latest("verdict.json")).doesNotExist();
+    } finally {
+      var _ = hosts().on("h5", "sudo umount -l " + runs);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -12,6 +12,7 @@ import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -207,6 +208,16 @@ final class Agent implements AgentCalls {
       List<Long> pids = Reaper.started(directory.resolve(RUN));
       hosted().cluster().close();
       NodeClocks.removeLeftovers(pids);
+    }
+  }
+
+  @Override
+  public String unwritable() {
+    try {
+      new RunFiles(directory.resolve(RUN)).requireWritable();
+      return "";
+    } catch (OutputException full) {
+      return String.valueOf(full.getMessage());
     }
   }
 

@@ -57,6 +57,9 @@ interface AgentCalls {
   /** Heals everything, stops or kills the node, and sends the rest of its logs. */
   void stop(boolean kill) throws IOException, InterruptedException;
 
+  /** Why the run's folder accepts no more files; empty if it does. */
+  String unwritable() throws IOException;
+
   /** Deletes the stopped node's folder; with {@code data}, first sends its data. */
   void collect(boolean data) throws IOException;
 }

@@ -33,7 +33,7 @@ public final class AgentMain {
   /** Precedes the first frame, since a login script may print anything. */
   static final String GREETING = "assay-agent\n";
 
-  /** Bound but not listening, this port admits one agent per address, whoever its user is. */
+  /** A lock across users: only one agent can bind this port of an address. It does not listen. */
   private static final int LOCK_PORT = 61_200;
 
   /** How long to wait for another agent, which may be about to exit. */

@@ -80,6 +80,22 @@ public final class Hosts {
     }
   }
 
+  /** Throws if a host's disk is full after a run, since no verdict may blame its node for that. */
+  public static void requireWritable(List<Host> hosts) throws IOException {
+    for (Host host : hosts) {
+      String why;
+      try {
+        why = open(host).agent.unwritable();
+      } catch (IOException lost) {
+        // The history reports a connection that was lost during the run.
+        continue;
+      }
+      if (!why.isEmpty()) {
+        throw host.problem(why);
+      }
+    }
+  }
+
   /**
    * Deletes the last run's files on the hosts, after fetching its {@code data} if asked to. Returns
    * a line for each host on which they stay.

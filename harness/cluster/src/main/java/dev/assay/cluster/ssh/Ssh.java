@@ -62,8 +62,7 @@ final class Ssh implements AutoCloseable {
 
   /**
    * Forwards a port of 127.0.0.1 to {@code target}, an address and a port as the host sees them,
-   * while the process {@code agent} runs there. It runs a command, because without one {@code sshd}
-   * delays small packets.
+   * until the harness exits or the process {@code agent} on the host does.
    */
   static Ssh tunnel(Host host, int port, String target, long agent) throws IOException {
     List<String> options =

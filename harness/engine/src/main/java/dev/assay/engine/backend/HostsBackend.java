@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.ssh.Host;
@@ -11,6 +12,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One node on each of the user's hosts, reached over SSH. */
@@ -83,6 +86,15 @@ final class HostsBackend extends RealBackend {
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
+  }
+
+  @Override
+  public Consumer<List<Entry>> record(Run.Recording recording)
+      throws IOException, InterruptedException {
+    Consumer<List<Entry>> explain = recording.here();
+    RunSpec spec = recording.run().spec();
+    Hosts.requireWritable(hosts(spec.own(), spec.nodes()));
+    return explain;
   }
 
   @Override
