@@ -6,7 +6,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>assay</name>
-  <description>A trial by fault for coordination servers</description>
+  <description>A Jepsen-style test harness for coordination servers</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -56,16 +56,16 @@
     <docker-java.version>3.7.1</docker-java.version>
     <slf4j.version>2.0.18</slf4j.version>
     <junit.version>6.1.3</junit.version>
-    <!-- Modules with public classes say no. -->
+    <!-- Modules with a public API set this to false. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- So many classes of unit tests run side by side, each in a virtual machine of its own. -->
+    <!-- The number of JVMs that run unit test classes in parallel. -->
     <test.forks>1</test.forks>
-    <!-- Short tests end before optimised code would pay; empty for tests that run for long. -->
+    <!-- C1 only: short tests end before C2 would pay off. Leave empty for long tests. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <!-- The tags of the tests that are left out: the long ones. -->
+    <!-- The tags of the tests to skip: by default, all long tests. -->
     <tests.left>judges|simulation|runs|outside|mutants</tests.left>
     <unit.tests.left>${tests.left}</unit.tests.left>
-    <!-- A named test is in one module, and -am builds others too. -->
+    <!-- A test selected by name is in one module, but -am also builds other modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
@@ -314,7 +314,7 @@
         <groupId>org.jgrapht</groupId>
         <artifactId>jgrapht-io</artifactId>
         <version>1.5.3</version>
-        <!-- Only its parsers need other libraries. -->
+        <!-- Only its parsers need these dependencies, and Assay does not use the parsers. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -417,7 +417,7 @@
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile</arg>
-              <!-- The compiler ends before its own code would be worth more optimising. -->
+              <!-- C1 only: javac exits before C2 would pay off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms256m</arg>
@@ -432,7 +432,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Sources and Javadoc are made just before they are installed: verify does not wait for them. -->
+      <!-- Source and Javadoc jars are built just before install, so they do not slow down verify. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
         <version>3.4.0</version>
@@ -537,7 +537,7 @@
   </build>
 
   <profiles>
-    <!-- harness/cli packs the archives; no jar of an earlier build may get into them. -->
+    <!-- harness/cli packs the archives; stale jars must not end up in them. -->
     <profile>
       <id>release</id>
       <build>
@@ -581,7 +581,7 @@
         <tests.left />
       </properties>
     </profile>
-    <!-- Mutation testing alone. harness/checker fails if it did not run. -->
+    <!-- Runs only the mutation tests. harness/checker fails if they did not run. -->
     <profile>
       <id>mutants</id>
       <properties>
@@ -595,7 +595,7 @@
       <id>lint</id>
       <build>
         <plugins>
-          <!-- The compiler would skip, and so not check, a module whose classes are up to date. -->
+          <!-- Forces recompilation: the compiler would not check a module that is up to date. -->
           <plugin>
             <artifactId>maven-clean-plugin</artifactId>
             <executions>

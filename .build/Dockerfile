@@ -1,4 +1,4 @@
-# The harness as an image, built in an unpacked release that has its runtime: see docs/install.md.
+# An image of the harness. Build it in an unpacked release that includes Java (docs/install.md).
 ARG BASE=debian:stable-slim
 FROM $BASE
 RUN apt-get update \

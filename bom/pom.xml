@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Without a parent, whose versions of other libraries it would force on its users. -->
+<!-- No parent POM, so that users do not inherit Assay's versions of other libraries. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.assay</groupId>
@@ -10,7 +10,7 @@
   <description>The versions of Assay's libraries</description>
   <dependencyManagement>
     <dependencies>
-      <!-- Testcontainers brings an older one, with which Jackson 3 does not start. -->
+      <!-- Testcontainers brings an older version, which Jackson 3 cannot start with. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>

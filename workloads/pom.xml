@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-workloads</artifactId>
   <name>assay-workloads</name>
-  <description>What clients do and what must hold</description>
+  <description>Workloads: the operations that clients perform</description>
   <properties>
     <assay.module>dev.assay.workloads</assay.module>
     <test.forks>2</test.forks>

@@ -1,10 +1,10 @@
-# Describes server.py. Replace it with your server, and adapt client.py.
+# Describes server.py. Replace server.py with your server, and adapt client.py.
 name: my-server
 version: python3 --version
 programs: [python3]
 port: 7000                  # each node has its own address, so any port will do
 settings:
-  mode: [strong, weak]      # --set mode=weak reads from any node, which Assay must catch
+  mode: [strong, weak]      # --set mode=weak lets any node answer reads, a bug that Assay finds
 lists:
   peers: "{{host}}:7000"
 command: exec python3 server.py {{host}} {{port}} {{data}} {{list.peers}}

@@ -1,4 +1,4 @@
-"""Assay's client: operations on standard input, completions on standard output."""
+"""A client for Assay: reads operations from stdin and writes completions to stdout."""
 
 import json
 import os
@@ -9,7 +9,7 @@ ADDRESSES = [os.environ["ASSAY_ADDRESS"], *os.environ["ASSAY_ADDRESSES"].split("
 
 
 def carry_out(operation):
-    """Tries the next node only if the operation surely had no effect."""
+    """Tries the next node only if the operation definitely had no effect."""
     for address in ADDRESSES:
         host, port = address.split(":")
         try:
@@ -22,7 +22,7 @@ def carry_out(operation):
                 connection.sendall(json.dumps(request).encode() + b"\n")
                 reply = json.loads(connection.makefile().readline())
         except (OSError, ValueError) as error:
-            return {"type": "info", "error": str(error)}  # It may have happened.
+            return {"type": "info", "error": str(error)}  # The outcome is unknown.
         if reply.get("error") != "not the leader":
             return reply
     return {"type": "fail", "error": "no leader"}

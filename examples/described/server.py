@@ -1,4 +1,4 @@
-"""Stands for your server: registers on a fixed leader, the first peer. Other nodes have no data."""
+"""A placeholder for your server. The first peer is a fixed leader, and only it stores registers."""
 
 import json
 import os

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds target/own.jar against Assay's jars, with nothing but a JDK 25, and links its java there.
+# Builds target/own.jar against Assay's jars with only a JDK 25, and links that JDK's java as target/java.
 set -eu
 cd "$(dirname "$0")"
 assay=${ASSAY:-../..}

@@ -1,4 +1,4 @@
-"""A client in Python: operations on standard input, completions on standard output."""
+"""A client in Python: reads operations from stdin and writes completions to stdout."""
 
 import json
 import os
@@ -10,7 +10,7 @@ BASE = "http://" + os.environ["ASSAY_ADDRESS"] + "/"
 
 
 def send(method, operation, body):
-    """The status and the text of the answer."""
+    """Returns the HTTP status and the body of the response."""
     request = urllib.request.Request(
         BASE + operation["key"], data=body.encode(), method=method)
     try:
@@ -22,7 +22,7 @@ def send(method, operation, body):
 
 
 def carry_out(operation):
-    """The completion, without its id."""
+    """Executes the operation and returns its completion, without the id."""
     value = operation["value"]
     if operation["f"] == "read":
         status, text = send("GET", operation, "")
@@ -40,7 +40,7 @@ def carry_out(operation):
             return {"type": "fail", "error": "mismatch"}
     else:
         return {"type": "fail", "error": "unknown operation"}
-    return {"type": "info", "error": "answered by %d" % status}
+    return {"type": "info", "error": "unexpected HTTP status %d" % status}
 
 
 for line in sys.stdin:

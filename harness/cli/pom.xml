@@ -83,7 +83,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Modules are built side by side, and tests here need these in the distribution. -->
+    <!-- Modules build in parallel, and the tests here need these in target/dist first. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-system-zookeeper</artifactId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-cluster</artifactId>
   <name>assay-cluster</name>
-  <description>Where nodes live: local processes behind a link proxy, and containers</description>
+  <description>Cluster backends: local processes behind a link proxy, and containers</description>
   <properties>
     <assay.module>dev.assay.cluster</assay.module>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-engine</artifactId>
   <name>assay-engine</name>
-  <description>Carries out one run and judges it</description>
+  <description>Executes one run and checks its history</description>
   <properties>
     <assay.module>dev.assay.engine</assay.module>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-generate</artifactId>
   <name>assay-generate</name>
-  <description>Histories made from a seed, valid or with planted violations</description>
+  <description>Histories generated from a seed, valid or with planted violations</description>
   <properties>
     <assay.module>dev.assay.checker.generate</assay.module>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-history</artifactId>
   <name>assay-history</name>
-  <description>Histories and the formats of their files</description>
+  <description>Histories and their file formats</description>
   <properties>
     <assay.module>dev.assay.checker.history</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-junit</artifactId>
   <name>assay-junit</name>
-  <description>Runs under faults as tests of JUnit</description>
+  <description>Fault-injection runs as JUnit tests</description>
   <properties>
     <assay.module>dev.assay.junit</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
@@ -33,7 +33,7 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Modules are built side by side, and tests here need these in the distribution. -->
+    <!-- Modules build in parallel, and the tests here need these in target/dist first. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-system-reference</artifactId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-plugin</artifactId>
   <name>assay-plugin</name>
-  <description>A system of the user's own, in a few lines of Java or by a program</description>
+  <description>Adapters for users' own systems: a small Java interface, or a client program</description>
   <properties>
     <assay.module>dev.assay.plugin</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>

@@ -9,13 +9,13 @@
   </parent>
   <artifactId>assay-testcontainers</artifactId>
   <name>assay-testcontainers</name>
-  <description>Runs on a test's own containers, and the reference server as one</description>
+  <description>Runs on a test's own containers, and the reference server as a container</description>
   <properties>
     <assay.module>dev.assay.testcontainers</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>
-    <!-- Testcontainers brings an older one, with which Jackson 3 does not start. -->
+    <!-- Testcontainers brings an older version, which Jackson 3 cannot start with. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -35,7 +35,7 @@
       <artifactId>assay-system-zookeeper</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
-      <!-- What only ZooKeeper's server needs, its log above all. -->
+      <!-- Only ZooKeeper's server needs these, in particular its logging backend. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -78,7 +78,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- With these Testcontainers pulls no image of its own. -->
+          <!-- These settings keep Testcontainers from pulling its helper images. -->
           <environmentVariables>
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>

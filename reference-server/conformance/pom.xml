@@ -15,7 +15,7 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <!-- What these tests were compiled for. -->
+      <!-- The JUnit version that ZooKeeper's and Curator's tests need. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -26,7 +26,7 @@
     </dependencies>
   </dependencyManagement>
   <dependencies>
-    <!-- Only so that its distribution is built before: the server runs in processes of its own. -->
+    <!-- Only for the build order: the tests start the server from target/dist, as a process. -->
     <dependency>
       <groupId>dev.assay</groupId>
       <artifactId>assay-server</artifactId>

@@ -1,14 +1,14 @@
-# The reference server on a machine with a registry. From the project's root, after a first
-# ./assay run or mvn package, which fill target/dist/server:
+# An image of the reference server; building it pulls base images from a registry. First fill
+# target/dist/server with ./assay run or mvn package. Then, in the project's root:
 #
 #   docker build -f reference-server/docker/Dockerfile -t assay-reference target/dist
 #   docker run --rm -p 127.0.0.1:2181:2181 assay-reference --port 2181 --data /data
 #
-# It takes clients on all addresses of the container, unless the configuration says where. A heap of
-# its own: -e JAVA_TOOL_OPTIONS=-Xmx4g; otherwise it may have half of the container's memory.
+# The server listens on all addresses of the container, unless its configuration sets an address.
+# The heap may grow to half of the container's memory; -e JAVA_TOOL_OPTIONS=-Xmx4g sets its size.
 #
 # The harness does not need this file: ./assay run --cluster docker builds its own image, from the
-# JDK and the C library of the machine, without any registry.
+# machine's JDK and C library, without a registry.
 FROM eclipse-temurin:25-jdk AS runtime
 RUN jlink --output /opt/runtime \
   --add-modules java.base,java.logging,java.management,java.naming,java.xml,jdk.httpserver,jdk.jfr,jdk.unsupported \

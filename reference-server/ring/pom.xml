@@ -32,7 +32,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The seeded bugs stand beside the ring: they override steps of its classes. -->
+        <!-- Adds src/bug: the seeded bugs, which override steps of the ring's classes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>

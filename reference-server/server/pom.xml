@@ -38,7 +38,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- What ZooKeeper's own command line needs, and does not bring. -->
+      <!-- ZooKeeper's command-line client needs this, but does not pull it in. -->
       <groupId>commons-cli</groupId>
       <artifactId>commons-cli</artifactId>
       <version>1.9.0</version>
@@ -48,7 +48,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The seeded bugs stand beside the server: they override steps of its classes. -->
+        <!-- Adds src/bug: the seeded bugs, which override steps of the server's classes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-simulator</artifactId>
   <name>assay-simulator</name>
-  <description>The seeded world of virtual time</description>
+  <description>Deterministic simulation on virtual time</description>
   <properties>
     <assay.module>dev.assay.simulator</assay.module>
   </properties>

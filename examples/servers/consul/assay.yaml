@@ -27,7 +27,7 @@ hooks:
 client:
   program: python3 client.py
 claims:
-  failover: 10s  # 1 to 3 s to miss the leader, and 1 to 2 s for each round of the election
+  failover: 10s  # 1 to 3 s to detect a lost leader, and 1 to 2 s for each round of the election
   recovery: 90s  # gossip tries to reach a failed node only every 30 s
 defaults:
   workloads: [register, set]

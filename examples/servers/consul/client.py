@@ -55,10 +55,10 @@ print(json.dumps({"operations": ["read", "write", "cas", "add", "elements"]}), f
 for line in sys.stdin:
     op = json.loads(line)
     try:
-        # Time out before Assay does, so that the history has the cause.
+        # Time out before Assay does, so that the history records the cause.
         result = perform(op["f"], op["key"], op["value"], 0.8 * op["timeoutMillis"] / 1000)
     except (OSError, http.client.HTTPException) as error:
-        # A change that was sent may take effect, whatever the error.
+        # Once a write has been sent, it may take effect despite any error.
         harmless = op["f"] in ("read", "elements") or isinstance(error, ConnectionRefusedError)
         result = {"type": "fail" if harmless else "info", "error": str(error)}
     print(json.dumps({"id": op["id"], **result}), flush=True)

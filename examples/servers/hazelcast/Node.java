@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An embedded Hazelcast member that answers the lines of client.py. Its arguments are the
+ * An embedded Hazelcast member that serves requests from client.py. Its arguments are the
  * configuration file, the host and port for clients, and {@code strong} or {@code weak}.
  */
 public final class Node {
@@ -45,7 +45,7 @@ public final class Node {
 
   /**
    * A member that restarts has lost its Raft state and is no longer a CP member. As Hazelcast's
-   * manual prescribes, this removes its earlier self and promotes the new one.
+   * manual prescribes, this removes its old identity and promotes the new one.
    */
   private void joinCpSubsystem() throws Exception {
     if (!cp.awaitUntilDiscoveryCompleted(90, TimeUnit.SECONDS)) {
@@ -62,7 +62,7 @@ public final class Node {
     cp.promoteToCPMember().toCompletableFuture().get();
   }
 
-  /** A promoted member enters the groups seconds later. Until then, no other member may crash. */
+  /** A promoted member joins the groups seconds later. Until then, no other member may crash. */
   private boolean isInAllGroups() throws Exception {
     for (CPGroupId id : cp.getCPGroupIds().toCompletableFuture().get()) {
       CPGroup group = cp.getCPGroup(id.getName()).toCompletableFuture().get();
@@ -135,7 +135,7 @@ public final class Node {
         socket.getOutputStream().write((answer + "\n").getBytes(UTF_8));
       }
     } catch (IOException closed) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 }

@@ -5,7 +5,7 @@ import os
 import socket
 import sys
 
-TIMEOUT = 3  # seconds; Assay waits for 4
+TIMEOUT = 3  # seconds; Assay itself times out after 4
 connections = {}
 
 
@@ -36,7 +36,7 @@ def complete(op):
     kind, _, rest = answer.partition(" ")
     if kind == "ok":
         return {"type": "ok", "value": json.loads(rest or "null")}
-    # A read changes nothing, so it may always be called failed.
+    # A read changes nothing, so it is always safe to report it as failed.
     return {"type": kind if op["f"] in ("write", "cas") else "fail", "error": rest}
 
 

@@ -24,7 +24,7 @@ hazelcast:
         members: ${hosts}
   cp-subsystem:
     cp-member-count: ${nodes}
-    # By default a member repeats an operation whose outcome is unknown, so it may happen twice.
+    # By default a member retries an operation whose outcome is unknown, which may apply it twice.
     fail-on-indeterminate-operation-state: true
     raft-algorithm:
       leader-election-timeout-in-millis: 1000

@@ -15,7 +15,7 @@ import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
 
 /**
- * An embedded jgroups-raft member that answers the lines of client.py. Its arguments are the
+ * An embedded jgroups-raft member that serves requests from client.py. Its arguments are the
  * protocol stack's file, the host and port for clients, and {@code strong} or {@code weak}.
  */
 public final class Node {
@@ -73,7 +73,7 @@ public final class Node {
         socket.getOutputStream().write((answer + "\n").getBytes(UTF_8));
       }
     } catch (IOException closed) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 

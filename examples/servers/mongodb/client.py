@@ -1,4 +1,4 @@
-"""Registers and sets in MongoDB, one document each (see docs/clients.md), and the two hooks."""
+"""A client for registers and sets in MongoDB (see docs/clients.md), and the init and ready hooks."""
 
 import json
 import os
@@ -49,18 +49,18 @@ def serve(node):
     for line in sys.stdin:
         op = json.loads(line)
         try:
-            # Time out before Assay does, so that the history has the cause.
+            # Time out before Assay does, so that the history records the cause.
             with pymongo.timeout(0.8 * op["timeoutMillis"] / 1000):
                 result = perform(node, documents, op["f"], op["key"], op["value"])
         except PyMongoError as error:
-            # A change that was sent may take effect, whatever the error.
+            # Once a write has been sent, it may take effect despite any error.
             unsent = isinstance(error, ServerSelectionTimeoutError)
             harmless = unsent or op["f"] in ("read", "elements", "leads")
             result = {"type": "fail" if harmless else "info", "error": str(error)[:200]}
         print(json.dumps({"id": op["id"], **result}), flush=True)
 
 
-if not sys.argv[1:]:  # greet first: without a server, the address is one that pymongo refuses
+if not sys.argv[1:]:  # print the greeting first, because pymongo rejects Assay's dummy address
     print(json.dumps({"operations": "read write cas add elements leads".split()}), flush=True)
 admin = pymongo.MongoClient(os.environ["ASSAY_ADDRESS"], directConnection=True, connect=False).admin
 if sys.argv[1:] == ["init"]:

@@ -31,7 +31,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /**
- * An embedded Ratis server that answers the lines of client.py. Its arguments are the configuration
+ * An embedded Ratis server that serves requests from client.py. Its arguments are the configuration
  * file, the host and port for clients, {@code strong} or {@code weak}, and all peers as {@code
  * host:port}. A peer's id is its host.
  */
@@ -81,8 +81,8 @@ public final class Node {
           request,
           weak ? RaftClientRequest.staleReadRequestType(0) : RaftClientRequest.readRequestType());
     }
-    // Only this check is a sure refusal. A leader that steps down also answers the writes that are
-    // already in its log with NotLeaderException.
+    // Only this check gives a definite failure. A leader that steps down also returns
+    // NotLeaderException for writes that are already in its log.
     return leads ? submit(request, RaftClientRequest.writeRequestType()) : "fail follower";
   }
 
@@ -125,7 +125,7 @@ public final class Node {
         socket.getOutputStream().write((answer + "\n").getBytes(UTF_8));
       }
     } catch (IOException closed) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 

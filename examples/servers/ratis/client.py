@@ -5,7 +5,7 @@ import os
 import socket
 import sys
 
-TIMEOUT = 3  # seconds; Assay waits for 4
+TIMEOUT = 3  # seconds; Assay itself times out after 4
 connections = {}
 
 
@@ -33,7 +33,7 @@ def complete(op):
     values = value if isinstance(value, list) else [] if value is None else [value]
     request = " ".join(map(str, [op["f"], op["key"], *values]))
     addresses = [os.environ["ASSAY_ADDRESS"]]
-    if op["f"] in ("write", "cas"):  # any node serves reads, only the leader writes
+    if op["f"] in ("write", "cas"):  # any node serves reads; only the leader accepts writes
         addresses += os.environ["ASSAY_ADDRESSES"].split(",")
     for address in dict.fromkeys(addresses):
         answer = ask(address, request)
@@ -42,7 +42,7 @@ def complete(op):
     kind, _, rest = answer.partition(" ")
     if kind == "ok":
         return {"type": "ok", "value": json.loads(rest or "null")}
-    # A read changes nothing, so it may always be called failed.
+    # A read changes nothing, so it is always safe to report it as failed.
     return {"type": kind if op["f"] in ("write", "cas") else "fail", "error": rest}
 
 

@@ -4,7 +4,7 @@ version: java -cp {{set.lib}}/'*' org.apache.zookeeper.version.VersionInfoMain
 programs: [java]
 port: 2181
 settings:
-  lib: ../../../target/dist/servers/zookeeper  # the folder lib of a release
+  lib: ../../../target/dist/servers/zookeeper  # the lib folder of a ZooKeeper release
 lists:
   servers: {each: "server.{{number}}={{host}}:2888:3888", separator: "\n"}
 files:

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The test for CI; its arguments go to assay suite.
+# The test script for CI. It passes its arguments on to assay suite.
 set -eu
 cd "$(dirname "$0")"
 sh build.sh

@@ -1,4 +1,4 @@
-"""Assay's client: operations on standard input, completions on standard output."""
+"""A client for Assay: reads operations from stdin and writes completions to stdout."""
 
 import json
 import os
@@ -47,6 +47,6 @@ for line in sys.stdin:
     operation = json.loads(line)
     try:
         completion = carry_out(operation["f"], operation["key"], operation["value"])
-    except OSError as broken:  # The server may have done it, or may do it yet.
+    except OSError as broken:  # The operation may have taken effect, or still may.
         completion = {"type": "info", "error": str(broken)}
     print(json.dumps({"id": operation["id"], **completion}), flush=True)

@@ -1,4 +1,4 @@
-"""Stands for your server. Every key holds a list, and every change is synced to a log."""
+"""A placeholder for your server. Each key holds a list, and each change is synced to a log."""
 
 import collections
 import os
@@ -9,7 +9,7 @@ BUG = os.environ.get("ASSAY_SET_BUG")
 lists = collections.defaultdict(list)
 mutex = threading.Lock()
 # for lock
-holders = {}  # A lock ends with its holder's connection.
+holders = {}  # A lock is released when its holder disconnects.
 # end
 
 
@@ -28,7 +28,7 @@ def change(*words):
         log.flush()
         os.fsync(log.fileno())
     except OSError:
-        os._exit(1)  # What is on the disk now, only the next start can find out.
+        os._exit(1)  # The disk's state is unknown until a restart.
     apply(record)
 
 

@@ -15,7 +15,7 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <!-- The client's own dependencies ask for parts of several versions. -->
+      <!-- One Netty version: the client's dependencies ask for a mix of versions. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>

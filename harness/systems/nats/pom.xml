@@ -22,7 +22,7 @@
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
       <version>2.26.2</version>
-      <!-- Only its keys for authentication need this, of 6 MB. -->
+      <!-- The client needs this 6 MB library only for authentication keys. -->
       <exclusions>
         <exclusion>
           <groupId>org.bouncycastle</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-zookeeper-client</artifactId>
   <name>assay-zookeeper-client</name>
-  <description>Sessions by ZooKeeper's official client, shared by the systems that speak its protocol</description>
+  <description>Sessions that use ZooKeeper's official client, shared by the systems that speak its protocol</description>
   <properties>
     <assay.module>dev.assay.systems.zookeeper.client</assay.module>
   </properties>

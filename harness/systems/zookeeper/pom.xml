@@ -12,7 +12,7 @@
   <description>Apache ZooKeeper as a system under test</description>
   <properties>
     <assay.module>dev.assay.systems.zookeeper</assay.module>
-    <!-- From which a test upgrades. -->
+    <!-- The release that the upgrade test starts from. -->
     <zookeeper.older.version>3.8.4</zookeeper.older.version>
   </properties>
   <dependencies>

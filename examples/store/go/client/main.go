@@ -1,4 +1,4 @@
-// Assay's client: operations on standard input, completions on standard output.
+// A client for Assay: reads operations from stdin and writes completions to stdout.
 package main
 
 import (
@@ -60,7 +60,7 @@ func carryOut(op operation) map[string]any {
 	answer, err := ask(words)
 	var value any
 	switch {
-	case err != nil: // The server may have done it, or may do it yet.
+	case err != nil: // The operation may have taken effect, or still may.
 		return map[string]any{"id": op.ID, "type": "info", "error": err.Error()}
 	case answer[0] == "no":
 		return map[string]any{"id": op.ID, "type": "fail", "error": answer[1]}

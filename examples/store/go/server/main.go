@@ -1,4 +1,4 @@
-// Stands for your server. Every key holds a list, and every change is synced to a log.
+// A placeholder for your server. Each key holds a list, and each change is synced to a log.
 package main
 
 import (
@@ -18,10 +18,10 @@ var mutex sync.Mutex
 var log *os.File
 
 // for lock
-var holders = map[string]net.Conn{} // A lock ends with its holder's connection.
+var holders = map[string]net.Conn{} // A lock is released when its holder disconnects.
 
 // end
-// must ends the server: what is on the disk after an error, only the next start can find out.
+// must stops the server on an error: the state of the disk is then unknown until a restart.
 func must[T any](value T, err error) T {
 	if err != nil {
 		panic(err)

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How {@link Server} is started, asked whether it is ready, and spoken to. */
+/** The plugin for {@link Server}: its start command, readiness check and client. */
 public final class HttpRegisters implements OwnServer {
   @Override
   public String name() {
@@ -94,7 +94,7 @@ public final class HttpRegisters implements OwnServer {
       if (List.of(200, 404, 409).contains(answer.statusCode())) {
         return answer;
       }
-      throw new IllegalStateException("answered by " + answer.statusCode());
+      throw new IllegalStateException("unexpected HTTP status " + answer.statusCode());
     }
   }
 }

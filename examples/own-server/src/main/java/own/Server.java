@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 
 /**
- * Registers over HTTP: GET reads, PUT writes, POST compares and sets ("expected value"). What it
- * acknowledges is on disk before, and when the disk fails it ends. It stands for your server.
+ * A placeholder for your server. It serves registers over HTTP: GET reads, PUT writes, and POST
+ * with the body "expected value" compares and sets. It syncs each write before acknowledging it,
+ * and exits if the disk fails.
  *
- * <p>Three bugs can be switched on: {@code stale} answers every 20th read from the past, {@code
- * lost} forgets every 20th write, {@code unsynced} leaves it to the system when the disk is
- * written.
+ * <p>Three bugs can be switched on: {@code stale} returns an old value for every 20th read, {@code
+ * lost} drops every 20th write, and {@code unsynced} acknowledges writes without syncing them.
  */
 public final class Server {
   private final Map<String, String> registers = new HashMap<>();
@@ -39,7 +39,7 @@ public final class Server {
     this.bug = bug;
   }
 
-  /** Arguments: where to listen, the file of the data, and a bug or {@code none}. */
+  /** Arguments: the listen address, the log file, and a bug's name or {@code none}. */
   public static void main(String[] arguments) throws IOException {
     Server server = new Server(Path.of(arguments[1]), arguments[2]);
     server.recover();
@@ -51,7 +51,7 @@ public final class Server {
     http.start();
   }
 
-  /** A last line that is not whole was never acknowledged. */
+  /** Replays the log. An incomplete last line was never acknowledged, so it is discarded. */
   private void recover() throws IOException {
     Files.createDirectories(log.toAbsolutePath().getParent());
     try (FileChannel file = FileChannel.open(log, CREATE, WRITE)) {

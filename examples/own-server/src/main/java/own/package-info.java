@@ -1,4 +1,4 @@
-/** A server of one's own, and the few lines by which Assay judges it. */
+/** An example server, and the plugin through which Assay tests it. */
 @NullMarked
 package own;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All that Assay must know of the server. */
+/** The plugin for {@link StoreServer}: operations, start command, readiness and client. */
 public final class StorePlugin implements OwnServer {
   @Override
   public String name() {
@@ -75,7 +75,7 @@ public final class StorePlugin implements OwnServer {
     return socket;
   }
 
-  /** After any other exception than NotDoneException the server may have done it, or may yet. */
+  /** NotDoneException means a definite failure; any other exception means an unknown outcome. */
   private record Client(Socket socket, InputStream in) implements OperationClient {
     @Override
     public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Stands for your server. Every key holds a list, and every change is synced to a log. */
+/** A placeholder for your server. Each key holds a list, and each change is synced to a log. */
 public final class StoreServer {
   private final Map<String, List<String>> lists = new HashMap<>();
   private final Map<String, Function<Request, String>> answers = new HashMap<>();
@@ -26,7 +26,7 @@ public final class StoreServer {
   private final String bug;
 
   // for lock
-  /** A lock ends with its holder's connection. */
+  /** A lock is released when its holder disconnects. */
   private final Map<String, Socket> holders = new HashMap<>();
 
   // end
@@ -114,7 +114,7 @@ public final class StoreServer {
       log.writeBytes(String.join(" ", record) + "\n");
       log.getFD().sync();
     } catch (IOException _) {
-      Runtime.getRuntime().halt(1); // What is on the disk now, only the next start can find out.
+      Runtime.getRuntime().halt(1); // The disk's state is unknown until a restart.
     }
     apply(record);
     return answer;
@@ -145,7 +145,7 @@ public final class StoreServer {
         send(connection, answer(connection, receive(in)));
       }
     } catch (IOException _) {
-      // The client has gone.
+      // The client has disconnected.
       // for lock
       synchronized (this) {
         holders.values().removeIf(connection::equals);
@@ -158,7 +158,7 @@ public final class StoreServer {
     socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The words of a line; one that is cut off is none. */
+  /** Reads a line and returns its words. Throws if the connection closes before the line ends. */
   static List<String> receive(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
@@ -170,7 +170,7 @@ public final class StoreServer {
     return List.of(line.toString().split(" "));
   }
 
-  /** Takes a host, a port and the name of a bug. */
+  /** Arguments: the host, the port, and a bug's name or {@code none}. */
   public static void main(String[] arguments) throws IOException {
     StoreServer server = new StoreServer(Files.createDirectories(Path.of("data")), arguments[2]);
     server.offer();

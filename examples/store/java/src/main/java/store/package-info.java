@@ -1,4 +1,4 @@
-/** A small server, and what Assay must know of it. */
+/** A small server, and the plugin through which Assay tests it. */
 @NullMarked
 package store;
 
