@@ -13,21 +13,16 @@ import picocli.CommandLine.Parameters;
 final class BackupCommands {
   private BackupCommands() {}
 
-  /** Copies a server's files as they are at one instant, and checks that a server accepts them. */
-  @Command(
-      name = "backup",
-      description = "Backs up the data of a reference server, which may be running.")
+  /** Takes a consistent copy of a server's files, and checks that a server can load it. */
+  @Command(name = "backup")
   static final class Create extends Subcommand {
-    @Parameters(index = "0", paramLabel = "DATA", description = "The server's dataDir.")
+    @Parameters(index = "0", paramLabel = "DATA", descriptionKey = "data")
     private Path data = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "BACKUP", description = "The new folder.")
+    @Parameters(index = "1", paramLabel = "BACKUP", descriptionKey = "backup")
     private Path backup = Path.of("");
 
-    @Option(
-        names = "--log",
-        paramLabel = "DIR",
-        description = "The dataLogDir, if the server knows it by another path, as in a container.")
+    @Option(names = "--log", paramLabel = "DIR")
     private @Nullable Path log;
 
     @Override
@@ -38,15 +33,13 @@ final class BackupCommands {
     }
   }
 
-  /** Puts a backup into a data directory: all of it or nothing, and never over other data. */
-  @Command(
-      name = "restore",
-      description = "Restores a backup into the data directory of a stopped reference server.")
+  /** Restores a backup atomically into a data directory, and never overwrites other data. */
+  @Command(name = "restore")
   static final class Restore extends Subcommand {
-    @Parameters(index = "0", paramLabel = "BACKUP", description = "A folder from assay backup.")
+    @Parameters(index = "0", paramLabel = "BACKUP", descriptionKey = "backup")
     private Path backup = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "DATA", description = "The server's dataDir.")
+    @Parameters(index = "1", paramLabel = "DATA", descriptionKey = "data")
     private Path data = Path.of("");
 
     @Override

@@ -7,6 +7,7 @@ import dev.assay.cli.check.CheckCommand;
 import dev.assay.cli.check.ConvertCommand;
 import dev.assay.cli.check.GenerateCommand;
 import dev.assay.cli.output.ExitCode;
+import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.results.CompareCommand;
 import dev.assay.cli.results.MergeCommand;
 import dev.assay.cli.results.ReportCommand;
@@ -31,9 +32,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.MissingParameterException;
@@ -49,9 +50,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The commands, and how their arguments are parsed. */
 @Command(
     name = "assay",
-    description = "A trial by fault for coordination servers.",
+    resourceBundle = CommandHelp.BUNDLE,
     mixinStandardHelpOptions = true,
-    modelTransformer = Commands.ValueLabels.class,
+    modelTransformer = CommandHelp.class,
     versionProvider = Commands.Version.class,
     subcommands = {
       RunCommand.class,
@@ -74,15 +75,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
       Commands.ServerCommand.class,
       BackupCommands.Create.class,
       BackupCommands.Restore.class,
-      InitCommand.class
+      InitCommand.class,
+      ListCommand.class,
+      Commands.Completion.class
     })
 public final class Commands implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** The same with one command: setting up the others takes longer than most checks. */
+  /** A root with only {@code check}: building the others takes longer than most checks. */
   @Command(
       name = "assay",
-      modelTransformer = ValueLabels.class,
+      resourceBundle = CommandHelp.BUNDLE,
+      modelTransformer = CommandHelp.class,
       versionProvider = Version.class,
       subcommands = CheckCommand.class)
   private static final class CheckOnly {}
@@ -96,7 +100,7 @@ public final class Commands implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "which command? See assay --help");
+    throw new ParameterException(spec.commandLine(), "no command given");
   }
 
   static int execute(boolean check, String... arguments) {
@@ -114,34 +118,11 @@ public final class Commands implements Runnable {
     return ExitCode.USAGE;
   }
 
-  /** Labels the value of each option by its type, unless the option has a label of its own. */
-  static final class ValueLabels implements IModelTransformer {
-    @Override
-    public CommandSpec transform(CommandSpec command) {
-      for (OptionSpec option : List.copyOf(command.options())) {
-        if (option.arity().max() > 0 && option.paramLabel().startsWith("<")) {
-          command.remove(option).addOption(option.toBuilder().paramLabel(label(option)).build());
-        }
-      }
-      command.subcommands().values().forEach(below -> transform(below.getCommandSpec()));
-      return command;
-    }
-
-    private static String label(OptionSpec option) {
-      return switch (option.auxiliaryTypes()[0].getSimpleName()) {
-        case "String" -> option.typeInfo().isMap() ? "KEY=VALUE" : "NAME";
-        case "Path" -> "FILE";
-        case "Duration" -> "TIME";
-        default -> "N";
-      };
-    }
-  }
-
   /** The messages for wrong options and arguments. */
   static final class WrongUsage {
     private WrongUsage() {}
 
-    /** What is wrong and what would be right, in one line. */
+    /** One line with the error, and a suggestion or the description of the option. */
     static String text(ParameterException wrong) {
       CommandSpec command = wrong.getCommandLine().getCommandSpec();
       String text = String.valueOf(wrong.getMessage());
@@ -168,9 +149,9 @@ public final class Commands implements Runnable {
 
     /** Registers the converters of all options; errors name no Java type. */
     static CommandLine withConverters(CommandLine command) {
-      ITypeConverter<Long> longs = text -> number(text, Long::valueOf, "whole number");
-      ITypeConverter<Integer> integers = text -> number(text, Integer::valueOf, "whole number");
-      ITypeConverter<Double> doubles = text -> number(text, Double::valueOf, "number");
+      ITypeConverter<Long> longs = text -> number(text, Long::valueOf, "an integer");
+      ITypeConverter<Integer> integers = text -> number(text, Integer::valueOf, "an integer");
+      ITypeConverter<Double> doubles = text -> number(text, Double::valueOf, "a number");
       return command
           .registerConverter(Duration.class, checked(TimeSpan::parse))
           .registerConverter(TimeRange.class, checked(TimeSpan::range))
@@ -199,16 +180,25 @@ public final class Commands implements Runnable {
       } catch (NumberFormatException none) {
         boolean digits = text.matches("[+-]?[0-9]+");
         throw new TypeConversionException(
-            "'%s' is %s".formatted(text, digits ? "too large" : "no " + what));
+            "'%s' is %s".formatted(text, digits ? "too large" : "not " + what));
       }
     }
   }
 
+  /** Prints picocli's completion script, which works in bash and zsh. */
+  @Command(name = "completion")
+  static final class Completion extends Subcommand {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() {
+      System.out.print(AutoComplete.bash("assay", spec.root().commandLine()));
+      return ExitCode.VALID;
+    }
+  }
+
   /** Listed for the help only: the launcher starts the server's own program. */
-  @Command(
-      name = "server",
-      description =
-          "Starts one node of the reference server, from a zoo.cfg-style file or options.")
+  @Command(name = "server")
   public static final class ServerCommand implements Runnable {
     @Parameters(arity = "0..*", hidden = true)
     private List<String> arguments = List.of();
@@ -216,7 +206,8 @@ public final class Commands implements Runnable {
     @Override
     public void run() {
       throw new UsageException(
-          "start the server by " + new PastedCommand("server").words(arguments));
+          "the server has its own entry point; start it with "
+              + new PastedCommand("server").words(arguments));
     }
   }
 }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class Main {
   private Main() {}
 
-  /** Ends the process with the exit code of the command. */
+  /** Runs the command, and exits with its exit code. */
   public static void main(String[] arguments) {
     int code = ExitCode.INTERNAL;
     boolean hooks = true;
@@ -58,7 +58,7 @@ public final class Main {
     }
   }
 
-  /** A violation was found, whether or not it could be printed. */
+  /** The final exit code: a failed write to stdout overrides it, unless it is 1 or an error. */
   public static int printed(int code, StandardOutput out) {
     System.out.flush();
     if (out.failure() == null || code == ExitCode.INVALID || code > ExitCode.UNKNOWN) {
@@ -74,9 +74,9 @@ public final class Main {
       return command.getAsInt();
     } catch (OutOfMemoryError full) {
       long megabytes = Runtime.getRuntime().maxMemory() >> 20;
-      complain("assay", "the %d MB of memory that it may use do not suffice".formatted(megabytes));
+      complain("assay", "out of memory: the heap is limited to %d MB".formatted(megabytes));
     } catch (RuntimeException | Error fault) {
-      complain("assay", "a fault of the harness itself: " + fault + traced(fault));
+      complain("assay", "internal error in Assay: " + fault + traced(fault));
     }
     return ExitCode.INTERNAL;
   }
@@ -116,10 +116,10 @@ public final class Main {
     return code;
   }
 
-  /** The stack trace is for developers: it is in the run's log, or in a file that is named. */
+  /** Writes the stack trace to the run's log, or else to a file that the returned text names. */
   private static String traced(Throwable fault) {
     if (RunLog.inFile()) {
-      LoggerFactory.getLogger(Main.class).error("a fault of the harness itself", fault);
+      LoggerFactory.getLogger(Main.class).error("internal error in Assay", fault);
       return "";
     }
     try {
@@ -133,7 +133,7 @@ public final class Main {
     }
   }
 
-  /** Adds the reason to a file's failure, for which Java's message is only the file's name. */
+  /** Adds the reason to a file error, for which Java's message is only the file's name. */
   private static Exception explained(Exception failure) {
     return switch (failure) {
       case UncheckedIOException wrapped -> explained(Objects.requireNonNull(wrapped.getCause()));

@@ -1,6 +1,6 @@
 /**
- * The command line: commands, what they print, and their exit codes. A run is carried out by the
- * engine, and what else a command does stands in the modules below.
+ * The command line: commands, their output and their exit codes. The engine executes runs, and
+ * other modules do the work of the remaining commands. Help texts are in {@code help.properties}.
  */
 @NullMarked
 package dev.assay.cli;

@@ -14,8 +14,10 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.StillBroken;
+import dev.assay.core.run.TimeRange;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Versions;
+import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.JUnitXml;
 import dev.assay.report.ReportInput;
 import dev.assay.report.ReportWriter;
@@ -28,10 +30,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -47,8 +51,26 @@ public record JudgedRun(
     long millis,
     boolean seeded,
     Map<String, String> unavailable) {
+  /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
+  static final String NO_TIME = "no time for it in ";
+
   public RunSpec spec() {
     return chosen.spec();
+  }
+
+  /** The unavailable fault kinds, one line per reason. Kinds that did not fit are only counted. */
+  public List<String> leftOut() {
+    SortedMap<String, String> impossible = new TreeMap<>(unavailable);
+    impossible.values().removeIf(why -> why.startsWith(NO_TIME));
+    List<String> lines = new ArrayList<>(FaultKinds.lines(impossible));
+    int late = unavailable.size() - impossible.size();
+    if (late > 0) {
+      lines.add(
+          "%d fault %s that did not fit into %s (see the report); another seed selects others"
+              .formatted(
+                  late, late == 1 ? "kind" : "kinds", TimeRange.text(spec().timeLimitMillis())));
+    }
+    return lines;
   }
 
   /** Writes verdict.json, report.html, summary.md, junit.xml, trace.json and any failure.dot. */
@@ -115,7 +137,7 @@ public record JudgedRun(
       return NodeMessage.read(files.messages());
     } catch (IOException broken) {
       throw new NoInputException(
-          broken.getMessage() + "; delete the file to have a report without messages", broken);
+          broken.getMessage() + "; delete the file to get a report without messages", broken);
     }
   }
 
@@ -165,7 +187,7 @@ public record JudgedRun(
 
   /** The command that repeats the run from its folder. */
   public String fromCommand() {
-    return PastedCommand.of("run", "--from", files.folder().toString());
+    return PastedCommand.of("run", "--replay", files.folder().toString());
   }
 
   /** The command that repeats the run. */

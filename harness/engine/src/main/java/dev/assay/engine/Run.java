@@ -42,7 +42,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Executes one run on any backend, checks its history and writes its files. */
@@ -134,9 +133,9 @@ public final class Run {
     Backend backend = Backends.of(spec);
     List<String> words = chosen.faultWords();
     String late =
-        "no time for it in "
+        JudgedRun.NO_TIME
             + TimeRange.text(spec.timeLimitMillis())
-            + "; another seed takes others";
+            + "; another seed selects others";
     return new RunDescription(
         spec,
         words,
@@ -162,11 +161,9 @@ public final class Run {
     if (!system.version().isEmpty() && !spec.system().equals(RunRequest.DEFAULTS.system())) {
       listener.tell("system: " + system.name() + " " + system.version());
     }
-    FaultKinds.lines(new TreeMap<>(run.unavailable()))
-        .forEach(line -> listener.tell("left out: " + line));
     if (NodeVersions.namedIn(spec.settings())
         && !spec.faults().contains(ActionKind.UPGRADE.word())) {
-      listener.tell("no node is of the older version: the fault upgrade is not among this run's");
+      listener.tell("no node runs the older version, because this run has no upgrade fault");
     }
     listener.logTo(files.log());
   }

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** The benchmarks. */
 @Command(
     name = "bench",
-    description = "Measures how fast Assay is.",
     subcommands = {
       BenchCommand.OfChecker.class,
       BenchCommand.OfServer.class,
@@ -31,7 +30,8 @@ import picocli.CommandLine.Option;
 public final class BenchCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException("say what: assay bench checker, server, runner or simulator");
+    throw new UsageException(
+        "choose a benchmark: assay bench checker, server, runner or simulator");
   }
 
   /** Prints figures on stdout and progress on stderr. */
@@ -47,30 +47,18 @@ public final class BenchCommand extends Subcommand {
     }
   }
 
-  @Command(
-      name = "checker",
-      description = {
-        "Measures assay check, and the checkers' inner functions.",
-        "The figures check.* time whole commands, from process start to verdict, on generated",
-        "files of 1,000 to 1,000,000 operations. The figures checker.* time one inner function on",
-        "a history that is already in memory, after warm-up, on one thread: registers,",
-        "transactions, a znode tree, a counter, and recorded histories if a folder is given.",
-        "Each has a wall-clock time and a CPU time (.cpu); on a busy machine use the latter."
-      })
+  @Command(name = "checker")
   static final class OfChecker extends Benchmark {
-    @Option(names = "--seed", description = "Where the histories come from (1).")
+    @Option(names = "--seed")
     private long seed = 1;
 
-    @Option(names = "--scale", description = "Divides the large sizes by N (1).")
+    @Option(names = "--scale")
     private int scale = 1;
 
-    @Option(names = "--rounds", description = "Rounds that are measured (5).")
+    @Option(names = "--rounds")
     private int rounds = 5;
 
-    @Option(
-        names = "--histories",
-        paramLabel = "DIR",
-        description = "Measures recorded histories too: a folder with etcd-logs and kv.")
+    @Option(names = "--histories", paramLabel = "DIR")
     private @Nullable Path histories;
 
     @Override
@@ -78,7 +66,7 @@ public final class BenchCommand extends Subcommand {
       CheckerBench bench = new CheckerBench(seed, scale, rounds, histories, this);
       progress("seed " + seed);
       if (histories == null) {
-        progress("no recorded histories are measured: --histories DIR names a folder");
+        progress("skipping recorded histories: use --histories DIR to measure them");
       }
       text().println("Whole commands: process start to verdict, from a file");
       WholeCheckBench.run(bench);
@@ -88,49 +76,36 @@ public final class BenchCommand extends Subcommand {
     }
   }
 
-  @Command(
-      name = "server",
-      description = {
-        "Measures the reference server and ZooKeeper in turn, as local processes.",
-        "proxy: requests a second through the harness's proxy, with both broadcasts.",
-        "direct: the start, requests a second and the failover, as operators run them.",
-        "large: memory and restart of one server with many znodes."
-      })
+  @Command(name = "server")
   static final class OfServer extends Benchmark {
-    @Option(
-        names = "--parts",
-        paramLabel = "PART",
-        split = ",",
-        description = "Of proxy, direct, large (all; proxy alone beside another peer).")
+    @Option(names = "--parts", paramLabel = "PART", split = ",")
     private List<String> parts = List.of();
 
-    @Option(names = "--nodes", description = "Nodes (3).")
+    @Option(names = "--nodes")
     private int nodes = 3;
 
-    @Option(names = "--sessions", description = "Sessions through the proxy (12).")
+    @Option(names = "--sessions")
     private int sessions = 12;
 
-    @Option(names = "--in-flight", description = "Open requests of each (8).")
+    @Option(names = "--in-flight")
     private int inFlight = 8;
 
-    @Option(names = "--seconds", description = "For each kind of work (3).")
+    @Option(names = "--seconds")
     private int seconds = 3;
 
-    @Option(names = "--rounds", description = "Rounds that are measured (3).")
+    @Option(names = "--rounds")
     private int rounds = 3;
 
-    @Option(names = "--znodes", description = "Of the large tree (1000000).")
+    @Option(names = "--znodes")
     private int znodes = 1_000_000;
 
-    @Option(names = "--peer", paramLabel = "SYSTEM", description = "The peer (zookeeper).")
+    @Option(names = "--peer", paramLabel = "SYSTEM")
     private String peer = "zookeeper";
 
-    @Option(
-        names = "--ensembles",
-        description = "Also a ring of so many ensembles, beside a ring of one.")
+    @Option(names = "--ensembles")
     private @Nullable Integer ensembles;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
+    @Option(names = "--out", paramLabel = "DIR")
     private Path out = Path.of("results");
 
     @Override
@@ -143,24 +118,18 @@ public final class BenchCommand extends Subcommand {
     }
   }
 
-  @Command(
-      name = "runner",
-      description = {
-        "Measures how many operations a second the runner carries.",
-        "Clients work in a closed loop on registers that are a map in this process, on real time;",
-        "the history is written to a file and judged."
-      })
+  @Command(name = "runner")
   static final class OfRunner extends Benchmark {
-    @Option(names = "--concurrency", description = "Clients (10).")
+    @Option(names = "--concurrency")
     private int concurrency = 10;
 
-    @Option(names = "--seconds", description = "For each round (5).")
+    @Option(names = "--seconds")
     private int seconds = 5;
 
-    @Option(names = "--rounds", description = "Rounds that are measured (3).")
+    @Option(names = "--rounds")
     private int rounds = 3;
 
-    @Option(names = "--seed", description = "What clients do comes from it (1).")
+    @Option(names = "--seed")
     private long seed = 1;
 
     @Override
@@ -172,24 +141,18 @@ public final class BenchCommand extends Subcommand {
     }
   }
 
-  @Command(
-      name = "simulator",
-      description = {
-        "Measures how many simulated runs a second of processor time carries.",
-        "A run has 30 s of faults, 15 s of healing, 3 or 5 nodes, at least 3,000 acknowledged",
-        "operations, and the inner invariants watched. Runs of fewer do not count."
-      })
+  @Command(name = "simulator")
   static final class OfSimulator extends Benchmark {
-    @Option(names = "--workload", description = "What clients do (register).")
+    @Option(names = "--workload")
     private String workload = "register";
 
-    @Option(names = "--runs", description = "Runs in each round (100).")
+    @Option(names = "--runs")
     private int runs = 100;
 
-    @Option(names = "--rounds", description = "Rounds that are measured (5).")
+    @Option(names = "--rounds")
     private int rounds = 5;
 
-    @Option(names = "--warm-up", description = "Rounds before them (8).")
+    @Option(names = "--warm-up")
     private int warmUp = 8;
 
     @Override

@@ -1,4 +1,4 @@
-/** The commands {@code bench}, and how their figures are printed. */
+/** The {@code bench} commands, which run benchmarks and print their figures. */
 @NullMarked
 package dev.assay.cli.bench;
 

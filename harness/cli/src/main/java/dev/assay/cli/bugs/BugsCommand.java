@@ -12,10 +12,9 @@ import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** The seeded bugs, and published ones. */
+/** The parent of the commands for seeded and published bugs. */
 @Command(
     name = "bugs",
-    description = "The seeded bugs of the reference server, and published bugs of ZooKeeper.",
     subcommands = {
       BugsCommand.BugsListCommand.class,
       BugsHuntCommand.class,
@@ -25,13 +24,10 @@ import picocli.CommandLine.Command;
 public final class BugsCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException(
-        "say what: assay bugs list, assay bugs hunt, assay bugs worth, or assay bugs published");
+    throw new UsageException("choose a command: assay bugs list, hunt, worth or published");
   }
 
-  @Command(
-      name = "list",
-      description = "Lists the seeded bugs and the benign twins, with how each is hunted.")
+  @Command(name = "list")
   static final class BugsListCommand extends Subcommand.WithJson {
     @Override
     public Integer call() {
@@ -39,7 +35,7 @@ public final class BugsCommand extends Subcommand {
         printEither(HuntScore.declared(target), () -> describe(target, System.out));
       }
       System.err.printf(
-          "%d seeded bugs, %d of them not visible to clients; %d benign twins%n",
+          "%d seeded bugs, %d of them not visible to clients; %d negative controls%n",
           Hunts.all().size(),
           Hunts.all().stream().filter(Hunt::isEquivalent).count(),
           Hunts.targets().size() - Hunts.all().size());
@@ -59,14 +55,14 @@ public final class BugsCommand extends Subcommand {
           }
         }
         case Twin twin -> {
-          out.printf("%s (benign)%n  %s%n", twin.name(), twin.unusual());
+          out.printf("%s (negative control)%n  %s%n", twin.name(), twin.unusual());
           line(out, "holds", twin.promise());
           line(out, "flagged by", twin.origin());
         }
       }
       List<String> faults = target.scene().faults();
       String under = faults.isEmpty() ? "no faults" : String.join(", ", faults);
-      line(out, "hunted by", target.scene().workload() + " under " + under);
+      line(out, "tested with", target.scene().workload() + " under " + under);
     }
 
     private static void line(PrintStream out, String name, String text) {

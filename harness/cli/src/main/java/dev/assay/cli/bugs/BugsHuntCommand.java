@@ -34,43 +34,34 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Hunts the seeded bugs, and looks that the benign twins are left alone. */
-@Command(
-    name = "hunt",
-    description =
-        "Hunts each seeded bug as it is declared, from fresh seeds, judged from histories alone;"
-            + " and looks that no benign twin is flagged.")
+/** Searches for the seeded bugs, and verifies that no negative control is reported. */
+@Command(name = "hunt")
 final class BugsHuntCommand extends Subcommand.WithResults {
   private static final int MOST_BASES = 1_000;
   private static final int USUAL_BASES = 3;
 
-  @Parameters(paramLabel = "NAME", description = "Bugs and twins; without any, all.")
+  @Parameters(paramLabel = "NAME", descriptionKey = "names")
   private List<String> names = List.of();
 
-  @Option(names = "--seed", description = "A whole number that the base seeds come from.")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--base-seeds",
-      description = "From how many base seeds (3; of nodes that really run 1).")
+  @Option(names = "--base-seeds")
   private @Nullable Integer baseSeeds;
 
-  @Option(names = "--quick", description = "Only those that take few seeds.")
+  @Option(names = "--quick")
   private boolean quick;
 
-  @Option(names = "--paxos", description = "On Multi-Paxos, those that do not depend on ZAB.")
+  @Option(names = "--paxos")
   private boolean paxos;
 
-  @Option(
-      names = "--cluster",
-      paramLabel = "KIND",
-      description = "sim (the default), process, namespace or docker.")
+  @Option(names = "--cluster", paramLabel = "KIND")
   private String cluster = Backends.SIMULATOR.name();
 
-  @Option(names = "--time-limit", description = "When the rest is left undone (30m).")
+  @Option(names = "--time-limit")
   private Duration timeLimit = Duration.ofMinutes(30);
 
-  @Option(names = "--shard", paramLabel = "I/N", description = SHARD_HELP)
+  @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
   private int done;
@@ -104,7 +95,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     Stopwatch watch = new Stopwatch();
     List<Long> bases = HuntRunner.bases(from, count);
     System.err.printf(
-        "hunt of %d from the base seeds %s (--seed %d)%n", targets.size(), bases, from);
+        "testing %d bugs and controls from the base seeds %s (--seed %d)%n",
+        targets.size(), bases, from);
     Path folder = ResultFiles.folder(results, "hunt", watch.began(), from);
     HuntRunner runner = HuntRunner.on(Backends.named(cluster), folder, new TerminalListener());
     int all = targets.size() * count;
@@ -131,7 +123,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
                 .filter(target ->
                     simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
                 .toList();
-    UsageException.refuse(chosen.isEmpty(), "nothing of what was named is hunted so: " + names);
+    UsageException.refuse(
+        chosen.isEmpty(), "--cluster, --quick or --paxos excludes all of these: " + names);
     return chosen;
   }
 
@@ -162,7 +155,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
       }
     }
     text.printf(
-        "%nbugs: %s%nbenign twins: %s%n%d runs in %.0f s%nreport: %s%nagain:  %s%n",
+        "%nbugs: %s%nnegative controls: %s%n%d runs in %.0f s%nreport: %s%nagain:  %s%n",
         tally(hunted.scores().stream().filter(score -> score.target() instanceof Hunt).toList()),
         tally(hunted.scores().stream().filter(score -> !(score.target() instanceof Hunt)).toList()),
         hunted.runs(),

@@ -14,33 +14,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures which seeded bugs thin and dense runs find. */
-@Command(
-    name = "worth",
-    description =
-        "Measures which seeded bugs runs on processes find, from thin to dense; what a valid run"
-            + " is worth is read off that.")
+/** Measures which seeded bugs are found at each level of load. */
+@Command(name = "worth")
 final class BugsWorthCommand extends Subcommand {
   private static final int MOST_RUNS = 1_000;
 
-  @Parameters(
-      paramLabel = "NAME",
-      description = "Bugs; what the file has of others stays. Without any, all.")
+  @Parameters(paramLabel = "NAME", descriptionKey = "names")
   private List<String> names = List.of();
 
-  @Option(names = "--seed", description = "A whole number that the runs' seeds come from.")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(names = "--runs", description = "How many runs for each bug on each level (3).")
+  @Option(names = "--runs")
   private int runs = 3;
 
-  @Option(names = "--file", description = "Where the measurement is kept (worth.json).")
+  @Option(names = "--file")
   private Path file = Path.of("worth.json");
 
-  @Option(
-      names = "--out",
-      paramLabel = "DIR",
-      description = "The folder of the runs (results/worth).")
+  @Option(names = "--out", paramLabel = "DIR")
   private Path out = Path.of("results", "worth");
 
   @Override

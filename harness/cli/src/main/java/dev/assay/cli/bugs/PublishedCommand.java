@@ -25,44 +25,25 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows published bugs on the releases that have them. */
-@Command(
-    name = "published",
-    description =
-        "Shows published bugs of ZooKeeper on the releases that have them, and that the releases"
-            + " which fix them are valid under the same faults.")
+/** Reproduces published bugs on the affected releases. */
+@Command(name = "published")
 final class PublishedCommand extends Subcommand.WithJson {
-  @Parameters(
-      paramLabel = "NAME",
-      description = "Bugs, as ZOOKEEPER-2845 or 2845; without any, all.")
+  @Parameters(paramLabel = "NAME", descriptionKey = "names")
   private List<String> names = List.of();
 
-  @Option(names = "--list", description = "Prints the bugs and their drills, and runs nothing.")
+  @Option(names = "--list")
   private boolean list;
 
-  @Option(
-      names = "--explore",
-      paramLabel = "SEED",
-      description = "Lets explore search for each bug with this seed, without the bug's drill.")
+  @Option(names = "--explore", paramLabel = "SEED")
   private @Nullable Long explore;
 
-  @Option(
-      names = "--time-budget",
-      description = "No run of a bug on a release starts after this time (4m; with --explore 20m).")
+  @Option(names = "--time-budget")
   private @Nullable Duration budget;
 
-  @Option(
-      names = "--releases",
-      paramLabel = "DIR",
-      description =
-          "The folder with a folder of jars for each release, such as 3.4.5; Maven fetches those"
-              + " that are missing (releases in the folder of the runs).")
+  @Option(names = "--releases", paramLabel = "DIR")
   private @Nullable Path releasesFolder;
 
-  @Option(
-      names = "--out",
-      paramLabel = "DIR",
-      description = "The folder of the runs (results/published).")
+  @Option(names = "--out", paramLabel = "DIR")
   private Path out = Path.of("results", "published");
 
   @Override
@@ -88,7 +69,7 @@ final class PublishedCommand extends Subcommand.WithJson {
         printJson(PublishedTable.json(results.getLast()));
       }
     } finally {
-      // What ends the command early does not take the rows that there are.
+      // Print the finished rows even if the command ends early.
       if (!json && !results.isEmpty()) {
         System.out.println(PublishedTable.head());
         results.forEach(result -> System.out.println(PublishedTable.row(result)));
@@ -96,7 +77,7 @@ final class PublishedCommand extends Subcommand.WithJson {
     }
     List<Verdict> verdicts = results.stream().map(Reproduction::verdict).toList();
     System.err.printf(
-        "shown, and not on the release that fixes it: %d of %d%n",
+        "reproduced, and absent from the fixed release: %d of %d%n",
         Collections.frequency(verdicts, Verdict.VALID), verdicts.size());
     return ExitCode.of(Verdict.merge(verdicts));
   }
@@ -106,7 +87,8 @@ final class PublishedCommand extends Subcommand.WithJson {
       throws IOException, InterruptedException {
     List<PublishedBug> searched =
         bugs.stream().filter(bug -> bug.field("older").isEmpty()).toList();
-    UsageException.refuse(searched.isEmpty(), "--explore does not search for bugs of upgrades");
+    UsageException.refuse(
+        searched.isEmpty(), "--explore cannot search for bugs that need an upgrade");
     int code = ExitCode.VALID;
     for (PublishedBug bug : searched) {
       Trials trials =

@@ -9,14 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the command prints: rows of a table in Markdown, or JSON. */
+/** Formats the output of {@code bugs published} as a Markdown table or as JSON. */
 final class PublishedTable {
   private static final String ROW = "| %-14s | %-14s | %-6s | %-20s | %-6s | %-20s |";
 
   private PublishedTable() {}
 
   static String head() {
-    return ROW.formatted("bug", "breaks", "on", "shown in", "mended", "valid in")
+    return ROW.formatted("bug", "breaks", "on", "shown in", "fixed", "valid in")
         + "\n"
         + ROW.formatted("", "", "", "", "", "").replace(' ', '-');
   }
@@ -43,15 +43,15 @@ final class PublishedTable {
             Math.round(Reproduction.millis(runs) / 1000.0));
   }
 
-  /** A bug as the catalogue has it, for people. */
+  /** A bug's catalogue entry as text. */
   static String entry(PublishedBug bug) {
-    return "%s, in %s, mended in %s%n  %s%n%s"
+    return "%s, in %s, fixed in %s%n  %s%n%s"
         .formatted(
             bug.name(), bug.has(), bug.mends(), bug.field("cause"), bug.field("plan").indent(4))
         .stripTrailing();
   }
 
-  /** A bug as the catalogue has it. */
+  /** A bug's catalogue entry as JSON. */
   static Map<String, Object> json(PublishedBug bug) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bug", bug.name());

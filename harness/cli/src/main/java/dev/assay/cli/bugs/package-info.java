@@ -1,4 +1,4 @@
-/** The commands {@code bugs}, for the seeded bugs and the published ones. */
+/** The {@code bugs} commands, for the seeded bugs and the published ones. */
 @NullMarked
 package dev.assay.cli.bugs;
 

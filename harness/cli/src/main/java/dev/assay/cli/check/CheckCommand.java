@@ -63,49 +63,35 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Judges recorded histories. */
-@Command(name = "check", description = "Judges recorded histories.")
+/** Checks recorded histories. */
+@Command(name = "check")
 public final class CheckCommand extends Subcommand.WithJson {
   /** How checkers name an entry. Indexes begin with 0, and lines with 1. */
   private static final Pattern INDEX = Pattern.compile("\\bindex (\\d{1,18})\\b");
 
-  @Parameters(
-      arity = "1..*",
-      paramLabel = "FILE",
-      description = "The histories, or folders of Jepsen, Maelstrom or Assay that hold them.")
+  @Parameters(arity = "1..*", paramLabel = "FILE", descriptionKey = "files")
   private List<Path> files = List.of();
 
   @Mixin private CheckOptions options = new CheckOptions();
 
-  @Option(
-      names = "--format",
-      description = "auto, jsonl, edn, jepsen-log, kv-edn, elle-json or binary.")
+  @Option(names = "--format")
   private String format = "auto";
 
-  @Option(
-      names = "--dot",
-      description =
-          "Writes the failure of the first invalid history that has a graph for Graphviz.")
+  @Option(names = "--dot")
   private @Nullable Path dot;
 
-  @Option(
-      names = "--witness",
-      description = "Writes the orders that explain what is valid, one line of JSON for each key.")
+  @Option(names = "--witness")
   private @Nullable Path witness;
 
-  @Option(
-      names = "--report",
-      description = "Writes an HTML report of the one history that is judged.")
+  @Option(names = "--report")
   private @Nullable Path report;
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--follow", description = "Judges one history while it is being written.")
+  @Option(names = "--follow")
   private boolean follow;
 
-  @Option(
-      names = "--idle",
-      description = "With --follow: ends when nothing has come for so long (30s).")
+  @Option(names = "--idle")
   private Duration idle = Duration.ofSeconds(30);
 
   /** The JSON for one file. In these records, components may be added but never renamed. */
@@ -147,17 +133,16 @@ public final class CheckCommand extends Subcommand.WithJson {
   record Unreadable(Path file, String error) {}
 
   /**
-   * The order that explains a valid history, so that it can be replayed.
+   * The order of operations that proves a history valid, so that it can be replayed.
    *
    * @param key empty for a history without keys
-   * @param order the ids ({@code op}, or else the invocation's index) of all that took effect
+   * @param order the ids ({@code op}, or else the invocation's index) of the effective operations
    */
   record Witness(String guarantee, Object key, Object order) {}
 
   /**
-   * The command for the usual arguments, without picocli: Java cannot cache its classes, and they
-   * take longer to load than a small check takes. Null for all other arguments, wrong ones
-   * included.
+   * Parses the common arguments without picocli: Java cannot cache its classes, and loading them
+   * takes longer than a small check. Returns null for all other arguments, including invalid ones.
    *
    * @param arguments beginning with {@code check}
    */
@@ -201,7 +186,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     }
     if (files.size() > 1 && (report != null || witness != null)) {
       String option = report != null ? "--report" : "--witness";
-      throw new UsageException(option + " is of one history, and " + files.size() + " are given");
+      throw new UsageException(option + " needs one history, but " + files.size() + " are given");
     }
     List<Integer> codes = new ArrayList<>();
     FailureGraph failure = FailureGraph.NONE;
@@ -248,7 +233,9 @@ public final class CheckCommand extends Subcommand.WithJson {
   }
 
   static HistoryFormat format(String name) {
-    return HistoryFormat.of(name).orElseThrow(() -> new UsageException("unknown format " + name));
+    return HistoryFormat.of(name)
+        .orElseThrow(
+            () -> new UsageException("unknown format " + name + "; see assay check --help"));
   }
 
   private int follow(HistoryFormat form) {
@@ -256,7 +243,7 @@ public final class CheckCommand extends Subcommand.WithJson {
         dot != null || report != null || witness != null,
         "--dot, --report and --witness need the whole history; --follow does not keep it");
     if (files.size() > 1 || (form != HistoryFormat.AUTO && form != HistoryFormat.JSONL)) {
-      throw new UsageException("--follow judges one file, of the format jsonl");
+      throw new UsageException("--follow needs a single file in the format jsonl");
     }
     CheckOptions used = optionsFor(files.getFirst());
     Path file = used.history(files.getFirst());
@@ -439,7 +426,7 @@ public final class CheckCommand extends Subcommand.WithJson {
 
   private static void writeDot(Path file, FailureGraph failure) {
     if (failure.isEmpty()) {
-      System.err.println("there is no failure that can be drawn: " + file + " is not written");
+      System.err.println("no violation can be drawn as a graph, so " + file + " is not written");
     } else {
       OutputException.unlessWritten(file, () -> Files.writeString(file, FailureDot.of(failure)));
     }
@@ -455,7 +442,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     OutputException.unlessWritten(
         file, () -> Files.write(file, all.stream().map(JsonText::of).toList()));
     if (all.isEmpty()) {
-      System.err.println("no result carries an order: " + file + " is empty");
+      System.err.println("no check produced an order of operations, so " + file + " is empty");
     }
   }
 }

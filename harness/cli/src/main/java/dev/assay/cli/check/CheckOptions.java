@@ -39,7 +39,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options that say what a recorded history is judged against, and how it is read. */
+/** The options that select the checks for a recorded history, and how the history is read. */
 final class CheckOptions implements Cloneable {
   static final String ECHO =
       "Maelstrom's echo workload has no state, so there is nothing to check for consistency";
@@ -52,78 +52,46 @@ final class CheckOptions implements Cloneable {
   private static final Map<String, NilReads> NIL_READS =
       Map.of("absent", NilReads.ABSENT, "unknown", NilReads.UNKNOWN);
 
-  @Option(names = "--workload", description = "All the checks of that workload.")
+  @Option(names = "--workload")
   private @Nullable String workload;
 
-  @Option(
-      names = "--model",
-      description =
-          "A model to check against (cas-register, mutex, queue, list-append, …), or a workload of"
-              + " Maelstrom's (lin-kv, broadcast, …).")
+  @Option(names = "--model")
   private @Nullable String model;
 
-  @Option(names = "--independent", description = "Values are [key, value] pairs.")
+  @Option(names = "--independent")
   boolean independent;
 
-  @Option(
-      names = "--failed-ops",
-      paramLabel = "WORD",
-      description = {
-        "What a failed compare-and-set implies: constrain (the value differed), mismatch (only"
-            + " with that error) or drop (nothing). Default: as in the tool that recorded the"
-            + " history. An explicit drop also ignores dequeues that failed as empty."
-      })
+  @Option(names = "--failed-ops", paramLabel = "WORD")
   private @Nullable String failedOps;
 
-  @Option(
-      names = "--nil",
-      paramLabel = "WORD",
-      description =
-          "What a read of nil means: absent or unknown. Default: for registers as in the tool"
-              + " that recorded the history, for sets and counters absent.")
+  @Option(names = "--nil", paramLabel = "WORD")
   private @Nullable String nil;
 
-  @Option(
-      names = "--initial",
-      paramLabel = "VALUE",
-      description =
-          "The initial value of a register or a counter, as JSON. For multi-register an object"
-              + " of keys and values; for rw-register that, or one value for all keys.")
+  @Option(names = "--initial", paramLabel = "VALUE")
   private @Nullable String initial;
 
-  @Option(
-      names = "--total",
-      description = "What the accounts of a bank hold together (what the first read shows).")
+  @Option(names = "--total")
   private @Nullable Long total;
 
-  @Option(names = "--negative-balances", description = "Accounts of a bank may be overdrawn.")
+  @Option(names = "--negative-balances")
   private boolean negativeBalances;
 
-  @Option(names = "--fail-on-stale", description = "For set-full: a stale element is a violation.")
+  @Option(names = "--fail-on-stale")
   private boolean failOnStale;
 
-  @Option(
-      names = "--consistency",
-      paramLabel = "MODEL",
-      description = "For transactions (strict-serializable).")
+  @Option(names = "--consistency", paramLabel = "MODEL")
   private @Nullable String consistency;
 
-  @Option(names = "--timeout", description = "For each check (60s).")
+  @Option(names = "--timeout")
   private Duration timeout = Duration.ofSeconds(60);
 
-  @Option(
-      names = "--memory",
-      paramLabel = "SIZE",
-      converter = Sizes.class,
-      description = "For the history and each check (half of the machine's memory).")
+  @Option(names = "--memory", paramLabel = "SIZE", converter = Sizes.class)
   private Long memory = Runtime.getRuntime().maxMemory();
 
-  @Option(names = "--all-keys", description = "Goes on with the other keys after a violation.")
+  @Option(names = "--all-keys")
   private boolean allKeys;
 
-  @Option(
-      names = "--no-counterexample",
-      description = "Reports that a key has no valid order, without reducing it to the cause.")
+  @Option(names = "--no-counterexample")
   boolean noCounterexample;
 
   /** The settings that {@link #completedBy} added, in words. */
@@ -161,7 +129,7 @@ final class CheckOptions implements Cloneable {
 
   /** The line that lists all workloads and models. */
   static String choices() {
-    return "say what to check against: --workload %s or --model %s"
+    return "choose what to check against: --workload %s or --model %s"
         .formatted(
             String.join("|", WorkloadCheckers.names()), String.join("|", ModelCheckers.names()));
   }
@@ -169,7 +137,7 @@ final class CheckOptions implements Cloneable {
   /**
    * A validated copy in which a folder's settings replace the options that were not given.
    *
-   * @throws UsageException if neither says what to check against
+   * @throws UsageException if neither the options nor the folder name a model or workload
    */
   CheckOptions completedBy(HistoryFolder folder) {
     CheckOptions all = copy();
@@ -252,7 +220,7 @@ final class CheckOptions implements Cloneable {
     return new Limits(timeout.toMillis(), memory / 4 * 3, allKeys, !noCounterexample);
   }
 
-  /** Refuses what cannot be meant, before a file is read. */
+  /** Rejects invalid combinations of options, before any file is read. */
   void validate() {
     if ((workload == null) == (model == null)) {
       throw new UsageException(choices());
@@ -267,7 +235,8 @@ final class CheckOptions implements Cloneable {
     }
     if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
       throw new UsageException(
-          "a run's history names its consistency; for another one say --model " + workload);
+          "--workload uses the consistency model in the history; to check another, use --model "
+              + workload);
     }
     if ((total != null || negativeBalances) && !"bank".equals(workload)) {
       throw new UsageException(
@@ -278,7 +247,7 @@ final class CheckOptions implements Cloneable {
     checkers(List.of(), Meaning.ASSAY);
   }
 
-  /** The checks for a history of such a recorder. */
+  /** The checkers for a history, given the recording tool's conventions. */
   List<Checker> checkers(List<Entry> history, Meaning meaning) {
     if (workload != null) {
       return ofWorkload(workload, history);
@@ -295,11 +264,10 @@ final class CheckOptions implements Cloneable {
 
   /** The checker for {@code --follow}. */
   StreamingChecker streaming(Meaning meaning) {
-    UsageException.refuse(
-        initial != null, "--initial is for whole histories, and not for --follow");
+    UsageException.refuse(initial != null, "--initial cannot be combined with --follow");
     long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
     String known =
-        "--follow judges --model "
+        "--follow supports --model "
             + String.join("|", StreamingCheckers.models())
             + " or --workload "
             + String.join("|", StreamingCheckers.workloads());
@@ -364,8 +332,7 @@ final class CheckOptions implements Cloneable {
               "monotonic-reads",
               "monotonic-writes",
               "read-your-writes" ->
-              "--consistency %s is a model of single objects, and names no anomaly of transactions;"
-                      .formatted(name)
+              "--consistency %s applies to single objects, not to transactions;".formatted(name)
                   + " use strict-serializable for real-time order, or a strong-session-… model for"
                   + " the order within a process";
           default ->
@@ -386,7 +353,7 @@ final class CheckOptions implements Cloneable {
     return Optional.of(value);
   }
 
-  /** JSON; a word that is none is the text itself, since quotes are lost in a shell. */
+  /** Parses JSON. A bare word is taken as a string, since shells remove quotes. */
   private static Object value(String text) {
     try {
       return JsonValues.parse(text);
@@ -406,7 +373,7 @@ final class CheckOptions implements Cloneable {
     public Long convert(String text) {
       Matcher matcher = FORM.matcher(text);
       if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
-        throw new TypeConversionException("'" + text + "' is no size; write 512m or 2g");
+        throw new TypeConversionException("'" + text + "' is not a size; write 512m or 2g");
       }
       int shift = 10 * (1 + "kmg".indexOf(matcher.group(2)));
       return Long.parseLong(matcher.group(1)) << shift;

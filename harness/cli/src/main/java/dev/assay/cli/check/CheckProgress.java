@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** On a terminal, one line that says each second what a check is doing. Closing erases it. */
+/** On a terminal, shows a check's progress in one line, updated each second and erased on close. */
 final class CheckProgress implements AutoCloseable {
   private static final String ERASE = "\r\033[K";
 

@@ -21,35 +21,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes a history in another format. */
-@Command(name = "convert", description = "Writes a history in another format.")
+@Command(name = "convert")
 public final class ConvertCommand extends Subcommand {
-  @Parameters(index = "0", paramLabel = "IN", description = "The history.")
+  @Parameters(index = "0", paramLabel = "IN", descriptionKey = "in")
   private Path in = Path.of("");
 
-  @Parameters(
-      index = "1",
-      paramLabel = "OUT",
-      description = "The new file; .gz at its end compresses it.")
+  @Parameters(index = "1", paramLabel = "OUT", descriptionKey = "output")
   private Path out = Path.of("");
 
-  @Option(
-      names = "--from",
-      description = "auto, jsonl, edn, jepsen-log, kv-edn, elle-json or binary.")
-  private String from = "auto";
+  @Option(names = {"--input-format", "--from"})
+  private String inputFormat = "auto";
 
-  @Option(names = "--to", description = "jsonl, edn, elle-json or binary (by the file's ending).")
-  private @Nullable String to;
+  @Option(names = {"--output-format", "--to"})
+  private @Nullable String outputFormat;
 
-  @Option(names = "--independent", description = "Foreign values are [key, value] pairs.")
+  @Option(names = "--independent")
   private boolean independent;
 
-  @Option(names = "--force", description = "Replaces OUT.")
+  @Option(names = "--force")
   private boolean force;
 
   @Override
   public Integer call() {
-    HistoryFormat source = CheckCommand.format(from);
-    NewHistory target = new NewHistory(out, to, "--to");
+    HistoryFormat source = CheckCommand.format(inputFormat);
+    NewHistory target = new NewHistory(out, outputFormat, "--output-format");
     target.requireNew(force);
     if (Files.isDirectory(in)) {
       throw NoInputException.of(in, new IOException("it is a folder"));

@@ -28,91 +28,70 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a history from a seed, with violations if asked to. */
-@Command(
-    name = "generate",
-    description = {
-      "Makes a history from a seed, valid or with violations planted in it.",
-      "It is that of a model or a workload; without a name, or with --list, says which there are."
-    })
+/** Generates a history from a seed, optionally with violations. */
+@Command(name = "generate")
 public final class GenerateCommand extends Subcommand {
   @Parameters(
       arity = "0..2",
       paramLabel = "[MODEL] OUT",
       hideParamSyntax = true,
-      description =
-          "One of those that check --model knows, and the new file; .gz at its end compresses it.")
+      descriptionKey = "arguments")
   private List<String> arguments = List.of();
 
-  @Option(
-      names = "--workload",
-      description = "In place of MODEL: one of those that check --workload knows.")
+  @Option(names = "--workload")
   private @Nullable String workload;
 
-  @Option(names = "--operations", description = "How many (1000).")
+  @Option(names = "--operations")
   private int operations = 1_000;
 
-  @Option(names = "--clients", description = "How many at a time (5).")
+  @Option(names = "--clients")
   private int clients = 5;
 
-  @Option(
-      names = "--indeterminate",
-      description = "About so many changes stay unknown; half of them took effect (0).")
+  @Option(names = "--indeterminate")
   private int indeterminate;
 
-  @Option(
-      names = "--keys",
-      description = "How many objects, nodes with children, or keys (what suits it).")
+  @Option(names = "--keys")
   private int keys;
 
-  @Option(
-      names = "--values",
-      description = "Registers are written N values again and again (each value once).")
+  @Option(names = "--values")
   private int values;
 
-  @Option(names = "--hints", description = "Completions say in which order they took effect.")
+  @Option(names = "--hints")
   private boolean hints;
 
-  @Option(names = "--seed", description = "A whole number; repeats a history (random).")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--plant",
-      split = ",",
-      description = "Violations to show, each at a random place.")
+  @Option(names = "--plant", split = ",")
   private List<String> plants = List.of();
 
-  @Option(
-      names = "--format",
-      description = "jsonl, edn, elle-json or binary (by the file's ending).")
+  @Option(names = "--format")
   private @Nullable String format;
 
-  @Option(names = "--independent", description = "In EDN and elle-json, values are [key, value].")
+  @Option(names = "--independent")
   private boolean independent;
 
-  @Option(names = "--force", description = "Replaces OUT.")
+  @Option(names = "--force")
   private boolean force;
 
-  @Option(
-      names = "--list",
-      description = "Lists the models, the workloads, and the violations of each.")
+  @Option(names = "--list")
   private boolean list;
 
-  /** Whether some operation belongs to one object of several. */
+  /** Whether any operation has a key. */
   private boolean keyed;
 
   @Override
   public Integer call() {
     Subject of = subject();
     List<String> files = workload != null ? arguments : arguments.stream().skip(1).toList();
-    refuse(files.size() > 1, "there is a model, or --workload, not both: " + arguments);
+    refuse(files.size() > 1, "give a model or --workload, not both: " + arguments);
     if (list || of == null) {
       Stream<Subject> all =
           Stream.concat(Stream.of(GeneratedModel.values()), Stream.of(GeneratedWorkload.values()));
       (of == null ? all : Stream.of(of)).forEach(GenerateCommand::print);
       return ExitCode.VALID;
     }
-    refuse(files.isEmpty(), "where to? say generate %s OUT".formatted(words(of)));
+    refuse(files.isEmpty(), "no output file given; use generate %s OUT".formatted(words(of)));
     NewHistory target = new NewHistory(Path.of(files.getFirst()), format, "--format");
     HistorySettings settings = settings(of);
     target.requireNew(force);
@@ -125,7 +104,7 @@ public final class GenerateCommand extends Subcommand {
     return ExitCode.VALID;
   }
 
-  /** What is asked for; null if nothing is. */
+  /** The model or workload to generate; null if none is given. */
   private @Nullable Subject subject() {
     String name = workload;
     if (name != null) {
@@ -137,13 +116,13 @@ public final class GenerateCommand extends Subcommand {
     }
     String model = arguments.getFirst();
     if (GeneratedModel.of(model).isEmpty() && GeneratedWorkload.of(model).isPresent()) {
-      throw new UsageException("%s is a workload: say --workload %s".formatted(model, model));
+      throw new UsageException("%s is a workload: use --workload %s".formatted(model, model));
     }
     return GeneratedModel.of(model)
         .orElseThrow(() -> UsageException.unknown("model", model, GeneratedModel.names()));
   }
 
-  /** The arguments that select it. */
+  /** The arguments that select a model or workload. */
   private static String words(Subject of) {
     return (of instanceof GeneratedWorkload ? "--workload " : "") + of.word();
   }
@@ -157,7 +136,7 @@ public final class GenerateCommand extends Subcommand {
     if (values != 0 && !of.repeats()) {
       throw new UsageException("--values is for register and cas-register, not " + words(of));
     }
-    refuse(keys != 0 && !of.keyed(), "--keys is not for %s, which has none".formatted(words(of)));
+    refuse(keys != 0 && !of.keyed(), "%s has no keys: omit --keys".formatted(words(of)));
     Set<String> known = of.plants().keySet();
     for (String plant : plants) {
       if (!known.contains(plant)) {
@@ -185,11 +164,11 @@ public final class GenerateCommand extends Subcommand {
     boolean pairs =
         independent && keyed && form != HistoryFormat.JSONL && form != HistoryFormat.BINARY;
     var check = new PastedCommand("check", kind, of.word()).flag("--independent", pairs);
-    System.out.println("judge it: " + check.words(List.of(target.file.toString())));
+    System.out.println("check it: " + check.words(List.of(target.file.toString())));
     String which = made.planted().size() == 1 ? "" : "one or more of ";
     System.out.printf(
         "must be %s%s%n",
         anomalies.isEmpty() ? "valid" : "invalid (" + which + String.join(", ", anomalies) + ")",
-        values == 0 ? "" : ", or unknown: values that repeat are left to the search");
+        values == 0 ? "" : ", or unknown: repeated values need a search, which may time out");
   }
 }

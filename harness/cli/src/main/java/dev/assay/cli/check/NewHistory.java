@@ -27,12 +27,12 @@ final class NewHistory {
     T writeTo(Consumer<Entry> sink) throws IOException;
   }
 
-  /** Takes the format that {@code option} has named, or else that of the file's ending. */
+  /** Takes the format that {@code option} has named, or else that of the file's extension. */
   NewHistory(Path file, @Nullable String named, String option) {
     this.file = file;
     List<String> known = HistorySinks.names();
-    String advice = "say " + option + ", one of " + String.join(", ", known);
-    String unnamed = "the ending of " + file + " names no format; " + advice;
+    String advice = "use " + option + " with one of " + String.join(", ", known);
+    String unnamed = "the extension of " + file + " is not a known format; " + advice;
     this.format =
         named == null
             ? HistoryFormat.ofName(String.valueOf(file.getFileName()))
@@ -42,15 +42,14 @@ final class NewHistory {
                 .orElseThrow(() -> UsageException.unknown("format to write", named, known));
   }
 
-  /** Only a regular file is replaced, and only by force. */
+  /** Only a regular file is replaced, and only with {@code force}. */
   void requireNew(boolean force) {
     if (!force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw OutputException.cannotWrite(
           file, new IOException("it exists already; --force replaces it"));
     }
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw OutputException.cannotWrite(
-          file, new IOException("it is no file that could be replaced"));
+      throw OutputException.cannotWrite(file, new IOException("it is not a regular file"));
     }
   }
 

@@ -3,7 +3,7 @@ package dev.assay.cli.output;
 import dev.assay.checker.verdict.Verdict;
 import java.util.Collection;
 
-/** The exit codes of every command; a contract. */
+/** The exit codes of every command. They are stable across releases. */
 public final class ExitCode {
   public static final int VALID = 0;
   public static final int INVALID = 1;
@@ -25,7 +25,7 @@ public final class ExitCode {
     };
   }
 
-  /** Of several results the gravest: a fault of the surroundings, invalid, unknown, valid. */
+  /** The most severe code, in this order: an error, invalid, unknown, valid. */
   public static int gravest(Collection<Integer> codes) {
     int most = codes.stream().mapToInt(code -> code).max().orElse(VALID);
     return most <= UNKNOWN && codes.contains(INVALID) ? INVALID : most;

@@ -5,7 +5,7 @@ import dev.assay.lab.explore.Explorer;
 import dev.assay.report.text.TerminalText;
 import java.nio.file.Path;
 
-/** Prints one line for each trial of a search, and none of the trials' own. */
+/** Prints one line for each trial of a search, and suppresses the trials' own messages. */
 public final class ExploreProgress implements Explorer.Listener {
   @Override
   public RunListener ofRun() {

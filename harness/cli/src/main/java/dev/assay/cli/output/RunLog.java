@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The harness's own log: what is its own from INFO on, what is of its libraries from WARN on; on
- * stderr until there is a run, then a file in the folder of each run. {@code
- * -Dlogback.configurationFile=...} replaces it. It is set up in Java, since to read XML takes a
- * quarter of a second of each command.
+ * Configures the log: Assay's messages from INFO up, and those of libraries from WARN up. It goes
+ * to stderr until a run starts, and then to a file in each run's folder. {@code
+ * -Dlogback.configurationFile=...} replaces this configuration. It is written in Java because
+ * parsing XML would add a quarter of a second to every command.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class RunLog extends ContextAwareBase implements Configurator {
@@ -49,8 +49,8 @@ public final class RunLog extends ContextAwareBase implements Configurator {
   }
 
   /**
-   * From now on what the calling thread's group does, with all groups below it, is logged to that
-   * file: of several runs at a time each has its own. What no run is known for stands in all files.
+   * Sends the log of the calling thread's group and its subgroups to this file, so that concurrent
+   * runs have separate logs. Messages from threads of no run go to all files.
    */
   static synchronized void to(Path file) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -58,14 +58,14 @@ public final class RunLog extends ContextAwareBase implements Configurator {
     }
   }
 
-  /** From now on only errors of a library are logged. */
+  /** Restricts a library's logging to errors. */
   public static void errorsOnly(String library) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger(library).setLevel(Level.ERROR);
     }
   }
 
-  /** Whether a run has a file; until then the log is on stderr. */
+  /** Whether any run has a log file; until then the log is on stderr. */
   public static boolean inFile() {
     return installed() instanceof Lines lines && !lines.files.isEmpty();
   }
@@ -88,11 +88,11 @@ public final class RunLog extends ContextAwareBase implements Configurator {
     return lines;
   }
 
-  /** Writes the time in UTC, level, thread, logger and message, and what was thrown. */
+  /** Writes the time in UTC, level, thread, logger and message, and any exception. */
   private static final class Lines extends AppenderBase<ILoggingEvent> {
     private static final String NAME = "runs";
 
-    /** The files of the runs, by the groups of their threads; a new run of a group replaces it. */
+    /** Each run's log file by thread group; a new run in a group replaces the group's file. */
     private final Map<ThreadGroup, PrintStream> files = new ConcurrentHashMap<>();
 
     /** A log that cannot be written does not end the run. */

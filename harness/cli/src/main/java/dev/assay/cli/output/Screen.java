@@ -17,26 +17,26 @@ public record Screen(boolean terminal, boolean colours) {
     return of(leadsToTerminal(descriptor), System.getenv());
   }
 
-  /** As the environment says. */
+  /** Applies the variables {@code TERM} and {@code NO_COLOR}. */
   static Screen of(boolean leadsToTerminal, Map<String, String> environment) {
     String kind = environment.getOrDefault("TERM", "dumb");
     boolean terminal = leadsToTerminal && !kind.isEmpty() && !kind.equals("dumb");
     return new Screen(terminal, terminal && environment.getOrDefault("NO_COLOR", "").isEmpty());
   }
 
-  /** The virtual machine's console says nothing of the streams one by one; the kernel does. */
+  /** Asks the kernel, because Java's console does not distinguish stdout from stderr. */
   private static boolean leadsToTerminal(int descriptor) {
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
       return target.startsWith("/dev/pts/")
           || target.startsWith("/dev/tty")
           || target.equals("/dev/console");
-    } catch (IOException | UnsupportedOperationException nobodyKnows) {
+    } catch (IOException | UnsupportedOperationException unknown) {
       return false;
     }
   }
 
-  /** A word that says that verdict, or has to do with it. */
+  /** The word in the verdict's colour, if colours are on. */
   public String coloured(Verdict verdict, String word) {
     if (!colours) {
       return word;

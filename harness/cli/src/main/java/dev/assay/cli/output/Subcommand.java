@@ -11,12 +11,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** A command below {@code assay}. It has the standard help options, and returns its exit code. */
+/** A subcommand. Its help is in {@code help.properties}; it returns an exit code. */
 @Command(mixinStandardHelpOptions = true)
 public abstract class Subcommand implements Callable<Integer> {
-  protected static final String SHARD_HELP =
-      "Does part I of N only, for assay merge. auto asks GitLab or Slurm; auto/N Kubernetes too.";
-
   protected static long givenOrRandom(@Nullable Long seed) {
     return seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
   }
@@ -28,10 +25,10 @@ public abstract class Subcommand implements Callable<Integer> {
 
   /** A command whose results can be printed as JSON. */
   public abstract static class WithJson extends Subcommand {
-    @Option(names = "--json", description = "JSON alone on stdout: one object for each result.")
+    @Option(names = "--json")
     protected boolean json;
 
-    /** Where text for people goes. */
+    /** The stream for human-readable text. */
     protected final PrintStream text() {
       return json ? System.err : System.out;
     }
@@ -52,9 +49,9 @@ public abstract class Subcommand implements Callable<Integer> {
     }
   }
 
-  /** A command that also works in the folder of the runs. */
+  /** A command that also uses the results folder. */
   public abstract static class WithResults extends WithJson {
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
+    @Option(names = "--out", paramLabel = "DIR")
     protected Path out = Path.of("results");
 
     protected static void refreshIndex(Path results) {

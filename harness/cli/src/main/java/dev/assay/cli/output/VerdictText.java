@@ -9,13 +9,11 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.StillBroken;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.JudgedRun;
-import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.text.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Prints the verdict of a run. */
 public final class VerdictText {
@@ -48,7 +46,10 @@ public final class VerdictText {
             + ": "
             + TerminalText.line(judgement.reason()));
     judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
-    guarantees(judgement.guarantees(), false, out, screen);
+    for (Guarantee each : judgement.guarantees()) {
+      boolean repeats = each.reason().equals(judgement.reason());
+      guarantee(each, repeats ? "(see above)" : firstLine(each), out, screen);
+    }
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
         "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s); leaders:"
@@ -62,8 +63,7 @@ public final class VerdictText {
             ? "none"
             : TerminalText.line(String.join(", ", judgement.kindsProven())),
         judgement.leaders().size());
-    FaultKinds.lines(new TreeMap<>(judged.unavailable()))
-        .forEach(line -> out.println("  left out: " + TerminalText.line(line)));
+    judged.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
     out.println("  report: " + judged.files().report());
     out.println(
         "  again:  " + TerminalText.line(judged.replayCommand().orElse(judged.repeatCommand())));
@@ -73,7 +73,7 @@ public final class VerdictText {
     stillBroken(judged.stillBroken(), out);
   }
 
-  /** Prints what a run has left broken; nothing else should follow on the terminal. */
+  /** Prints the faults that a run could not heal. This should be the last output. */
   public static void stillBroken(List<StillBroken> broken, PrintStream out) {
     broken.forEach(each -> each.lines().forEach(line -> out.println(TerminalText.line(line))));
   }
@@ -81,15 +81,25 @@ public final class VerdictText {
   /** Lists guarantees; with {@code cutOff}, the history ends early and "valid" is qualified. */
   public static void guarantees(
       List<Guarantee> guarantees, boolean cutOff, PrintStream out, Screen screen) {
-    for (Guarantee guarantee : guarantees) {
-      String padded = "%-8s".formatted(guarantee.verdict().word());
-      out.printf(
-          "  %-12s %s %s%s%n",
-          TerminalText.line(guarantee.name()),
-          screen.coloured(guarantee.verdict(), padded),
-          cutOff && guarantee.verdict() == Verdict.VALID ? "as far as it goes: " : "",
-          TerminalText.line(guarantee.reason().lines().findFirst().orElse("")));
-      guarantee.story().forEach(each -> out.println("      " + TerminalText.line(each)));
+    for (Guarantee each : guarantees) {
+      boolean partial = cutOff && each.verdict() == Verdict.VALID;
+      guarantee(
+          each, (partial ? "up to where the history ends: " : "") + firstLine(each), out, screen);
     }
+  }
+
+  private static void guarantee(
+      Guarantee guarantee, String reason, PrintStream out, Screen screen) {
+    String padded = "%-8s".formatted(guarantee.verdict().word());
+    out.printf(
+        "  %-12s %s %s%n",
+        TerminalText.line(guarantee.name()),
+        screen.coloured(guarantee.verdict(), padded),
+        TerminalText.line(reason));
+    guarantee.story().forEach(each -> out.println("      " + TerminalText.line(each)));
+  }
+
+  private static String firstLine(Guarantee guarantee) {
+    return guarantee.reason().lines().findFirst().orElse("");
   }
 }

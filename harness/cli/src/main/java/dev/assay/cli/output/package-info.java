@@ -1,4 +1,4 @@
-/** What all commands share: their base class, exit codes, the terminal, and the log. */
+/** Code that all commands share: their base class, exit codes, the terminal, and the log. */
 @NullMarked
 package dev.assay.cli.output;
 

@@ -14,18 +14,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Two runs side by side. */
+/** Compares two runs. */
 @Command(
-    name = "compare",
-    description = "Two runs side by side: verdicts, set-up, rates, latencies, faults.")
+    name = "compare")
 public final class CompareCommand extends Subcommand.WithJson {
-  @Parameters(index = "0", paramLabel = "RUN", description = "The first run's folder.")
+  @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "first")
   private Path first = Path.of("");
 
-  @Parameters(index = "1", paramLabel = "RUN", description = "The second run's folder.")
+  @Parameters(index = "1", paramLabel = "RUN", descriptionKey = "second")
   private Path second = Path.of("");
 
-  @Option(names = "--out", description = "The page (results/compare/FIRST--SECOND.html).")
+  @Option(names = "--out")
   private @Nullable Path out;
 
   @Override
@@ -46,13 +45,13 @@ public final class CompareCommand extends Subcommand.WithJson {
     return ExitCode.VALID;
   }
 
-  /** The folder itself, where {@code latest} or another link leads to it. */
+  /** Resolves a symbolic link such as {@code latest}. */
   private static Path run(Path folder) throws IOException {
     boolean link = Files.isSymbolicLink(folder);
     return (link ? folder.resolveSibling(Files.readSymbolicLink(folder)) : folder).normalize();
   }
 
-  /** The last two parts of the run's path: what kind it is, when it was, its seed. */
+  /** The last two parts of the run's path: its kind, and its start time with its seed. */
   private static String name(Path folder) {
     Path whole = folder.toAbsolutePath().normalize();
     int from = Math.max(0, whole.getNameCount() - 2);

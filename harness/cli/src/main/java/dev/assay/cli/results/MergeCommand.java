@@ -21,18 +21,16 @@ import picocli.CommandLine.Parameters;
 
 /** Joins the parts of a sharded command. */
 @Command(
-    name = "merge",
-    description = "Makes one page, one JUnit file and one exit code of the parts of --shard.")
+    name = "merge")
 public final class MergeCommand extends Subcommand.WithJson {
   private static final int MOST_PRINTED = 50;
 
-  @Parameters(paramLabel = "DIR", description = "The folders in which the parts lie (results).")
+  @Parameters(paramLabel = "DIR", descriptionKey = "folders")
   private List<Path> folders = List.of(Path.of("results"));
 
   @Option(
       names = "--out",
-      paramLabel = "DIR",
-      description = "Where the files go (the first folder).")
+      paramLabel = "DIR")
   private @Nullable Path out;
 
   @Override

@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Judges a run's history again and writes its report. */
-@Command(name = "report", description = "Judges the history of a run again and writes its report.")
+/** Checks a run's history again and writes its report. */
+@Command(name = "report")
 public final class ReportCommand extends Subcommand {
-  @Parameters(paramLabel = "RUN", description = "The run's folder.")
+  @Parameters(paramLabel = "RUN", descriptionKey = "run")
   private Path run = Path.of("");
 
   @Override

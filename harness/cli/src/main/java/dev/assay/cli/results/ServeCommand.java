@@ -12,17 +12,15 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows all runs to a browser on this machine. */
+/** Serves all runs to a browser on this machine. */
 @Command(
-    name = "serve",
-    description =
-        "Shows all runs, and how those go that are under way, to a browser on this machine.")
+    name = "serve")
 public final class ServeCommand extends Subcommand {
 
-  @Option(names = "--port", paramLabel = "P", description = "The port (7878); 0: one that is free.")
+  @Option(names = "--port", paramLabel = "P")
   private int port = 7878;
 
-  @Option(names = "--results", paramLabel = "DIR", description = "The folder of runs (results).")
+  @Option(names = "--results", paramLabel = "DIR")
   private Path results = Path.of("results");
 
   @Override
@@ -30,12 +28,12 @@ public final class ServeCommand extends Subcommand {
     int _ = UsageException.within("--port", port, 0, 65_535);
     if (!Files.isDirectory(results)) {
       throw new NoInputException(
-          "cannot read " + results + ": it is no folder; a first run makes it", null);
+          "cannot read " + results + ": it is not a folder; run a test first, or use --results", null);
     }
     try (Interruption interruption = Interruption.watch();
         ResultsServer server = ResultsServer.start(results, port)) {
       System.out.println(server.address());
-      System.err.println("serving " + results + " to this machine; Ctrl-C ends it");
+      System.err.println("serving " + results + " to this machine only; press Ctrl-C to stop");
       interruption.await();
     }
     return ExitCode.INTERRUPTED;

@@ -12,12 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets an ensemble join or leave a ring that is in use. */
+/** Adds an ensemble to a running ring, or removes one. */
 abstract class RingChangeCommand extends RingCommand.OnRunningRing {
-  @Option(
-      names = "--auth",
-      paramLabel = "SCHEME:ID",
-      description = "Who does it, where ACLs hold others back: digest:super:PASSWORD.")
+  @Option(names = "--auth", paramLabel = "SCHEME:ID")
   private @Nullable String auth;
 
   /** Makes the change, and returns the line to print. */
@@ -41,21 +38,15 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     return List.of(OwnRequests.authenticate(parts[0], parts[1].getBytes(StandardCharsets.UTF_8)));
   }
 
-  @Command(
-      name = "join",
-      description = "Lets an empty ensemble join, and moves to it what it owns then.")
+  @Command(name = "join")
   static final class Join extends RingChangeCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "The new ensemble.")
+    @Parameters(index = "0", paramLabel = "NAME", descriptionKey = "name")
     private String name = "";
 
-    @Parameters(
-        index = "1",
-        split = ",",
-        paramLabel = "HOST:PORT",
-        description = "Its servers, with commas between them.")
+    @Parameters(index = "1", split = ",", paramLabel = "HOST:PORT", descriptionKey = "servers")
     private List<String> servers = List.of();
 
-    @Option(names = "--weight", description = "From 1 to 100 (1).")
+    @Option(names = "--weight")
     private int weight = 1;
 
     @Override
@@ -65,11 +56,9 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     }
   }
 
-  @Command(
-      name = "leave",
-      description = "Lets an ensemble leave, and moves to the others what it owns.")
+  @Command(name = "leave")
   static final class Leave extends RingChangeCommand {
-    @Parameters(paramLabel = "NAME", description = "The ensemble.")
+    @Parameters(paramLabel = "NAME", descriptionKey = "name")
     private String name = "";
 
     @Override
@@ -79,7 +68,7 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     }
   }
 
-  @Command(name = "resume", description = "Carries on with a join or a leave that was broken off.")
+  @Command(name = "resume")
   static final class Resume extends RingChangeCommand {
     @Override
     String change(RingAdministration.Command command) {
@@ -87,9 +76,7 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     }
   }
 
-  @Command(
-      name = "abort",
-      description = "Undoes a join or a leave that has not flipped, and unfreezes its keys.")
+  @Command(name = "abort")
   static final class Abort extends RingChangeCommand {
     @Override
     String change(RingAdministration.Command command) {

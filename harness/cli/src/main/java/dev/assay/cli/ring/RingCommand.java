@@ -27,10 +27,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows a view of the ring, and what another one would change. */
+/** Shows a view of the ring, and what a join or a leave would change. */
 @Command(
     name = "ring",
-    description = "Which ensemble owns which path, and what a join or a leave would move.",
     subcommands = {
       RingCommand.Create.class,
       RingRouteCommand.class,
@@ -43,48 +42,31 @@ import picocli.CommandLine.Parameters;
     })
 public final class RingCommand extends Subcommand.WithJson {
 
-  @Option(
-      names = "--ensembles",
-      split = ",",
-      paramLabel = "NAME[=WEIGHT]",
-      description = "The ensembles of a ring, with commas between them; a weight is 1 to 100 (1).")
+  @Option(names = "--ensembles", split = ",", paramLabel = "NAME[=WEIGHT]")
   private List<String> ensembles = List.of();
 
-  @Option(names = "--view", description = "In place of --ensembles: a view as it is stored.")
+  @Option(names = "--view")
   private @Nullable Path file;
 
-  @Option(
-      names = "--at",
-      split = ",",
-      paramLabel = "HOST:PORT",
-      description = "In place of --ensembles: servers of the ensemble that keeps the view.")
+  @Option(names = "--at", split = ",", paramLabel = "HOST:PORT")
   private List<String> at = List.of();
 
-  @Option(
-      names = "--virtual-nodes",
-      description = "With --ensembles: how many points one of weight 1 has (1024).")
+  @Option(names = "--virtual-nodes")
   private @Nullable Integer virtualNodes;
 
-  @Option(
-      names = "--path",
-      split = ",",
-      paramLabel = "PATH",
-      description = "Says who owns it, and who would.")
+  @Option(names = "--path", split = ",", paramLabel = "PATH")
   private List<String> paths = List.of();
 
-  @Option(
-      names = "--join",
-      paramLabel = "NAME[=WEIGHT]",
-      description = "Says what would move if this ensemble joined.")
+  @Option(names = "--join", paramLabel = "NAME[=WEIGHT]")
   private @Nullable String joining;
 
-  @Option(names = "--leave", description = "Says what would move if this ensemble left.")
+  @Option(names = "--leave")
   private @Nullable String leaving;
 
   @Override
   public Integer call() {
     for (String path : paths) {
-      refuse(!path.startsWith("/"), "'%s' is no path: it begins with /".formatted(path));
+      refuse(!path.startsWith("/"), "'%s' is not a path: it must begin with /".formatted(path));
     }
     View view = view();
     View next = UsageException.unlessGiven(() -> next(view));
@@ -95,9 +77,9 @@ public final class RingCommand extends Subcommand.WithJson {
   private View view() {
     long given =
         Stream.of(file != null, !at.isEmpty(), !ensembles.isEmpty()).filter(b -> b).count();
-    refuse(given != 1, "which ring? Say --at HOST:PORT, or --view FILE, or --ensembles east,west");
+    refuse(given != 1, "give exactly one of --at HOST:PORT, --view FILE and --ensembles A,B");
     if (virtualNodes != null && ensembles.isEmpty()) {
-      throw new UsageException("the view says how many virtual nodes there are");
+      throw new UsageException("--virtual-nodes needs --ensembles; a view has its own number");
     }
     if (file != null) {
       return read(file);
@@ -118,13 +100,13 @@ public final class RingCommand extends Subcommand.WithJson {
   static List<String> servers(List<String> at) {
     for (String server : at) {
       if (!server.matches("[^\\s,=]{1,255}:[0-9]{1,5}")) {
-        throw new UsageException("--at %s: it is not host:port".formatted(server));
+        throw new UsageException("--at %s: expected HOST:PORT".formatted(server));
       }
     }
     return at;
   }
 
-  /** The one that is there, if nothing changes. */
+  /** The view after {@code --join} or {@code --leave}; the same view without them. */
   private View next(View view) {
     refuse(joining != null && leaving != null, "one change at a time: --join or --leave");
     if (joining != null) {
@@ -137,7 +119,7 @@ public final class RingCommand extends Subcommand.WithJson {
     String[] parts = text.split("=", 2);
     String weight = parts.length == 1 ? "1" : parts[1];
     if (!weight.matches("[0-9]{1,3}")) {
-      throw new IllegalArgumentException("'%s' is no weight, which is 1 to 100".formatted(weight));
+      throw new IllegalArgumentException("'%s' is not a weight from 1 to 100".formatted(weight));
     }
     return new Ensemble(parts[0], Integer.parseInt(weight), List.of());
   }
@@ -201,22 +183,13 @@ public final class RingCommand extends Subcommand.WithJson {
 
   /** A command for a ring that is running. */
   abstract static class OnRunningRing extends Subcommand {
-    @Option(
-        names = "--at",
-        required = true,
-        split = ",",
-        paramLabel = "HOST:PORT",
-        description = "Servers of the ensemble that keeps the view.")
+    @Option(names = "--at", required = true, split = ",", paramLabel = "HOST:PORT")
     List<String> at = List.of();
   }
 
-  @Command(
-      name = "create",
-      description = "Makes a ring of ensembles that run, from a file with its view.")
+  @Command(name = "create")
   static final class Create extends Subcommand {
-    @Parameters(
-        paramLabel = "FILE",
-        description = "The view, with the servers of each ensemble; the first one keeps it.")
+    @Parameters(paramLabel = "FILE", descriptionKey = "file")
     private Path file = Path.of("");
 
     @Override
@@ -224,7 +197,9 @@ public final class RingCommand extends Subcommand.WithJson {
       View view = read(file);
       RingAdministration.create(view);
       String first = String.join(",", view.first().servers());
-      System.out.printf("a ring of %d ensembles, kept at %s%n", view.ensembles().size(), first);
+      System.out.printf(
+          "created a ring of %d ensembles; its view is stored at %s%n",
+          view.ensembles().size(), first);
       return ExitCode.VALID;
     }
   }

@@ -11,20 +11,18 @@ import java.util.LongSummaryStatistics;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows how evenly routers spread a workload, which no small machine can show by throughput. */
-@Command(
-    name = "load",
-    description = "Simulates rings of several sizes: the busiest ensemble's share of all requests.")
+/** Simulates how evenly routers spread requests; throughput on a small machine cannot show it. */
+@Command(name = "load")
 final class RingLoadCommand extends Subcommand {
   private static final int MOST_SECONDS = 200;
 
-  @Option(names = "--ensembles", split = ",", description = "The sizes (1,2,3,4,8,16).")
+  @Option(names = "--ensembles", split = ",")
   private List<Integer> sizes = List.of(1, 2, 3, 4, 8, 16);
 
-  @Option(names = "--seconds", description = "Of virtual time, for each size (30).")
+  @Option(names = "--seconds")
   private int seconds = 30;
 
-  @Option(names = "--seed", description = "What clients do comes from it (1).")
+  @Option(names = "--seed")
   private long seed = 1;
 
   @Override

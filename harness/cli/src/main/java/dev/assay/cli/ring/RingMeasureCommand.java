@@ -19,33 +19,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures how evenly ensembles share paths, and how many move when another one joins. */
-@Command(
-    name = "measure",
-    description = "Measures balance and movement with many random names of ensembles.")
+@Command(name = "measure")
 final class RingMeasureCommand extends Subcommand.WithJson {
   private static final int MOST_ENSEMBLES = 255;
   private static final int MOST_PATHS = 1_000_000;
   private static final int MOST_SETS = 10_000;
 
-  @Option(names = "--ensembles", description = "How many there are at first (4).")
+  @Option(names = "--ensembles")
   private int ensembles = 4;
 
-  @Option(
-      names = "--virtual-nodes",
-      split = ",",
-      description = "How many points each has; several numbers are compared (1024).")
+  @Option(names = "--virtual-nodes", split = ",")
   private List<Integer> virtualNodes = List.of(View.VIRTUAL_NODES);
 
-  @Option(names = "--paths", description = "How many paths (100000).")
+  @Option(names = "--paths")
   private int paths = 100_000;
 
-  @Option(names = "--sets", description = "How many sets of names (100).")
+  @Option(names = "--sets")
   private int sets = 100;
 
-  @Option(names = "--seed", description = "A whole number; repeats a measurement (random).")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(names = "--plot", description = "Draws all that was measured (SVG).")
+  @Option(names = "--plot")
   private @Nullable Path plot;
 
   @Override

@@ -14,24 +14,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Runs a router until it is stopped. */
-@Command(
-    name = "route",
-    description = "Takes ZooKeeper's clients, and asks the ensembles of a ring for them.")
+@Command(name = "route")
 final class RingRouteCommand extends RingCommand.OnRunningRing {
   private static final int LAST_PORT = 65_535;
   private static final int MOST_CLIENTS = 1_000_000;
 
-  @Option(names = "--port", paramLabel = "P", description = "The port (2181); 0: one that is free.")
+  @Option(names = "--port", paramLabel = "P")
   private int port = 2181;
 
-  @Option(
-      names = "--host",
-      paramLabel = "HOST",
-      description =
-          "The address that clients come to (127.0.0.1); 0.0.0.0 takes them from anywhere.")
+  @Option(names = "--host", paramLabel = "HOST")
   private String host = "127.0.0.1";
 
-  @Option(names = "--clients", description = "How many connections there may be at once (1000).")
+  @Option(names = "--clients")
   private int clients = 1_000;
 
   @Override

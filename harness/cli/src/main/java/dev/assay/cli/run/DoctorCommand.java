@@ -24,18 +24,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Reports which systems and faults work on this machine. */
-@Command(
-    name = "doctor",
-    description = "Says which faults work here, and removes what killed runs left behind.")
+@Command(name = "doctor")
 public final class DoctorCommand extends Subcommand.WithResults {
-  @Option(names = "--clean", description = "Kill what dead runs left running.")
+  @Option(names = "--clean")
   private boolean clean;
 
-  @Option(
-      names = "--hosts",
-      paramLabel = "HOST",
-      split = ",",
-      description = "Check these machines over SSH instead, and clean up after killed runs there.")
+  @Option(names = "--hosts", paramLabel = "HOST", split = ",")
   private @Nullable List<String> hosts;
 
   @Override

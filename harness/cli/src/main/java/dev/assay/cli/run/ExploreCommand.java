@@ -29,52 +29,38 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Searches for bugs at the crash points of a server. */
-@Command(
-    name = "explore",
-    description =
-        "Learns where a server writes to its disk, and crashes it there (docs/explore.md).")
+@Command(name = "explore")
 public final class ExploreCommand extends Subcommand.WithResults {
   private static final int MOST_PARALLEL = 64;
   private static final int MOST_FINDINGS = 100;
 
-  @Option(names = "--system", description = "The system under test (reference).")
+  @Option(names = "--system")
   private @Nullable String system;
 
-  @Option(
-      names = "--workload",
-      split = ",",
-      description = "The workloads that trials may use (all that the system serves).")
+  @Option(names = "--workload", split = ",")
   private List<String> workloads = List.of();
 
-  @Option(
-      names = "--faults",
-      split = ",",
-      description = "The kinds and groups of faults that trials may use (all).")
+  @Option(names = "--faults", split = ",")
   private List<String> faults = List.of("all");
 
   @Mixin private TargetOptions target = new TargetOptions();
 
-  @Option(names = "--time-budget", description = "No trial starts after this time (20m).")
+  @Option(names = "--time-budget")
   private Duration budget = Duration.ofMinutes(20);
 
-  @Option(
-      names = "--max-findings",
-      description = "Stops after N findings are confirmed and shrunk (100).")
+  @Option(names = "--max-findings")
   private int mostFindings = MOST_FINDINGS;
 
-  @Option(names = "--parallel", description = "Trials at a time (one for two cores).")
+  @Option(names = "--parallel")
   private @Nullable Integer parallel;
 
-  @Option(names = "--seed", description = "The seed of all random choices.")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--resume",
-      paramLabel = "DIR",
-      description = "Continues the search in this folder for another budget; repeat its options.")
+  @Option(names = "--resume", paramLabel = "DIR")
   private @Nullable Path resume;
 
-  @Option(names = "--shard", paramLabel = "I/N", description = SHARD_HELP)
+  @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
   @Override
@@ -83,7 +69,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
     int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
     UsageException.refuse(
         target.times().paced(),
-        "explore learns the times of faults: leave out --fault-duration and --fault-interval");
+        "explore chooses the timing of faults: omit --fault-duration and --fault-interval");
     Shard.requireSeed(shard, seed);
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What GitHub shows of a suite or a run that was a step of a job: annotations, which are lines of
- * the step's output, and the job's summary, which is a file. Elsewhere nothing is done.
+ * Reports a suite or a run to GitHub Actions: annotations, which are lines of the step's output,
+ * and the job summary, which is a file. Does nothing outside GitHub Actions.
  *
- * @param environment the variables of the process's environment
+ * @param environment the environment variables
  */
 record GitHubActions(Map<String, String> environment) {
-  /** GitHub keeps ten of each kind for a step. */
+  /** GitHub keeps ten annotations of each level per step. */
   private static final int MOST = 10;
 
   private static final int LONGEST = 900;
 
-  /** The lines that become annotations; none when this is no step of a job. */
+  /** The lines that become annotations; empty outside GitHub Actions. */
   List<String> annotations(SuiteTable table) {
     if (!"true".equals(environment.get("GITHUB_ACTIONS"))) {
       return List.of();
@@ -43,7 +43,7 @@ record GitHubActions(Map<String, String> environment) {
     }
     long notRun = table.rows().stream().filter(row -> row.status() == Status.NOT_RUN).count();
     if (notRun > 0) {
-      warnings.addFirst(line("warning", "suite", notRun + " runs were not done."));
+      warnings.addFirst(line("warning", "suite", notRun + " runs were not started."));
     }
     if (!table.notProven().isEmpty()) {
       String missing = String.join(", ", table.notProven());
@@ -53,7 +53,7 @@ record GitHubActions(Map<String, String> environment) {
     return Stream.of(errors, warnings).flatMap(lines -> lines.stream().limit(MOST)).toList();
   }
 
-  /** A line that GitHub obeys, whatever stands in the texts. */
+  /** An annotation, escaped so that the texts cannot break its syntax. */
   static String line(String level, String title, String text) {
     String cut = text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
     String safe = escaped("Assay: " + title).replace(":", "%3A").replace(",", "%2C");
@@ -64,7 +64,7 @@ record GitHubActions(Map<String, String> environment) {
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
   }
 
-  /** Adds the summary to that of the job, if there is one. */
+  /** Appends to the job summary, if there is one. */
   void summarize(String markdown) {
     String name = environment.getOrDefault("GITHUB_STEP_SUMMARY", "");
     if (!name.isEmpty()) {

@@ -22,8 +22,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the example of a system of one's own, as a beginning of the user's. */
-@Command(name = "init", description = "Writes the skeleton of a test of your own server.")
+/** Copies an example project, as a starting point for testing the user's server. */
+@Command(name = "init")
 public final class InitCommand extends Subcommand {
   private static final String SKELETON = "skeleton/";
   private static final String README = "README.md";
@@ -63,22 +63,16 @@ public final class InitCommand extends Subcommand {
 
   private static final Pattern LINK = Pattern.compile("]\\(\\.\\./\\.\\./([^)]*)\\)");
 
-  @Parameters(paramLabel = "DIR", description = "The folder, which is new or empty.")
+  @Parameters(paramLabel = "DIR", descriptionKey = "folder")
   private Path folder = Path.of("");
 
-  @Option(
-      names = "--kind",
-      paramLabel = "KIND",
-      split = ",",
-      description = "What the server is: registers (default), kv, queue, lock, or several.")
+  @Option(names = "--kind", paramLabel = "KIND", split = ",")
   private List<String> kinds = List.of();
 
-  @Option(names = "--language", description = "java (default), python or go.")
+  @Option(names = "--language")
   private @Nullable String language;
 
-  @Option(
-      names = "--description",
-      description = "Writes assay.yaml, with a server and a client in Python.")
+  @Option(names = "--description")
   private boolean description;
 
   @Override
@@ -92,16 +86,17 @@ public final class InitCommand extends Subcommand {
       OutputException.unlessWritten(path, () -> Files.createDirectories(path.resolveSibling("")));
       OutputException.unlessWritten(path, () -> Files.writeString(path, text));
     }
-    System.out.printf("written to %s; %s there says how to go on%n", folder, README);
+    System.out.printf("created %s; see its %s for the next steps%n", folder, README);
     return ExitCode.VALID;
   }
 
-  /** What is written, each file with the resource that it is made of. */
+  /** Maps each file to write to the resource that it is copied from. */
   private Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     if (description) {
       UsageException.refuse(
-          !kinds.isEmpty() || language != null, "--description takes no --kind or --language");
+          !kinds.isEmpty() || language != null,
+          "--description cannot be combined with --kind or --language");
       List.of(README, "assay.yaml", "server.py", "client.py")
           .forEach(file -> files.put(file, "described/" + file));
       return files;
@@ -140,7 +135,8 @@ public final class InitCommand extends Subcommand {
   private void requireEmpty() throws IOException {
     try (Stream<Path> inside = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
       if (inside.findAny().isPresent()) {
-        throw new OutputException(folder + " is not empty", new IOException("not empty"));
+        throw new OutputException(
+            folder + " is not empty; choose a new or empty folder", new IOException("not empty"));
       }
     }
   }
@@ -148,15 +144,15 @@ public final class InitCommand extends Subcommand {
   private static String text(String file) throws IOException {
     try (InputStream in = InitCommand.class.getResourceAsStream(file)) {
       if (in == null) {
-        throw new IOException("the file " + file + " is missing in Assay's own jar");
+        throw new IOException("the file " + file + " is missing from Assay's own jar");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
   /**
-   * The folder may be anywhere: what the example says of its place is said in full, in a link, a
-   * command, a script or a pom as each of them takes a name with blanks and quotes.
+   * Makes the example's relative paths to Assay absolute, since the new folder may be anywhere.
+   * Each path is quoted as its link, command, script or pom requires.
    */
   static String located(String text, Path home) {
     boolean release = Files.exists(home.resolve("VERSION"));

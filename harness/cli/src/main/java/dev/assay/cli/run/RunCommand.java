@@ -25,66 +25,47 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a workload under faults and judges it. Defaults come from {@code --from}, if given. */
-@Command(
-    name = "run",
-    description = "Starts a cluster, lets clients work, breaks it meanwhile, and judges.")
+/** Runs a workload under faults and checks it. {@code --replay}, if given, supplies defaults. */
+@Command(name = "run")
 public final class RunCommand extends Subcommand.WithResults {
-  @Option(names = "--system", description = "The system under test.")
+  @Option(names = "--system")
   private @Nullable String system;
 
-  @Option(
-      names = "--ensembles",
-      description = "A ring of so many ensembles, of which one leaves and joins (docs/ring.md).")
+  @Option(names = "--ensembles")
   private @Nullable Integer ensembles;
 
-  @Option(
-      names = "--workload",
-      split = ",",
-      description = "What clients do (register); several run one after the other.")
+  @Option(names = "--workload", split = ",")
   private List<String> workloads = List.of();
 
-  @Option(
-      names = "--faults",
-      split = ",",
-      description = "Kinds and groups of faults (mixed), or none.")
+  @Option(names = "--faults", split = ",")
   private List<String> faults = List.of();
 
-  @Option(names = "--concurrency", description = "How many clients (10).")
+  @Option(names = "--concurrency")
   private @Nullable Integer concurrency;
 
-  @Option(
-      names = "--rate",
-      paramLabel = "OPS",
-      description = "Operations a second over all clients; without it, a closed loop.")
+  @Option(names = "--rate", paramLabel = "OPS")
   private @Nullable Double rate;
 
-  @Option(names = "--time-limit", description = "How long the clients work (30s).")
+  @Option(names = "--time-limit")
   private @Nullable Duration timeLimit;
 
-  @Option(
-      names = "--seed",
-      description = "A whole number that all randomness comes from; the same one repeats a run.")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
   @Mixin private TargetOptions target = new TargetOptions();
 
-  @Option(names = "--from", paramLabel = "RUN", description = "Repeats that run.")
-  private @Nullable Path from;
-
   @Option(
-      names = "--schedule",
-      description = "Injects the faults of this file, step by step (docs/explore.md).")
+      names = {"--replay", "--from"},
+      paramLabel = "RUN")
+  private @Nullable Path replay;
+
+  @Option(names = "--schedule")
   private @Nullable Path schedule;
 
-  @Option(
-      names = "--keep",
-      description = "Leaves the cluster up after the run, until Ctrl-C or the process's end.")
+  @Option(names = "--keep")
   private boolean keep;
 
-  @Option(
-      names = "--stop-early",
-      description = "Clients stop as soon as a promise is broken (workloads register and set).")
+  @Option(names = "--stop-early")
   private boolean stopEarly;
 
   @Override
@@ -113,24 +94,24 @@ public final class RunCommand extends Subcommand.WithResults {
       return;
     }
     if (Backends.of(chosen.spec()).simulated()) {
-      throw new UsageException("--stop-early is for real clusters; a run on virtual time is quick");
+      throw new UsageException("--stop-early is for real clusters; omit it in the simulator");
     }
     String workload = chosen.spec().workload();
     if (!EarlyStop.workloads().contains(workload)) {
       throw new UsageException(
-          "--stop-early judges %s while they run, not %s"
+          "--stop-early works only with the workloads %s, not %s"
               .formatted(String.join(" and ", EarlyStop.workloads()), workload));
     }
   }
 
-  /** One for each workload. Throws {@link UsageException} for what is not there. */
+  /** One run per workload. Throws {@link UsageException} for an unknown name. */
   public List<ChosenRun> chosen() throws IOException {
     if (schedule == null) {
       return requested();
     }
     UsageException.refuse(
-        from != null || !faults.isEmpty() || timeLimit != null || target.times().paced(),
-        "--schedule sets the faults and their times: leave out --from, --faults, --time-limit,"
+        replay != null || !faults.isEmpty() || timeLimit != null || target.times().paced(),
+        "--schedule sets the faults and their times: omit --replay, --faults, --time-limit,"
             + " --fault-duration and --fault-interval");
     FaultSchedule file = FaultSchedule.read(schedule);
     faults = file.kinds().isEmpty() ? List.of("none") : file.kinds();
@@ -159,7 +140,7 @@ public final class RunCommand extends Subcommand.WithResults {
             target.bug,
             RingRuns.with(target.settings, ensembles),
             target.own(),
-            from,
+            replay,
             target.times())
         .chosen();
   }

@@ -26,41 +26,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Deterministic runs of the reference server on virtual time. */
-@Command(
-    name = "simulate",
-    description = "Runs the reference server in a seeded world of virtual time.")
+@Command(name = "simulate")
 public final class SimulateCommand extends Subcommand.WithResults {
 
-  @Option(names = "--seeds", description = "How many seeds (100).")
+  @Option(names = "--seeds")
   private long seeds = 100;
 
-  @Option(names = "--from", paramLabel = "S", description = "The first seed (1).")
-  private long from = 1;
-
   @Option(
-      names = "--seed",
-      paramLabel = "S",
-      description = "The run of this one seed, a whole number, with all its files.")
+      names = {"--first-seed", "--from"},
+      paramLabel = "S")
+  private long firstSeed = 1;
+
+  @Option(names = "--seed", paramLabel = "S")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--shrink",
-      description = "Makes the failing run of --seed as small as it still fails in the same way.")
+  @Option(names = "--shrink")
   private boolean shrink;
 
-  @Option(names = "--workload", description = "For all seeds the same.")
+  @Option(names = "--workload")
   private String workload = "";
 
-  @Option(names = "--bug", description = "A seeded bug to switch on.")
+  @Option(names = "--bug")
   private String bug = "";
 
-  @Option(names = "--set", description = "The same for all seeds.")
+  @Option(names = "--set")
   private Map<String, String> settings = Map.of();
 
-  @Option(names = "--ensembles", description = "A ring of so many ensembles.")
+  @Option(names = "--ensembles")
   private @Nullable Integer ensembles;
 
-  @Option(names = "--shard", paramLabel = "I/N", description = SHARD_HELP)
+  @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
   @Override
@@ -73,12 +68,12 @@ public final class SimulateCommand extends Subcommand.WithResults {
       var _ = UsageException.unlessGiven(() -> Workloads.simulated(workload));
     }
     SeedSearch search = new SeedSearch(workload, bug, settings);
-    var _ = UsageException.unlessGiven(() -> search.spec(from));
+    var _ = UsageException.unlessGiven(() -> search.spec(firstSeed));
     UsageException.refuse(seeds < 1, "--seeds must be at least 1, not " + seeds);
     UsageException.refuse(
-        shrink && seed == null, "--shrink needs --seed: which run shall be made smaller?");
+        shrink && seed == null, "--shrink needs --seed, which selects the run to shrink");
     if (shard != null && seed != null) {
-      throw new UsageException("--shard splits --seeds, and --seed is one run: leave one out");
+      throw new UsageException("--shard cannot split the single run of --seed: omit one of them");
     }
     return seed == null ? batch(search) : one(search, seed);
   }
@@ -94,7 +89,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
     }
     JudgedRun judged = SeedSearch.record(result, out);
     VerdictText.print(judged, json);
-    result.invariants().forEach(broken -> notice("inside: " + broken));
+    result.invariants().forEach(broken -> notice("internal invariant violated: " + broken));
     System.err.printf("trace hash %016x%n", result.traceHash());
     return result.invariants().isEmpty()
         ? ExitCode.of(judged.judgement().verdict())
@@ -115,14 +110,14 @@ public final class SimulateCommand extends Subcommand.WithResults {
             failed, Simulation.Inside.WATCHED, trials, step -> System.err.println("  " + step));
     List<PlannedFault> plan = shrunk.smallest().plan();
     System.err.printf(
-        "%d runs; what is left: %s%n",
+        "%d runs; remaining faults: %s%n",
         shrunk.runs(), plan.stream().map(PlannedFault::kind).toList());
     return Simulation.run(shrunk.smallest().spec(), plan, Simulation.Inside.WATCHED);
   }
 
   private int batch(SeedSearch search) throws InterruptedException {
     Stopwatch watch = new Stopwatch();
-    SeedSearch.Range range = search.new Range(from, seeds, shard, out);
+    SeedSearch.Range range = search.new Range(firstSeed, seeds, shard, out);
     SimulationBatch.Summary summary = range.run(System.err::println);
     int code = summary.failures().isEmpty() ? ExitCode.VALID : ExitCode.INVALID;
     range.writePart(code);

@@ -40,75 +40,57 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Carries out a suite of different runs. */
-@Command(
-    name = "suite",
-    description = "Runs every workload under many faults, and sums up: for CI jobs.")
+/** Runs a suite: many combinations of workloads and faults. */
+@Command(name = "suite")
 public final class SuiteCommand extends Subcommand.WithResults {
   private static final int MOST_KEPT = 1_000_000;
   private static final int MOST_SEEDS = 1_000;
   private static final int MOST_PARALLEL = 64;
 
-  /** Servers and clients of a real cluster work as fast as they can. */
+  /** The servers and clients of a real cluster use all the CPU time that they can get. */
   private static final int CORES_OF_A_RUN = 4;
 
   private static final String REFERENCE = "reference";
 
-  @Option(names = "--system", split = ",", description = "The systems under test (reference).")
+  @Option(names = "--system", split = ",")
   private List<String> systems = List.of();
 
-  @Option(names = "--profile", description = "quick (about 5 minutes, the default) or full.")
+  @Option(names = "--profile")
   private String profile = Profile.QUICK.word();
 
-  @Option(
-      names = "--workload",
-      split = ",",
-      description = "What clients do; without it, all workloads.")
+  @Option(names = "--workload", split = ",")
   private List<String> workloads = List.of();
 
-  @Option(
-      names = "--faults",
-      split = ",",
-      description =
-          "Kinds and groups of faults; each workload is run with each of them, plus signs join"
-              + " those of one run. Without it, what the profile says.")
+  @Option(names = "--faults", split = ",")
   private List<String> faults = List.of();
 
-  @Option(names = "--time-limit", description = "How long the clients of each run work.")
+  @Option(names = "--time-limit")
   private @Nullable Duration timeLimit;
 
-  @Option(names = "--seeds", description = "How many runs of each kind.")
+  @Option(names = "--seeds")
   private @Nullable Integer seeds;
 
   @Mixin private TargetOptions target = new TargetOptions();
 
-  @Option(names = "--time-budget", description = "For how long runs are begun (10m, full 1h).")
+  @Option(names = "--time-budget")
   private @Nullable Duration timeBudget;
 
-  @Option(
-      names = "--parallel",
-      description =
-          "How many runs at a time: one for each core of simulated ones, else one for four cores.")
+  @Option(names = "--parallel")
   private @Nullable Integer parallel;
 
-  @Option(names = "--seed", description = "A whole number that the seeds of all runs come from.")
+  @Option(names = "--seed")
   private @Nullable Long seed;
 
-  @Option(names = "--waivers", description = "The known violations.")
+  @Option(names = "--waivers")
   private @Nullable Path waiverFile;
 
-  @Option(
-      names = "--keep-runs",
-      description = "Afterwards, deletes old runs, invalid ones last, until N are left.")
+  @Option(names = "--keep-runs")
   private @Nullable Integer keepRuns;
 
-  @Option(
-      names = "--keep-days",
-      paramLabel = "D",
-      description = "Afterwards, deletes runs older than D days, invalid ones than four times D.")
+  @Option(names = "--keep-days", paramLabel = "D")
   private @Nullable Integer keepDays;
 
-  @Option(names = "--shard", paramLabel = "I/N", description = SHARD_HELP)
+  @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
   private int done;
@@ -145,7 +127,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
     }
   }
 
-  /** How many runs are done at a time. */
+  /** The number of concurrent runs. */
   private int parallel() {
     if (!target.own().given().faultCommands().isEmpty()) {
       // Concurrent runs would break more nodes than either of them planned.
@@ -169,7 +151,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
     return timeBudget == null ? Duration.ofMillis(Profile.of(profile).budgetMillis()) : timeBudget;
   }
 
-  /** Throws {@link UsageException} for what is not there. */
+  /** Throws {@link UsageException} for an unknown name. */
   private SuiteRequest request(long seed) throws IOException {
     Profile known = Profile.of(profile);
     int asked = seeds == null ? known.seeds(simulated()) : seeds;
@@ -267,12 +249,12 @@ public final class SuiteCommand extends Subcommand.WithResults {
   }
 
   private String unused(Waiver waiver) {
-    return "%s, line %d: no run needed the waiver of %s"
+    return "%s, line %d: no run needed the waiver for %s"
         .formatted(waiverFile, waiver.line(), waiver.subject());
   }
 
   private String expired(Waiver waiver) {
-    return "%s, line %d: the waiver of %s expired on %s and does not count (%s)"
+    return "%s, line %d: the waiver for %s expired on %s and no longer applies (%s)"
         .formatted(waiverFile, waiver.line(), waiver.subject(), waiver.until(), waiver.reason());
   }
 

@@ -17,107 +17,66 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code run} and {@code suite} test: the cluster, and what the user brings along for it. */
+/** The options that select the cluster, and the user's own server, client and fault commands. */
 final class TargetOptions {
-  @Option(
-      names = "--cluster",
-      paramLabel = "KIND",
-      description = "process (default), namespace, docker or sim.")
+  @Option(names = "--cluster", paramLabel = "KIND")
   @Nullable String cluster;
 
-  @Option(names = "--nodes", description = "How many nodes in each run (3).")
+  @Option(names = "--nodes")
   @Nullable Integer nodes;
 
-  @Option(names = "--bug", description = "A seeded bug to switch on.")
+  @Option(names = "--bug")
   @Nullable String bug;
 
-  @Option(names = "--set", description = "A setting of the server.")
+  @Option(names = "--set")
   Map<String, String> settings = Map.of();
 
-  @Option(
-      names = "--fault-duration",
-      paramLabel = "TIME",
-      description =
-          "How long each fault lasts, or a range such as 2s-8s (follows the failover time).")
+  @Option(names = "--fault-duration", paramLabel = "TIME")
   private TimeRange faultDuration = TimeRange.NONE;
 
-  @Option(
-      names = "--fault-interval",
-      paramLabel = "TIME",
-      description = "The time between two faults, or a range (follows the failover time).")
+  @Option(names = "--fault-interval", paramLabel = "TIME")
   private TimeRange faultInterval = TimeRange.NONE;
 
-  @Option(
-      names = "--endpoints",
-      paramLabel = "HOST:PORT",
-      split = ",",
-      description = "A cluster that runs already, by its nodes' addresses for clients.")
+  @Option(names = "--endpoints", paramLabel = "HOST:PORT", split = ",")
   private @Nullable List<String> endpoints;
 
-  @Option(
-      names = "--hosts",
-      paramLabel = "HOST",
-      split = ",",
-      description = "Run one node on each of these machines, over SSH (docs/hosts.md).")
+  @Option(names = "--hosts", paramLabel = "HOST", split = ",")
   private @Nullable List<String> hosts;
 
-  @Option(
-      names = "--server",
-      paramLabel = "COMMAND",
-      description = "With --client: the command that starts a node (docs/clients.md).")
+  @Option(names = "--server", paramLabel = "COMMAND")
   private @Nullable String server;
 
-  @Option(
-      names = "--client",
-      paramLabel = "COMMAND",
-      description = "With --endpoints or --server: the program that is the client.")
+  @Option(names = "--client", paramLabel = "COMMAND")
   private @Nullable String client;
 
-  @Option(names = "--file", description = "The description of a system (docs/describing.md).")
+  @Option(names = "--file")
   private @Nullable Path file;
 
-  @Option(names = "--compose", description = "A Compose file whose services are the nodes.")
+  @Option(names = "--compose")
   private @Nullable Path compose;
 
-  @Option(names = "--plugin", paramLabel = "JAR", description = "Holds a system of your own.")
+  @Option(names = "--plugin", paramLabel = "JAR")
   private @Nullable Path plugin;
 
-  @Option(
-      names = "--consistency",
-      paramLabel = "MODEL",
-      description = "What transactions are held to (what the system claims).")
+  @Option(names = "--consistency", paramLabel = "MODEL")
   private @Nullable String consistency;
 
-  @Option(
-      names = "--fault-command",
-      paramLabel = "NAME=COMMAND",
-      description =
-          "With --endpoints: kill, stop or pause a {node}; NAME.heal undoes it, NAME.proof sees"
-              + " it.")
+  @Option(names = "--fault-command", paramLabel = "NAME=COMMAND")
   private Map<String, String> faultCommands = Map.of();
 
-  @Option(
-      names = "--fault-set",
-      description = "Ready fault commands: docker, kubectl or ssh:PROGRAM.")
+  @Option(names = "--fault-set")
   private @Nullable String faultSet;
 
-  @Option(
-      names = "--node-names",
-      split = ",",
-      description = "What {node} stands for, one for each endpoint (their hosts).")
+  @Option(names = "--node-names", split = ",")
   private List<String> nodeNames = List.of();
 
-  @Option(
-      names = "--fault-timeout",
-      description = "How long a fault command and its proof may take (25s; kubectl: 3m).")
+  @Option(names = "--fault-timeout")
   private @Nullable Duration faultTimeout;
 
-  @Option(
-      names = "--connect",
-      description = "With --endpoints: tls=true, ca, cert, key, user or password-file.")
+  @Option(names = "--connect")
   private Map<String, String> connect = Map.of();
 
-  /** Throws {@link UsageException} for an option that says nothing. */
+  /** Throws {@link UsageException} for an option with an empty value. */
   UserSystem own() {
     UsageException.refuse(endpoints != null && endpoints.isEmpty(), "--endpoints is empty");
     UsageException.refuse(hosts != null && hosts.isEmpty(), "--hosts is empty");
@@ -143,7 +102,7 @@ final class TargetOptions {
         null);
   }
 
-  /** A run that stands for the cluster, the seeded bug and a system (null: the default). */
+  /** A template run with the cluster, the seeded bug and the system (null for the default). */
   RunSpec place(@Nullable String system) throws IOException {
     String seeded = Objects.requireNonNullElse(bug, "");
     if (!seeded.isEmpty()) {
@@ -168,7 +127,7 @@ final class TargetOptions {
             .place();
     UsageException.refuse(
         !seeded.isEmpty() && !base.system().equals(RunRequest.DEFAULTS.system()),
-        "the system " + base.system() + " has no seeded bugs: " + seeded);
+        "the system " + base.system() + " has no seeded bugs: omit --bug " + seeded);
     return base.withBug(seeded);
   }
 
@@ -176,7 +135,7 @@ final class TargetOptions {
     return new FaultPolicy(faultDuration, faultInterval, true);
   }
 
-  /** A variable that is not set must not make a script test the reference server instead. */
+  /** An unset shell variable must not make a script test the reference server instead. */
   private static String given(String option, @Nullable Object value) {
     UsageException.refuse(value != null && value.toString().isBlank(), option + " is empty");
     return value == null ? "" : value.toString();

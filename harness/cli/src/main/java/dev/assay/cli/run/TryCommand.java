@@ -36,27 +36,25 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Checks that a description works, by a short and slow run of each workload. */
-@Command(
-    name = "try",
-    description = "Starts a described system, and prints what its hooks and operations do.")
+@Command(name = "try")
 public final class TryCommand extends Subcommand {
   private static final Duration LENGTH = Duration.ofSeconds(3);
   private static final int CLIENTS = 3;
   private static final double RATE = 50;
 
-  @Option(names = "--file", required = true, description = "The description (docs/describing.md).")
+  @Option(names = "--file", required = true)
   private Path file = Path.of("");
 
-  @Option(names = "--cluster", paramLabel = "KIND", description = "namespace or docker.")
+  @Option(names = "--cluster", paramLabel = "KIND")
   private @Nullable String cluster;
 
-  @Option(names = "--workload", split = ",", description = "What clients do (as the file says).")
+  @Option(names = "--workload", split = ",")
   private List<String> workloads = List.of();
 
-  @Option(names = "--set", description = "A setting that the file declares.")
+  @Option(names = "--set")
   private Map<String, String> settings = Map.of();
 
-  @Option(names = "--out", paramLabel = "DIR", description = "The folder of the runs (results).")
+  @Option(names = "--out", paramLabel = "DIR")
   private Path out = Path.of("results");
 
   @Override

@@ -1,4 +1,4 @@
-/** Commands that start runs or prepare them: run, suite, simulate, doctor and init. */
+/** Commands that start or prepare runs: run, suite, explore, simulate, try, doctor, init. */
 @NullMarked
 package dev.assay.cli.run;
 

@@ -29,24 +29,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a run that failed as small as it still fails in the same way. */
-@Command(
-    name = "shrink",
-    description =
-        "Repeats a run that was invalid with fewer faults, clients and operations, and keeps the"
-            + " smallest that breaks the same promise in the same way.")
+/** Reduces an invalid run to the smallest one found that fails in the same way. */
+@Command(name = "shrink")
 public final class ShrinkCommand extends Subcommand.WithResults {
   private static final int MOST_TRIES = 100;
 
-  @Parameters(paramLabel = "RUN", description = "The run's folder.")
+  @Parameters(paramLabel = "RUN", descriptionKey = "run")
   private Path run = Path.of("");
 
-  @Option(
-      names = "--tries",
-      description = "How often each smaller run is tried before it is given up (2).")
+  @Option(names = "--tries")
   private int tries = 2;
 
-  @Option(names = "--time-budget", description = "For how long runs are begun (10m).")
+  @Option(names = "--time-budget")
   private Duration budget = Duration.ofMinutes(10);
 
   @Override
@@ -75,11 +69,12 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     JudgedRun judged = shrunk.run();
     if (judged == null) {
       text.printf(
-          "UNKNOWN: the run could not be repeated: of %d runs as it was, none failed with %s%n",
+          "UNKNOWN: the run could not be repeated: none of %d unchanged runs failed with %s%n",
           shrunk.runs(), shrunk.anomaly());
     } else {
       text.printf("INVALID: %s%n", shrunk.anomaly());
-      text.printf("  what is left, after %d runs in %d s:%n", shrunk.runs(), millis / 1_000);
+      text.printf(
+          "  smallest failing run, after %d runs in %d s:%n", shrunk.runs(), millis / 1_000);
       describe(text, shrunk, judged);
     }
     shrunk.others().forEach(other -> text.println("  another violation, in " + other));
