@@ -20,7 +20,7 @@ public final class KnownNames {
 
   /** {@code unknown workload regster (did you mean register?); known are append, bank, ...}. */
   public static String unknown(String what, String name, Collection<String> known) {
-    return "unknown %s %s%s; known are %s"
+    return "unknown %s %s%s; expected one of: %s"
         .formatted(what, name, guess(name, known), String.join(", ", known));
   }
 

@@ -49,7 +49,7 @@ public final class Meter {
   /** Checks the deadline now; for slow steps. */
   public void look() {
     if (nanos.getAsLong() - endNanos >= 0) {
-      throw reached("the time was up");
+      throw reached("the time limit was reached");
     }
   }
 
@@ -57,7 +57,7 @@ public final class Meter {
   public void hold(long bytes) {
     heldBytes += bytes;
     if (heldBytes > memoryBytes) {
-      throw reached("the memory was used up");
+      throw reached("the memory limit was reached");
     }
   }
 

@@ -37,8 +37,8 @@ final class KnownNamesTest {
   @Test
   void saysAllThatAreKnown() {
     assertThat(KnownNames.unknown("command", "rnu", List.of("run", "set")))
-        .isEqualTo("unknown command rnu (did you mean run?); known are run, set");
+        .isEqualTo("unknown command rnu (did you mean run?); expected one of: run, set");
     assertThat(KnownNames.unknown("command", "bureau", List.of("run", "set")))
-        .isEqualTo("unknown command bureau; known are run, set");
+        .isEqualTo("unknown command bureau; expected one of: run, set");
   }
 }

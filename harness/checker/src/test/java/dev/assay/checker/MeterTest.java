@@ -24,7 +24,7 @@ class MeterTest {
               }
             })
         .isInstanceOf(LimitReached.class)
-        .hasMessage("the time was up after 256 of 9000 reads");
+        .hasMessage("the time limit was reached after 256 of 9000 reads");
   }
 
   @Test
@@ -36,7 +36,7 @@ class MeterTest {
     meter.hold(600);
     assertThatThrownBy(() -> meter.hold(1))
         .isInstanceOf(LimitReached.class)
-        .hasMessage("the memory was used up after 1 of 7 lines");
+        .hasMessage("the memory limit was reached after 1 of 7 lines");
   }
 
   @Test

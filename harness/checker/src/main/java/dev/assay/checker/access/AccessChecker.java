@@ -75,10 +75,10 @@ public final class AccessChecker implements Checker {
       refused += audit.did(operation) ? 1 : 0;
     }
     audit.unexplained();
-    tally.doubtIf(refused == 0, "Nobody was refused the node of another.");
+    tally.doubtIf(refused == 0, "No attempt to access another user's node was refused.");
     return tally.conclude(
         Map.of("refused", refused),
-        "All %d attempts on nodes of others were refused, and every user got at its own."
+        "All %d attempts on other users' nodes were refused; each user could access its own."
             .formatted(refused));
   }
 
@@ -121,7 +121,7 @@ public final class AccessChecker implements Checker {
       if (f.equals("listen") && found.equals("done")) {
         client.listen = operation;
       } else if (f.equals("pry") && found.equals("done")) {
-        note(TRESPASS, "gets at %s, which belongs to %s".formatted(key, owner(key)), operation);
+        note(TRESPASS, "accesses %s, which belongs to %s".formatted(key, owner(key)), operation);
       } else if (TOLD.containsKey(f)) {
         own(client, f, key, found, operation);
       }
@@ -131,10 +131,11 @@ public final class AccessChecker implements Checker {
     private void own(Client client, String f, String key, Object found, OperationRecord operation) {
       OperationRecord entered = client.inside.get(key);
       if (found.equals("refused")) {
-        note(LOCKED_OUT, "is refused its own node " + key, operation);
+        note(LOCKED_OUT, "is denied access to its own node " + key, operation);
       } else if (found.equals("nothing") && entered != null) {
         client.inside.remove(key);
-        note(VANISHED, "does not find %s, and has not left it".formatted(key), entered, operation);
+        String what = "does not find %s, although it has not deleted that node".formatted(key);
+        note(VANISHED, what, entered, operation);
       } else if (found.equals("done") && f.equals("enter")) {
         client.inside.put(key, operation);
       } else if (found.equals("done") && f.equals("leave")) {
@@ -155,7 +156,7 @@ public final class AccessChecker implements Checker {
           && found.equals("done")
           && whole
           && told.isEmpty()) {
-        String what = "listens, and is not told that %s was %s".formatted(key, TOLD.get(f));
+        String what = "watches, but is not notified that %s was %s".formatted(key, TOLD.get(f));
         note(MISSED, what, listen, operation);
       }
     }
@@ -172,14 +173,15 @@ public final class AccessChecker implements Checker {
             tally.violation(OVERHEARD, () -> notified(event, "which belongs to " + owner(key)));
           } else if (!client.explained.contains(event)) {
             tally.violation(
-                TWICE, () -> notified(event, "and has not changed it, or was told already"));
+                TWICE, () -> notified(event, "but has not changed it or was already notified"));
           }
         }
       });
     }
 
     private static Story notified(Entry event, String flaw) {
-      String sentence = "Process %s is told of %s, %s".formatted(event.actor(), event.key(), flaw);
+      String sentence =
+          "Process %s is notified of %s, %s".formatted(event.actor(), event.key(), flaw);
       return Story.of("%s", sentence).then("%s.", sentence).showing(event);
     }
 

@@ -81,7 +81,7 @@ public final class AppendChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "read"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        "All %d reads show the same order of elements, and the %d acknowledged ones in time."
+        "All %d reads agree on the order and show the %d acknowledged appends in time."
             .formatted(reads, acknowledged));
   }
 
@@ -123,7 +123,7 @@ public final class AppendChecker implements Checker {
 
     private Story duplicated(Object element, Read read) {
       String name = Appended.name(element);
-      return Story.of("%s%s comes twice in %s", name, Words.of(list.key()), read.operation())
+      return Story.of("%s%s appears twice in %s", name, Words.of(list.key()), read.operation())
           .then("Let %s be appended once.", name)
           .then("However, %s shows it twice.", read.operation())
           .known(list.appends().get(element), "%s is in the list once", name)
@@ -134,17 +134,17 @@ public final class AppendChecker implements Checker {
       String name = Appended.name(element);
       String what =
           append == null
-              ? "nobody appends " + name
+              ? "no client append " + name
               : append.outcome() == EntryType.FAIL
                   ? "the append of %s fail, %s".formatted(name, Words.when(append))
                   : "the append of %s begin at %s".formatted(name, Words.begin(append));
       return Story.of(
-              "%s%s is shown by %s, and nobody can have appended it",
+              "%s%s appears in %s, but no client can have appended it",
               name, Words.of(list.key()), read.operation())
           .then("Let %s.", what)
           .then("However, %s shows it.", read.operation())
           .showing(append)
-          .broken(read.operation(), "%s cannot be there", name);
+          .broken(read.operation(), "%s cannot be in the list", name);
     }
 
     private Story incompatible(Read longest, Read read) {
@@ -160,9 +160,9 @@ public final class AppendChecker implements Checker {
               Words.of(list.key()), place, one, other)
           .then("Let %s show %s after %d elements.", longest.operation(), one, place)
           .then(
-              "However, %s shows %s there: a list grows at its end only.", read.operation(), other)
-          .known(longest.operation(), "place %d: %s", place + 1, one)
-          .broken(read.operation(), "place %d: %s", place + 1, other);
+              "However, %s shows %s there: a list only grows at its end.", read.operation(), other)
+          .known(longest.operation(), "position %d: %s", place + 1, one)
+          .broken(read.operation(), "position %d: %s", place + 1, other);
     }
   }
 
@@ -255,14 +255,14 @@ public final class AppendChecker implements Checker {
       String cause =
           after.ofRead()
               ? Words.operation(after.operation()) + " does not show it"
-              : other + " comes before it, which was begun later";
+              : other + " precedes it despite being appended later";
       String end = Words.end(before.operation());
       return Story.of(
-              "%s, %s at %s, %s, and %s",
+              "%s, %s at %s, %s: %s",
               element,
               before.ofRead() ? "seen" : "acknowledged",
               end,
-              shown ? "is shown" : "is lost",
+              shown ? "is in the list" : "is lost",
               cause)
           .then(
               before.ofRead()
@@ -276,7 +276,7 @@ public final class AppendChecker implements Checker {
           .known(before.operation(), "%s is in the list", name)
           .broken(
               after.operation(),
-              after.ofRead() ? "%s must be in it, and is not" : "%2$s must come after %1$s",
+              after.ofRead() ? "%s is missing" : "%2$s must come after %1$s",
               name,
               other);
     }
@@ -304,7 +304,7 @@ public final class AppendChecker implements Checker {
           case "append" -> {
             Object element = invoke.value();
             if (element == null || list.appends.put(element, operation) != null) {
-              throw HistoryException.at(invoke, "an append has an element of its own");
+              throw HistoryException.at(invoke, "each append needs a unique element as its value");
             }
           }
           case "read" -> {
@@ -312,7 +312,7 @@ public final class AppendChecker implements Checker {
               list.reads.add(new Read(operation, Values.list(Values.completion(operation))));
             }
           }
-          default -> throw HistoryException.unknown(invoke, "a list knows append and read");
+          default -> throw HistoryException.unknown(invoke, "a list supports append and read");
         }
       }
       return list;

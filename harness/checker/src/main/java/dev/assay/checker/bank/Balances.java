@@ -24,7 +24,7 @@ record Balances(Map<String, Long> amounts, @Nullable String nil) {
     for (List<?> pair : pairs(done)) {
       String account = String.valueOf(pair.getFirst());
       if (pair.getFirst() == Nil.NIL) {
-        return new Balances(Map.of(), "an account that is nil");
+        return new Balances(Map.of(), "an account named nil");
       }
       if (pair.getLast() == Nil.NIL) {
         return new Balances(Map.of(), "nil as the balance of the account " + account);

@@ -71,7 +71,7 @@ final class Bank {
           transferAccounts.add(String.valueOf(account));
         }
       }
-      default -> throw HistoryException.unknown(invoke, "a bank knows open, transfer, read");
+      default -> throw HistoryException.unknown(invoke, "a bank supports open, transfer and read");
     }
     if (ok && (!invoke.f().equals("read") || !amounts(operation).isEmpty())) {
       openSince = openSince == null ? operation : earlier(openSince, operation);
@@ -120,7 +120,7 @@ final class Bank {
   private static Terms termsOf(OperationRecord opening) {
     Entry open = opening.invoke();
     if (!(Values.map(open).get("accounts") instanceof List<?> names) || names.isEmpty()) {
-      throw HistoryException.at(open, "a bank has accounts");
+      throw HistoryException.at(open, "an open needs a non-empty list in the field accounts");
     }
     Set<String> accounts = new LinkedHashSet<>();
     names.forEach(name -> accounts.add(String.valueOf(name)));

@@ -64,7 +64,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
   }
 
   private static String unreadable(RuntimeException e) {
-    return "The history cannot be judged: " + e.getMessage();
+    return "The history cannot be checked: " + e.getMessage();
   }
 
   private final class Audit {
@@ -81,12 +81,12 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       long finalPhase = Events.finalPhase(history);
       Operations.byKey(Operations.ofClients(history))
           .forEach((key, operations) -> audit(new Bank(key, operations, total, finalPhase)));
-      tally.doubtIf(reads == 0, "No bank of which the opening is known was read.");
+      tally.doubtIf(reads == 0, "No bank with a known initial state was read.");
       tally.doubtIf(transfers == 0, "No transfer was acknowledged.");
-      tally.doubtIf(!compared, "One read cannot be compared: pass --total.");
+      tally.doubtIf(!compared, "A single read has nothing to be compared with: pass --total.");
       return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
-          "All %d reads show the right total, with %d transfers.".formatted(reads, transfers));
+          "All %d reads show the correct total (%d transfers).".formatted(reads, transfers));
     }
 
     private void audit(Bank bank) {
@@ -168,8 +168,8 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
     return Story.of("a read%s shows no account, although the bank is open", Words.of(bank.key))
-        .then("Let %s, find or leave the bank open.", proof)
-        .then("However, %s, which begins after that, shows no account and no money.", read)
+        .then("Let %s, show that the bank is open.", proof)
+        .then("However, %s, begins later and shows no account.", read)
         .known(proof, "the bank is open")
         .broken(read, "it shows no account");
   }
@@ -178,7 +178,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     return Story.of("a read%s shows %s", Words.of(bank.key), what)
         .then("%s", premise(bank, terms))
         .then("However, %s, shows %s.", read, what)
-        .known(terms.since(), "%d accounts are there together", terms.accounts().size())
+        .known(terms.since(), "all %d accounts exist", terms.accounts().size())
         .broken(read, "it shows %s", what);
   }
 
@@ -187,37 +187,35 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     String shown = EntryJson.valueText(balances.amounts());
     long total = balances.sum();
     long right = terms.total();
-    return Story.of("the accounts%s hold %d together, not %d", Words.of(bank.key), total, right)
+    return Story.of("the accounts%s total %d instead of %d", Words.of(bank.key), total, right)
         .then("%s", premise(bank, terms))
-        .then(
-            "Then every transfer takes from one account what it gives to another, or does nothing.")
-        .then("However, %s, shows %s: that is %d and not %d.", read, shown, total, right)
-        .known(terms.since(), "the sum is %d for good", right)
-        .broken(read, "the sum is %d, not %d", total, right);
+        .then("A transfer either moves money between accounts or has no effect.")
+        .then("However, %s, shows %s: the total is %d instead of %d.", read, shown, total, right)
+        .known(terms.since(), "the total is always %d", right)
+        .broken(read, "the total is %d, not %d", total, right);
   }
 
   private static String premise(Bank bank, Bank.Terms terms) {
     OperationRecord since = terms.since();
     String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key);
     return bank.opened()
-        ? "Let %s open the accounts %s at once, %s, with %d each."
+        ? "Let %s open the accounts %s atomically, %s, with %d each."
             .formatted(
                 Words.who(since),
                 accounts,
                 Words.when(since),
                 terms.total() / terms.accounts().size())
-        : "Let the accounts be %s, as %s, shows them, and hold %d together."
+        : "Let the accounts be %s, as shown by %s, with a total of %d."
             .formatted(accounts, Words.operation(since), terms.total());
   }
 
   private static Story notRefused(Bank bank, OperationRecord transfer) {
     return Story.of(
-            "a transfer%s with a condition that cannot be fulfilled was acknowledged",
-            Words.of(bank.key))
+            "a transfer%s with an unsatisfiable condition was acknowledged", Words.of(bank.key))
         .then(
-            "Let %s ask at %s for a transfer with a condition that cannot be fulfilled.",
+            "Let %s request at %s a transfer with an unsatisfiable condition.",
             Words.who(transfer), Words.begin(transfer))
         .then("However, it is acknowledged at %s.", Words.end(transfer))
-        .broken(transfer, "it must be refused");
+        .broken(transfer, "the transfer must be refused");
   }
 }

@@ -84,10 +84,10 @@ public final class BarrierChecker implements Checker {
           round.byNumber().values().forEach(party -> lookForLeaving(round, party, exit));
         }
       }
-      tally.doubtIf(passed == 0 || proven == 0, "No round was entered and left by all.");
+      tally.doubtIf(passed == 0 || proven == 0, "No round was entered and left by all parties.");
       return tally.conclude(
           Map.of("passed", passed, "exited", exited, "hadBegunToLeave", proven),
-          "Of %d parties that passed and %d that exited none was early.".formatted(passed, exited));
+          "None of the %d passes and %d exits of the barrier was early.".formatted(passed, exited));
     }
 
     private void lookForEntry(Round round, OperationRecord pass) {
@@ -104,11 +104,12 @@ public final class BarrierChecker implements Checker {
 
     private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
-              "%s passed the barrier%s, of %d parties, when only %s had begun to enter",
+              "%s passed the barrier%s, which has %d parties, when only %s had begun to enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
+          .then("Let only the parties %s begin to enter before %s.", begun, Words.end(pass))
           .then(
-              "Let the parties %s begin to enter before %s, and no others.", begun, Words.end(pass))
-          .then("However, %s is acknowledged, and there are %d parties.", pass, round.size())
+              "However, %s is acknowledged, although the barrier has %d parties.",
+              pass, round.size())
           .broken(pass, "%d of %d parties had begun to enter", begun.size(), round.size());
     }
 
@@ -151,12 +152,12 @@ public final class BarrierChecker implements Checker {
               Words.who(exit), Words.of(round.key()), party)
           .then("Let party %d (%s) enter, %s.", party, Words.who(enter), Words.when(enter))
           .then(
-              "Then let it be there all the time: its %s of session %s, %s, is acknowledged.",
+              "Then let that party stay inside: its %s in session %s, %s, is acknowledged.",
               proof.invoke().f(), proof.session(), Words.when(proof))
-          .then("However, %s finds nobody, before party %d begins to leave.", exit, party)
+          .then("However, %s finds the barrier empty before party %d begins to leave.", exit, party)
           .known(enter, "party %d is inside", party)
-          .known(proof, "party %d is inside still", party)
-          .broken(exit, "it must wait for party %d", party);
+          .known(proof, "party %d is still inside", party)
+          .broken(exit, "the exit must wait for party %d", party);
     }
   }
 
@@ -188,7 +189,7 @@ public final class BarrierChecker implements Checker {
         case "exit" -> keep(operation, exits, ok);
         default ->
             throw HistoryException.unknown(
-                operation.invoke(), "a barrier knows enter, pass, leave and exit");
+                operation.invoke(), "a barrier supports enter, pass, leave and exit");
       }
     }
 

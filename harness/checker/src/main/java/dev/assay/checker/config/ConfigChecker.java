@@ -77,7 +77,7 @@ public final class ConfigChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "observe"));
     return tally.conclude(
         Map.of("changes", changes, "looks", looks),
-        "All %d looks show the %d changes in one order, and none goes back."
+        "All %d reads show the %d changes in the same order, and none goes back in time."
             .formatted(looks, changes));
   }
 
@@ -112,11 +112,7 @@ public final class ConfigChecker implements Checker {
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        report(
-            FORKED,
-            before,
-            sight,
-            "to all the same version has the same value, and a value is written once");
+        report(FORKED, before, sight, "each version has one value, and each value is written once");
       }
     }
 
@@ -130,7 +126,7 @@ public final class ConfigChecker implements Checker {
         sessions.put(session, sight);
       } else if (sight.isLook()
           && before.operation().returnIndex() < sight.operation().invoke().index()) {
-        report(WENT_BACK, before, sight, "in session %s time does not go back".formatted(session));
+        report(WENT_BACK, before, sight, "session %s must not go back in time".formatted(session));
       }
     }
 
@@ -147,9 +143,9 @@ public final class ConfigChecker implements Checker {
             Sight before = Objects.requireNonNull(sights.get(earlier.operation()));
             Sight sight = Objects.requireNonNull(sights.get(later.operation()));
             if (!sight.isLook() && sight.version() <= before.version()) {
-              report(OUT_OF_ORDER, before, sight, "a change has a version above all before it");
+              report(OUT_OF_ORDER, before, sight, "versions must increase in real-time order");
             } else if (sight.synced() && sight.version() < before.version()) {
-              report(STALE, before, sight, "it began after that, and was brought up to date");
+              report(STALE, before, sight, "a read after a sync must not be stale");
             }
           });
     }
@@ -158,17 +154,17 @@ public final class ConfigChecker implements Checker {
       String value = EntryJson.valueText(look.value());
       String what =
           write == null
-              ? "nobody write " + value
+              ? "no client write " + value
               : write.outcome() == EntryType.FAIL
                   ? "the write of %s fail, %s".formatted(value, Words.when(write))
                   : "the write of %s begin at %s".formatted(value, Words.begin(write));
       return Story.of(
-              "value %s%s is shown by %s, and nobody can have written it",
+              "value %s%s appears in %s, but no client can have written it",
               value, Words.of(key.key()), look.operation())
           .then("Let %s.", what)
           .then("However, %s shows it.", look.operation())
           .showing(write)
-          .broken(look.operation(), "it shows %s, which cannot be there", value);
+          .broken(look.operation(), "it shows %s, which was not written", value);
     }
 
     private void report(String anomaly, Sight before, Sight sight, String why) {
@@ -184,7 +180,7 @@ public final class ConfigChecker implements Checker {
           .then("Let %s have %s.", first, state(before))
           .then("However, %s has %s: %s.", then, state(sight), why)
           .known(first, "%s", state(before))
-          .broken(then, "%s, after that", state(sight));
+          .broken(then, "%s, although it came later", state(sight));
     }
 
     private static String state(Sight sight) {
@@ -215,8 +211,7 @@ public final class ConfigChecker implements Checker {
               configured.looks.add(new Sight(operation, version, value == null ? Nil.NIL : value));
             }
           }
-          default ->
-              throw HistoryException.unknown(invoke, "configuration knows write and observe");
+          default -> throw HistoryException.unknown(invoke, "config supports write and observe");
         }
       }
       return configured;
@@ -225,7 +220,7 @@ public final class ConfigChecker implements Checker {
     private void write(OperationRecord operation) {
       Object value = operation.invoke().value();
       if (value == null || writes.put(value, operation) != null) {
-        throw HistoryException.at(operation.invoke(), "a write has a value of its own");
+        throw HistoryException.at(operation.invoke(), "each write needs a unique value");
       }
       if (operation.outcome() == EntryType.OK) {
         Entry completion = Values.completion(operation);

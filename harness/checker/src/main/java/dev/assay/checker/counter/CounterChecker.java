@@ -73,7 +73,7 @@ public final class CounterChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "read"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        "All %d reads show a possible count, with %d acknowledged increments."
+        "All %d reads are within the possible range (%d acknowledged increments)."
             .formatted(reads, acknowledged));
   }
 
@@ -81,8 +81,7 @@ public final class CounterChecker implements Checker {
     return switch (operation.invoke().f()) {
       case "increase" -> false;
       case "read" -> true;
-      default ->
-          throw HistoryException.unknown(operation.invoke(), "a counter knows increase and read");
+      default -> throw HistoryException.unknown(operation.invoke(), "expected increase or read");
     };
   }
 
@@ -90,7 +89,7 @@ public final class CounterChecker implements Checker {
     Entry completion = Values.completion(read);
     long count = Values.number(completion);
     if (Math.abs(count) > MOST) {
-      throw HistoryException.at(completion, "no counter counts to that");
+      throw HistoryException.at(completion, "the count is out of range");
     }
     return count;
   }
@@ -123,26 +122,26 @@ public final class CounterChecker implements Checker {
         Story.of(
             "%s shows %d%s, which %s be %s by then", read, count, of, few ? "must" : "can", bound);
     if (from == null) {
-      story.then("Let the counter%s begin with 0.", of);
+      story.then("Let the counter%s start at 0.", of);
     } else {
       story.then("Let %s show %d.", from, before);
     }
     if (!few) {
       story.then(
-          "Until %s at most %d increments can have taken effect since.",
+          "Between then and %s, at most %d increments can have taken effect.",
           Words.end(read), between.size());
     } else if (!between.isEmpty()) {
       story.then(
-          "Then let %d increments be begun and acknowledged, the last one %s.",
+          "Then let %d increments begin and be acknowledged, the last one %s.",
           between.size(), Words.when(between.getLast()));
     }
     between.stream().skip(Math.max(0, between.size() - MOST_SHOWN)).forEach(story::showing);
     return story
         .then(
-            "However, %s%s shows %d and not %s.",
+            "However, %s%s shows %d instead of %s.",
             read, few ? ", which begins after that," : "", count, bound)
         .known(from, "the counter is %d", before)
-        .broken(read, "%d, not %s by then", count, bound);
+        .broken(read, "%d instead of %s", count, bound);
   }
 
   /** Whether an increment was invoked and acknowledged between two reads. */

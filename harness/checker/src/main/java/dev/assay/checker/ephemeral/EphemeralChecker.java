@@ -114,16 +114,16 @@ public final class EphemeralChecker implements Checker {
       tally.add("expiriesTimed", expiries);
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
-          ("Each of the %d lists shows the nodes of living sessions, and none of those that had"
-                  + " ended (%d nodes of %d sessions).")
+          ("All %d lists show the nodes of live sessions and none of ended sessions (%d nodes of %d"
+               + " sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 
     private String vacuous() {
-      return "No list was made while %s, so that nothing was exercised (%d nodes, %d lists)."
+      return "Nothing was tested: no list ran while %s (%d nodes, %d lists)."
           .formatted(
               held == 0
-                  ? "a session that owned a node was known to live"
+                  ? "a session that owned a node was known to be alive"
                   : "a session that had owned a node was known to have ended",
               nodes.size(),
               lists.size());
@@ -134,7 +134,7 @@ public final class EphemeralChecker implements Checker {
       if (!terms.known().contains(invoke.f())) {
         throw HistoryException.at(
             invoke,
-            "%ss know %s, not %s",
+            "the operations on %ss are %s, not %s",
             terms.noun(),
             String.join(", ", new TreeSet<>(terms.known())),
             invoke.f());
@@ -253,7 +253,7 @@ public final class EphemeralChecker implements Checker {
         return shown;
       }
       throw new HistoryException(
-          "index %d: the value of a list is a list".formatted(list.returnIndex()));
+          "index %d: a list operation must return a list".formatted(list.returnIndex()));
     }
 
     private void lookForSurvivors(OperationRecord list, Set<String> shown) {

@@ -14,16 +14,16 @@ record EphemeralFindings(Terms terms) {
   Story vanished(Node node, OperationRecord list, OperationRecord sign) {
     return owned(
             node,
-            "%s %s is missing from %s, though its session %s was alive after that",
+            "%s %s is missing from %s, although its session %s was still alive afterwards",
             name(list),
             sign.session())
         .then("Then let %s begin.", name(list))
         .then(
-            "Then let the same session %s %s, from %s to %s, acknowledged: it lived.",
+            "Then let the same session %s %s, from %s to %s, acknowledged: it was alive.",
             sign.session(), does(sign), Words.begin(sign), Words.end(sign))
-        .then("However, the list does not show it, which had to be there.")
+        .then("However, the list omits that session's entry.")
         .known(sign, "the session %s is alive", sign.session())
-        .broken(list, "%s must be in it, and is not", node.id());
+        .broken(list, "%s is missing", node.id());
   }
 
   private String does(OperationRecord sign) {
@@ -32,7 +32,7 @@ record EphemeralFindings(Terms terms) {
     }
     return sign.invoke().f().equals(terms.list())
         ? "list the %ss".formatted(terms.noun())
-        : "take a %s away".formatted(terms.noun());
+        : "remove a %s".formatted(terms.noun());
   }
 
   Story survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
@@ -40,9 +40,9 @@ record EphemeralFindings(Terms terms) {
         node,
         list,
         AFTER,
-        survivor(node, list, "though it had been taken away before")
-            .then("Then let it be taken away, confirmed at %s.", Words.end(drop))
-            .known(drop, "taken away: %s is gone", node.id()));
+        survivor(node, list, "although it had been removed")
+            .then("Then let it be removed, confirmed at %s.", Words.end(drop))
+            .known(drop, "removed: %s is gone", node.id()));
   }
 
   Story survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
@@ -50,9 +50,9 @@ record EphemeralFindings(Terms terms) {
         node,
         list,
         AFTER,
-        survivor(node, list, "though its session had been ended before")
-            .then("Then let the session leave, confirmed at %s.", Words.end(leave))
-            .known(leave, "the session is over: %s is gone", node.id()));
+        survivor(node, list, "although its session had been closed")
+            .then("Then let the session be closed, confirmed at %s.", Words.end(leave))
+            .known(leave, "the session has ended: %s is gone", node.id()));
   }
 
   Story survivesExpiry(Node node, Entry expired, OperationRecord list) {
@@ -60,11 +60,11 @@ record EphemeralFindings(Terms terms) {
         node,
         list,
         AFTER,
-        survivor(node, list, "though a server had said that its session had expired")
+        survivor(node, list, "although a server had reported its session as expired")
             .then(
-                "Then let a server tell the client, at %s, that the session has expired.",
+                "Then let a server notify the client at %s that the session has expired.",
                 expired.moment())
-            .known(expired, "the session is over: %s is gone", node.id()));
+            .known(expired, "the session has ended: %s is gone", node.id()));
   }
 
   /** A node outlived its client's exit ({@code gone}) and the recovery ({@code serving}). */
@@ -74,13 +74,13 @@ record EphemeralFindings(Terms terms) {
         node,
         list,
         "",
-        survivor(node, list, "long after its client had gone")
+        survivor(node, list, "long after its client had stopped")
             .then(
-                "Then let its client be gone at %s, and the system serve from %s on.",
+                "Then let its client stop at %s, and the system serve from %s on.",
                 gone.moment(), serving.moment())
-            .then("Then the session had %d ms to end (twice its timeout, and 3 s).", allowedMillis)
-            .known(gone, "its client is gone")
-            .known(serving, "%s is gone within %d ms", node.id(), allowedMillis));
+            .then("Then the session had %d ms to expire (twice its timeout + 3 s).", allowedMillis)
+            .known(gone, "its client has stopped")
+            .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis));
   }
 
   /** Begins the explanation of a node that a list shows after its end. */
@@ -92,23 +92,23 @@ record EphemeralFindings(Terms terms) {
   private static Story stillShown(Node node, OperationRecord list, String when, Story story) {
     return story
         .then("However, %s%s still shows it.", name(list), when)
-        .broken(list, "%s must be gone, and is in it", node.id());
+        .broken(list, "%s is still listed", node.id());
   }
 
   Story expiredEarly(SessionLife life, OperationRecord own, Entry expired) {
     long millis = (expired.time() - own.invoke().time()) / 1_000_000;
     long timeout = life.timeoutMillis;
     return Story.of(
-            "session %s expired %d ms after it had shown a sign of life; its timeout is %d ms",
+            "session %s expired %d ms after an acknowledged request, but its timeout is %d ms",
             life.name, millis, timeout)
         .then(
             "Let session %s, whose timeout is %d ms, ask at %s to %s %s, acknowledged.",
             life.name, timeout, Words.begin(own), terms.doesOwn(), own.invoke().value())
         .then(
-            "However, it learned at %s, %d ms later, that it had expired.",
+            "However, its client learned at %s, %d ms later, that the session had expired.",
             expired.moment(), millis)
-        .known(own, "the session lives for %d ms", timeout)
-        .broken(expired, "over after %d ms", millis);
+        .known(own, "the session must last %d ms", timeout)
+        .broken(expired, "expired after %d ms", millis);
   }
 
   /** Begins an explanation with a node and its owner. */
@@ -132,7 +132,7 @@ record EphemeralFindings(Terms terms) {
             end)
         .known(
             own,
-            "%s %s there while its session lives",
+            "%s %s present while its session is alive",
             node.id(),
             node.acknowledged() ? "is" : "may be");
   }

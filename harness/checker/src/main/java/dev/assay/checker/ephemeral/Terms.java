@@ -29,7 +29,7 @@ record Terms(
           "list",
           Set.of("own", "leave", "die", "touch", "move", "list"),
           "node",
-          "own node");
+          "create node");
 
   static final Terms MEMBERS =
       new Terms(

@@ -46,7 +46,7 @@ public final class PnCounterChecker implements Checker {
           try {
             checkCounter(of, operations, tally, meter);
           } catch (ArithmeticException _) {
-            tally.doubtIf(true, "The sum of the adds%s does not fit 64 bits.".formatted(of));
+            tally.doubtIf(true, "The sum of the adds%s does not fit in 64 bits.".formatted(of));
           }
         },
         () ->
@@ -72,7 +72,7 @@ public final class PnCounterChecker implements Checker {
       if (invoke.f().equals("add")) {
         adds.add(operation);
       } else if (!invoke.f().equals("read")) {
-        throw HistoryException.unknown(invoke, "pn-counter knows add and read");
+        throw HistoryException.unknown(invoke, "pn-counter supports add and read");
       }
     }
     long acknowledged = adds.stream().filter(add -> add.outcome() == EntryType.OK).count();
@@ -151,7 +151,7 @@ public final class PnCounterChecker implements Checker {
       String of, OperationRecord read, long value, PossibleSums sums, List<OperationRecord> adds) {
     Story story =
         Story.of("a final read%s returned %d instead of %s", of, value, sums)
-            .then("The acknowledged adds, and any of unknown outcome, sum to %s.", sums)
+            .then("The acknowledged adds, plus any of unknown outcome, sum to %s.", sums)
             .then("However, %s, began after all adds and returned %d.", read, value)
             .broken(read, "the counter must be %s", sums);
     for (OperationRecord add : adds.reversed()) {

@@ -156,7 +156,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
             reads.add(operation);
           }
         }
-        default -> throw HistoryException.unknown(invoke, "set-full knows add, broadcast and read");
+        default -> throw HistoryException.unknown(invoke, "set-full supports add, broadcast, read");
       }
     }
 
@@ -262,7 +262,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       } else if (finalMiss != null) {
         tally.doubtIf(
             true,
-            "An element%s is missing on %s, which was not read again after the time to converge."
+            "An element%s is missing on %s, which was not read again after the convergence time."
                 .formatted(of, finalMiss.node()));
       } else if (stable) {
         tally.add("stable", 1);
@@ -290,7 +290,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private Story missing(Element element, OperationRecord read, boolean lost) {
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
-      String last = ofRun ? "that node's last, after the time to converge" : "the last one";
+      String last = ofRun ? "that node's last, after the convergence time" : "the last one";
       return Story.of("the element %s%s %s", name, of, lost ? "is lost" : "was read stale")
           .then("The element %s is in the set after %s.", name, element.proof)
           .then("However, %s, began later and did not return it.", read)

@@ -139,7 +139,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
         case "enqueue" -> enqueued(operation);
         case "dequeue" -> dequeued(operation);
         default ->
-            throw HistoryException.unknown(invoke, "a queue knows enqueue, dequeue and drain");
+            throw HistoryException.unknown(invoke, "a queue supports enqueue, dequeue, drain");
       }
     }
 
@@ -235,7 +235,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private String unproven(long missing) {
       String why =
           ofRun
-              ? "not every node was drained after the time to converge"
+              ? "not every node was drained after the convergence time"
               : drain == null
                   ? "no drain completed"
                   : "a poll of unknown outcome may have taken them, or the drain began too early";
@@ -246,7 +246,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private Story lost(Object value, Element element, int missing) {
       String name = EntryJson.valueText(value);
       return Story.of("the element %s%s was acknowledged and is lost", name, of)
-          .then("The element %s went in with %s.", name, element.enqueue)
+          .then("The element %s was enqueued by %s.", name, element.enqueue)
           .thenIf(element.taken == 0, "No dequeue returned it.")
           .thenIf(
               element.taken > 0,

@@ -39,7 +39,7 @@ public final class UniqueIdsChecker implements Checker {
     for (OperationRecord operation : operations) {
       meter.step();
       if (!operation.invoke().f().equals("generate")) {
-        throw HistoryException.unknown(operation.invoke(), "unique-ids knows generate");
+        throw HistoryException.unknown(operation.invoke(), "unique-ids supports generate");
       }
       if (operation.outcome() != EntryType.OK) {
         continue;
@@ -62,7 +62,7 @@ public final class UniqueIdsChecker implements Checker {
   }
 
   private static Story twice(String id, OperationRecord first, OperationRecord second) {
-    return Story.of("the id %s was given twice", id)
+    return Story.of("the id %s was issued twice", id)
         .then("The id %s was returned by %s.", id, first)
         .then("However, %s, returned it too.", second)
         .known(first, "%s is in use", id)

@@ -34,19 +34,19 @@ public final class ExercisedChecker implements Checker {
     try {
       gaps.addAll(operationGaps(history));
     } catch (HistoryException e) {
-      gaps.add("the history cannot be judged: " + e.getMessage());
+      gaps.add("the history cannot be checked: " + e.getMessage());
     }
     List<FaultTally> faults = FaultTally.of(history);
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     for (FaultTally fault : faults) {
       if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(
-            "the fault %s was asked for and never proven to be in effect (begun %s)"
+            "the fault %s was requested but never proven to be in effect (started %s)"
                 .formatted(fault.kind(), fault.asked() == 1 ? "once" : fault.asked() + " times"));
       }
       if (fault.proven() > fault.healed()) {
         gaps.add(
-            "of %d faults %s proven in effect only %d were proven healed"
+            "%d %s faults were proven to be in effect, but only %d were proven healed"
                 .formatted(fault.proven(), fault.kind(), fault.healed()));
       }
     }
@@ -57,7 +57,7 @@ public final class ExercisedChecker implements Checker {
     int proven = faults.stream().mapToInt(FaultTally::proven).sum();
     String reason =
         askedFor.isEmpty()
-            ? "Every kind of operation succeeded; no fault was asked for."
+            ? "Every kind of operation succeeded; no fault was requested."
             : "Every kind of operation succeeded, and %d faults of %d kinds were proven."
                 .formatted(proven, faults.stream().filter(fault -> fault.proven() > 0).count());
     reason += missedLeader(history) ? " No partition cut off the leader (partition-leader)." : "";
@@ -123,7 +123,7 @@ public final class ExercisedChecker implements Checker {
     }
     List<String> gaps = new ArrayList<>();
     if (kinds.isEmpty()) {
-      gaps.add("no client invoked anything");
+      gaps.add("no client invoked an operation");
     }
     Events.of(history, Events.RUN)
         .flatMap(run -> Events.texts(Events.fields(run), "kinds").stream())
@@ -132,7 +132,7 @@ public final class ExercisedChecker implements Checker {
     kinds.forEach((kind, counts) -> {
       if (counts[1] == 0) {
         gaps.add(
-            "none of the %d operations %s succeeded before the final phase"
+            "none of the %d %s operations succeeded before the final phase"
                 .formatted(counts[0], kind));
       }
     });

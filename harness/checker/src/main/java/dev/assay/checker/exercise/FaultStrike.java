@@ -170,11 +170,12 @@ public record FaultStrike(
 
   /** A human-readable sentence without a final period. */
   public String told() {
-    StringBuilder text = new StringBuilder(leader.isEmpty() ? "nobody led" : leader + " led");
+    StringBuilder text =
+        new StringBuilder(leader.isEmpty() ? "no node led" : leader + " was leader");
     text.append(", and ").append(open).append(open == 1 ? " operation was" : " operations were");
-    text.append(" open at ").append(String.join(", ", nodes));
+    text.append(" in flight at ").append(String.join(", ", nodes));
     if (last != null) {
-      text.append(String.format(Locale.ROOT, "; %.1f ms before, ", sinceNanos / 1e6));
+      text.append(String.format(Locale.ROOT, "; %.1f ms earlier, ", sinceNanos / 1e6));
       text.append(
           last.type() == EntryType.INVOKE
               ? "a client had sent " + last.f() + " to " + last.node()

@@ -28,20 +28,20 @@ public final class NodeDeathChecker implements Checker {
     if (unprovoked.isEmpty()) {
       return List.of(
           Guarantee.valid(
-              NAME, "No node died unprovoked.", Map.of("deaths", (long) deaths.size())));
+              NAME, "No node died unexpectedly.", Map.of("deaths", (long) deaths.size())));
     }
     List<String> story = unprovoked.stream().limit(20).map(NodeDeathChecker::sentence).toList();
     String reason =
         unprovoked.size() == 1
             ? story.getFirst()
-            : "%d nodes' processes died unprovoked; the first: %s"
+            : "%d node processes died unexpectedly. The first: %s"
                 .formatted(unprovoked.size(), story.getFirst());
     return List.of(Guarantee.invalid(NAME, "unprovoked-death", reason, story, unprovoked));
   }
 
   private static String sentence(Entry death) {
     Object detail = Events.fields(death).get("detail");
-    return "Node %s died at %d ms though no fault killed it%s."
+    return "Node %s died at %d ms although no fault killed it%s."
         .formatted(
             death.actor(),
             death.time() / 1_000_000,

@@ -128,7 +128,7 @@ public final class ProgressChecker implements Checker {
       AskedNode whereabouts = AskedNode.of(history);
       long slowest = -1;
       long judged = 0;
-      String why = "no such fault was begun";
+      String why = "no such fault was started";
       for (RecordedFault core : cores) {
         List<OperationRecord> onCore =
             operations.stream().filter(operation -> onCore(operation, core, whereabouts)).toList();
@@ -146,12 +146,12 @@ public final class ProgressChecker implements Checker {
       if (judged == 0) {
         return Guarantee.unknown(
             NAME,
-            "Of %d faults that left a healthy majority alone none can be judged: %s."
+            "None of the %d faults that left only a healthy majority can be checked: %s."
                 .formatted(cores.size(), why));
       }
       return Guarantee.valid(
           NAME,
-          "A healthy majority alone served within %d ms (%d of %d such faults were judged)."
+          "The remaining majority served within %d ms (%d of %d such faults were checked)."
               .formatted(slowest, judged, cores.size()),
           Map.of("millis", slowest, "judged", judged, "faults", (long) cores.size()));
     }
@@ -162,8 +162,8 @@ public final class ProgressChecker implements Checker {
       if (proven == null || core.deadlineMillis < 0 || proven.time() < 0) {
         return new Said.Nothing(
             proven == null
-                ? "it was never proven"
-                : "the history does not say by when it must serve");
+                ? "the fault was never proven"
+                : "the history gives no deadline for serving");
       }
       long deadline = proven.time() + core.deadlineMillis * NANOS_PER_MILLI;
       List<OperationRecord> asked =
@@ -200,21 +200,21 @@ public final class ProgressChecker implements Checker {
         long deadline) {
       Entry ending = core.ending;
       if (ending != null && ending.time() < deadline) {
-        return "it lasted only %d ms, and %d ms were given"
+        return "the fault lasted only %d ms of the %d ms allowed"
             .formatted((ending.time() - proven.time()) / NANOS_PER_MILLI, core.deadlineMillis);
       }
       if (last.time() < deadline) {
-        return "the history ends before its time was over";
+        return "the history ends before the deadline";
       }
       for (RecordedFault other : all) {
         if (!other.equals(core) && other.activeBetween(proven, deadline)) {
-          return "the fault %s was active meanwhile".formatted(other.kind);
+          return "the fault %s was active at the same time".formatted(other.kind);
         }
       }
       long half = (proven.time() + deadline) / 2;
       return asked.stream().anyMatch(operation -> operation.invoke().time() <= half)
           ? ""
-          : "nobody asked the majority for anything in time";
+          : "no client sent the majority a request early enough";
     }
 
     private static Guarantee stuck(RecordedFault core, Entry proven, List<OperationRecord> asked) {
@@ -230,7 +230,7 @@ public final class ProgressChecker implements Checker {
               .formatted(dead, asked.size(), core.deadlineMillis),
           List.of(
               "Let %s be dead and all else healed, proven at %s.".formatted(dead, proven.moment()),
-              "Then let %s ask for %s at %s, and %d more operations follow on living nodes."
+              "Then let %s invoke %s at %s, and %d more operations follow on live nodes."
                   .formatted(
                       Words.who(first), first.invoke().f(), Words.begin(first), asked.size() - 1),
               "However, within %d ms none of them succeeded.".formatted(core.deadlineMillis)),
@@ -327,10 +327,10 @@ public final class ProgressChecker implements Checker {
       long longest = Collections.max(others);
       String why =
           longest <= declared
-              ? ("the fault ended, another one began or the harness stalled before an answer,"
-                      + " after at most %d ms")
+              ? ("the fault ended, another began or the harness stalled before any response, after"
+                     + " at most %d ms")
                   .formatted(longest)
-              : "its clients asked too little or too late to tell";
+              : "the majority's clients sent requests too rarely or too late for a verdict";
       return served.isEmpty()
           ? "Not tested: a minority was removed %s, but %s (%d ms declared)."
               .formatted(times(others.size()), why, declared)
@@ -421,13 +421,13 @@ public final class ProgressChecker implements Checker {
       return Guarantee.invalid(
               NAME,
               "no-progress",
-              ("During %s the nodes %s ran, reached each other and were reached by clients, and yet"
-                   + " answered none of %d operations for %d ms, the declared time of a failover.")
+              ("During %s, the nodes %s were up and reachable by each other and by clients, but"
+                   + " answered none of %d operations for %d ms, the declared failover time.")
                   .formatted(wrong, majority, asked.size(), millis),
               List.of(
-                  "Let %s be alone and healthy from %s on, during %s."
+                  "Let only %s be healthy from %s on, during %s."
                       .formatted(majority, window.from().moment(), wrong),
-                  "Then let their clients ask for %d operations within %d ms, from %d ms on."
+                  "Then let their clients invoke %d operations within %d ms, starting at %d ms."
                       .formatted(asked.size(), millis, from / NANOS_PER_MILLI),
                   "However, none of them was answered in that time."),
               evidence)

@@ -55,13 +55,13 @@ public final class RecoveryChecker implements Checker {
         Guarantee.valid(
             NAME,
             "The system served again %d ms after everything was healed%s."
-                .formatted(slowest, Events.ours(history) ? "" : ", as its clients alone say"),
+                .formatted(slowest, Events.ours(history) ? "" : ", as seen by its clients only"),
             Map.of("millis", slowest)));
   }
 
   private static Guarantee unhealed(Entry failed) {
     String reason =
-        "The heal of the fault %s failed, so no further fault was started: %s."
+        "Healing the fault %s failed, so no further fault was started: %s."
             .formatted(failed.f(), Events.fields(failed).get("proof"));
     Map<String, Object> details = Map.of(Events.HEAL_FAILED, true);
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, List.of(), List.of(), details);
@@ -74,7 +74,7 @@ public final class RecoveryChecker implements Checker {
     return faultless
         ? Guarantee.valid(
             NAME, "No fault was injected, so there was nothing to recover from.", Map.of())
-        : Guarantee.unknown(NAME, "The history does not say when everything was healed.");
+        : Guarantee.unknown(NAME, "The history does not record when all faults were healed.");
   }
 
   private static Guarantee cutOff() {
@@ -93,14 +93,14 @@ public final class RecoveryChecker implements Checker {
       Entry last = failed.getLast();
       return Guarantee.unknown(
           NAME,
-          "%s But the harness itself failed to do what the fault %s needed: %s."
+          "%s But the harness itself failed at a step of the fault %s: %s."
               .formatted(invalid.reason(), last.f(), Events.fields(last).get("proof")));
     }
     return left.isEmpty()
         ? invalid
         : Guarantee.unknown(
             NAME,
-            "%s But the fault %s was not seen to be over."
+            "%s But the fault %s was not proven healed."
                 .formatted(invalid.reason(), String.join(", ", left)));
   }
 
@@ -118,20 +118,20 @@ public final class RecoveryChecker implements Checker {
             ? ""
             : " within %d ms".formatted(deadlineMillis(healed));
     List<String> dead = down.keySet().stream().map(Actor::toString).toList();
-    String without = dead.isEmpty() ? "" : " Without a process: " + String.join(", ", dead) + ".";
+    String without = dead.isEmpty() ? "" : " Not running: " + String.join(", ", dead) + ".";
     List<String> story = new ArrayList<>();
     List<Entry> evidence = new ArrayList<>(down.values());
     down.forEach((node, death) ->
         story.add(
-            "The process of %s ended at %d ms (%s), and none came after it."
+            "The process of %s ended at %d ms (%s) and never ran again."
                 .formatted(node, atMillis(death), Events.fields(death).get("detail"))));
     evidence.add(healed);
     story.add("Everything was healed at %d ms.".formatted(atMillis(healed)));
     story.add(
-        "However, never after that did all nodes serve together and answer an operation each.");
+        "However, there was no later moment when all nodes served and each answered an operation.");
     Map<String, String> silent = lastAnswers(history);
     silent.forEach(
-        (node, answer) -> story.add("The last answer of %s: %.1500s.".formatted(node, answer)));
+        (node, answer) -> story.add("The last response of %s: %.1500s.".formatted(node, answer)));
     story.addAll(silentEndpoints(history, healed));
     boolean named = dead.containsAll(silent.keySet());
     String nodes = named ? "" : " Not serving: %s.".formatted(String.join(", ", silent.keySet()));
@@ -143,7 +143,8 @@ public final class RecoveryChecker implements Checker {
             story,
             evidence)
         .knowing(
-            List.of(KnownThen.breaks(healed, "it must serve%s, and never did".formatted(within))));
+            List.of(
+                KnownThen.breaks(healed, "service must resume%s; it never did".formatted(within))));
   }
 
   /** The last answers of the nodes that did not serve in time. */
@@ -199,8 +200,8 @@ public final class RecoveryChecker implements Checker {
         .knowing(
             List.of(
                 KnownThen.after(
-                    healed, "it must serve within %d ms".formatted(deadlineMillis(healed))),
-                KnownThen.breaks(serving, "it serves after %d ms".formatted(millis(serving)))));
+                    healed, "service is due within %d ms".formatted(deadlineMillis(healed))),
+                KnownThen.breaks(serving, "served after %d ms".formatted(millis(serving)))));
   }
 
   private static long atMillis(Entry entry) {

@@ -120,7 +120,7 @@ public final class ModelCheckers {
       return values;
     }
     throw new IllegalArgumentException(
-        "several registers begin with an object, {\"key\": value, …}");
+        "the initial value of several registers must be an object, {\"key\": value, …}");
   }
 
   private static MultiRegisterModel registers(ModelSettings settings) {
@@ -141,6 +141,6 @@ public final class ModelCheckers {
     if (settings.initial().orElse(0L) instanceof Long start) {
       return new CounterModel(false, start);
     }
-    throw new IllegalArgumentException("a counter begins with a whole number");
+    throw new IllegalArgumentException("the initial value of a counter must be an integer");
   }
 }

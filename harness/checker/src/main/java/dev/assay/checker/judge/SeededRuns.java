@@ -55,7 +55,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
           && run.get("found") instanceof Boolean found) {
         return new Run(bug, level.intValue(), seed, began, operations, faults, found);
       }
-      throw new HistoryException("no run with a seeded bug: " + json);
+      throw new HistoryException("not a run with a seeded bug: " + json);
     }
   }
 

@@ -46,7 +46,7 @@ public record Worth(long density, OptionalInt found, int bugs) {
   /** The warning for a thin run. Unlike {@link #text}, it holds for every system. */
   public Optional<String> warning() {
     return thin()
-        ? Optional.of("Thin: %s, so a bug is easily missed.".formatted(operations()))
+        ? Optional.of("Thin run: %s, so a bug is easily missed.".formatted(operations()))
         : Optional.empty();
   }
 
@@ -58,11 +58,11 @@ public record Worth(long density, OptionalInt found, int bugs) {
   public String text() {
     String operations = operations();
     if (found.isEmpty()) {
-      return "Thin: %s, fewer than is usual in the thinnest runs that were measured."
+      return "Thin run: %s, fewer than is usual in the lightest measured runs."
           .formatted(operations);
     }
-    return "%suns as dense as this one find %d of the %d seeded bugs that processes show, %s (%s)."
-        .formatted(thin() ? "Thin: r" : "R", found.getAsInt(), bugs, HOW, operations);
+    return "%suns with this load find %d of the %d seeded bugs visible in processes, %s (%s)."
+        .formatted(thin() ? "Thin run: r" : "R", found.getAsInt(), bugs, HOW, operations);
   }
 
   /** The form stored in {@code verdict.json}. */

@@ -61,7 +61,7 @@ public final class KafkaChecker implements Checker {
         polled == 0, "No successful poll returned a message, so no violation could be detected.");
     String valid =
         "Every acknowledged message was polled (%d polled), with no anomaly%s."
-            .formatted(polled, allowed.isEmpty() ? "" : " but the allowed " + allowed.keySet());
+            .formatted(polled, allowed.isEmpty() ? "" : " except the allowed " + allowed.keySet());
     Guarantee result = tally.conclude(Map.of("polled", polled, "allowed", allowed), valid);
     List<String> found =
         ERRORS.stream()

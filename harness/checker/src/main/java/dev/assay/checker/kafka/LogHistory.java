@@ -72,7 +72,7 @@ final class LogHistory {
       case "crash", "debug-topic-partitions" -> {}
       default ->
           throw HistoryException.unknown(
-              invoke, "a log knows send, poll, txn, assign, subscribe and crash");
+              invoke, "a log supports send, poll, txn, assign, subscribe and crash");
     }
   }
 
@@ -136,7 +136,7 @@ final class LogHistory {
     if (!(value instanceof List<?> pair)
         || pair.size() != 2
         || !(pair.getFirst() instanceof Long || pair.getFirst() == Nil.NIL)) {
-      throw HistoryException.at(line, "expected [offset message], with a whole number as offset");
+      throw HistoryException.at(line, "expected [offset message] with an integer offset");
     }
     Map<Object, Message> known = byValue.computeIfAbsent(key.toString(), _ -> new HashMap<>());
     Message message = known.get(pair.getLast());

@@ -84,7 +84,7 @@ public final class Linearizability {
 
     @Override
     public String describe(Call<I, O> call) {
-      return call.input() + (call.output() == null ? "" : " with the answer " + call.output());
+      return call.input() + (call.output() == null ? "" : " returning " + call.output());
     }
   }
 }

@@ -74,7 +74,7 @@ final class DeadEnds<S, C> {
   List<String> sentences() {
     List<String> sentences = new ArrayList<>(furthest().stream().map(this::sentence).toList());
     if (ends.size() > MOST_SENTENCES) {
-      sentences.add("(%d other beginnings stop earlier.)".formatted(ends.size() - MOST_SENTENCES));
+      sentences.add("(%d other orders get stuck earlier.)".formatted(ends.size() - MOST_SENTENCES));
     }
     return sentences;
   }
@@ -107,7 +107,7 @@ final class DeadEnds<S, C> {
     String left =
         kept.size() == places.size()
             ? ""
-            : " (%d of %d configurations: those on the ways that come furthest)"
+            : " (%d of %d configurations: those on the longest paths)"
                 .formatted(kept.size(), places.size());
     return new FailureGraph(title + left, nodes, edges);
   }
@@ -145,9 +145,9 @@ final class DeadEnds<S, C> {
             first < 0
                 ? named.name() + " (" + named.words() + ") is not possible in this state"
                 : named.name()
-                    + " comes after "
+                    + " must follow "
                     + operations.get(first).name()
-                    + ", which was over before it began");
+                    + ", which completed before it began");
       }
     }
     return new FailureGraph.Node(lines, end);
@@ -177,7 +177,7 @@ final class DeadEnds<S, C> {
     int first = waitsFor(at, furthest.bits());
     return first < 0
         ? "not possible in state " + state(furthest)
-        : "comes after " + operations.get(first).name() + ", which cannot come";
+        : "must follow " + operations.get(first).name() + ", which cannot be ordered";
   }
 
   private String after(int at) {
@@ -260,9 +260,9 @@ final class DeadEnds<S, C> {
     List<String> taken = end.taken().stream().map(at -> operations.get(at).name()).toList();
     String state = state(end);
     return taken.isEmpty()
-        ? "At first the state is %s, and %s cannot be the first."
+        ? "The initial state is %s, and %s cannot come first."
             .formatted(state, String.join(" or ", blocked))
-        : "In the order %s the state is then %s, and %s cannot come next."
+        : "After %s the state is %s, and %s cannot come next."
             .formatted(String.join(", ", taken), state, String.join(" or ", blocked));
   }
 }

@@ -82,7 +82,7 @@ final class Explainer<S, C> {
       return null;
     }
     String told =
-        "Before this there were %d operations, after which the state could only be %s."
+        "After %d earlier operations, the state could only be %s."
             .formatted(prelude.before(), model.describeState(prelude.state()));
     return new Explainer<>(guarantee, begun, order, told)
         .tell(key, shrinker.shrink(prelude.after()), Set.of(), invalidKeys);
@@ -150,7 +150,7 @@ final class Explainer<S, C> {
   private String reason(
       OrderChecker.KeyHistory key, List<NamedOperation<C>> told, String anomaly, int invalidKeys) {
     NamedOperation<C> last = told.getLast();
-    return "%s (%s) on %s: nothing explains %s%s."
+    return "%s (%s) on %s: no valid order allows %s%s."
         .formatted(
             "Not " + guarantee,
             anomaly,
@@ -176,7 +176,7 @@ final class Explainer<S, C> {
         at += left;
       }
       NamedOperation<C> each = told.get(at);
-      String on = at == 0 ? " (all of this on %s)".formatted(OrderChecker.keyName(key.key())) : "";
+      String on = at == 0 ? " (all on %s)".formatted(OrderChecker.keyName(key.key())) : "";
       story.add(
           "%s %s be %s%s."
               .formatted(at == 0 ? "Let" : "Then let", each.name(), each.sentence(), on));
@@ -188,13 +188,13 @@ final class Explainer<S, C> {
             .toList();
     if (!given.isEmpty()) {
       story.add(
-          "That %s found what it replaced is taken as given, and what led to that is left out."
+          "The value that %s replaced is assumed present; the operations behind it are omitted."
               .formatted(String.join(" and ", given)));
     }
     if (shape != null) {
       story.add(shape.however());
     } else {
-      story.add("However, there is no order in which all of them could have happened.");
+      story.add("However, no valid order of these operations exists.");
     }
     story.addAll(ends.sentences());
     return story;
@@ -295,21 +295,21 @@ final class Explainer<S, C> {
             && operation.invoke().index() > last.operation().returnIndex()) {
           return new Shape(
               "future-read",
-              ("However, the first operation that could have made the value %s"
-                      + " was invoked by process %s only after that.")
+              ("However, the first operation that could have written %s was invoked later, by"
+                   + " process %s.")
                   .formatted(value, operation.invoke().actor()));
         }
         if (operation.outcome() == EntryType.FAIL && model.wouldHaveMade(operation, wanted)) {
           return new Shape(
               "failed-write",
-              ("However, %s stems only from an operation of process %s"
-                      + " that the system said had failed.")
+              ("However, %s comes only from an operation of process %s that the system reported as"
+                   + " failed.")
                   .formatted(value, operation.invoke().actor()));
         }
       }
       return new Shape(
           reads ? "phantom-read" : "phantom-value",
-          "However, nobody ever wrote %s.".formatted(value));
+          "However, no client ever wrote %s.".formatted(value));
     }
 
     /** Detects two successful replacements of a value that was written only once. */
@@ -325,8 +325,8 @@ final class Explainer<S, C> {
             && shrunk.stream().filter(each -> wanted.equals(produced(each.call()))).count() <= 1) {
           return new Shape(
               "double-cas",
-              ("However, both %s and %s claim to have replaced the value %s,"
-                      + " which was there only once.")
+              ("However, both %s and %s claim to have replaced the value %s, which was written only"
+                   + " once.")
                   .formatted(other.name(), last.name(), model.describeState(wanted)));
         }
       }
@@ -356,7 +356,7 @@ final class Explainer<S, C> {
         NamedOperation<C> last, S wanted, NamedOperation<C> newer, S seen, boolean changed) {
       boolean lost = changed && !seenAfter(newer, seen, last);
       String however =
-          "However, %s, before %s began at %s, and nobody made the value %s again after that%s."
+          "However, %s, before %s began at %s, and no client wrote %s again after that%s."
               .formatted(
                   changed
                       ? "%s had been acknowledged at %s"
@@ -369,7 +369,7 @@ final class Explainer<S, C> {
                   last.name(),
                   Words.begin(last.operation()),
                   model.describeState(wanted),
-                  lost ? "; nobody ever saw " + newer.name() + " afterwards" : "");
+                  lost ? "; no client saw " + newer.name() + " afterwards" : "");
       boolean reads = reads(last.call());
       String stale =
           order == Order.SESSION && reads

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderChecker<S, C> implements Checker {
   /** The reason for the unknown verdict on a history with no operation to order. */
   public static final String NOTHING_SAID =
-      "No operation says anything: none is known to have taken effect or seen something.";
+      "Nothing to check: no operation is known to have taken effect or observed a value.";
 
   /** Detail of an invalid result: the number of keys with a violation. */
   public static final String KEYS_INVALID = "keysInvalid";
@@ -122,7 +123,7 @@ public final class OrderChecker<S, C> implements Checker {
   private Guarantee judge(List<Entry> history, Limits limits) {
     List<List<OperationRecord>> keys = ReadHistory.of(history).byKey();
     return keys.isEmpty()
-        ? Guarantee.unknown(name, "The history holds no operation of a client.")
+        ? Guarantee.unknown(name, "The history has no client operations.")
         : conclude(tally(keys, limits), limits);
   }
 
@@ -249,15 +250,18 @@ public final class OrderChecker<S, C> implements Checker {
     if (witness && tally.placed <= LONGEST_WITNESS) {
       details.put(WITNESS, tally.witnesses);
     }
-    return Guarantee.valid(name, explained(tally.keys, tally.placed), details);
+    return Guarantee.valid(name, explained(name, tally.keys, tally.placed), details);
   }
 
-  /** The reason text of a valid result. */
+  /** The reason text of a linearizable history. */
   public static String explained(long keys, long operations) {
-    return keys == 1
-        ? "One order explains all %d operations.".formatted(operations)
-        : "Each of the %d keys has an order that explains it (%d operations in all)."
-            .formatted(keys, operations);
+    return explained("linearizable", keys, operations);
+  }
+
+  private static String explained(String guarantee, long keys, long operations) {
+    String subject = keys == 1 ? "The history is" : "All " + keys + " keys are";
+    String property = guarantee.equals("sequential") ? "sequentially consistent" : guarantee;
+    return String.format(Locale.ROOT, "%s %s (%,d operations).", subject, property, operations);
   }
 
   private static Guarantee withOtherKeys(Guarantee invalid, Tally tally) {

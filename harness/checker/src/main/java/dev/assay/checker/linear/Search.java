@@ -55,7 +55,7 @@ final class Search {
       case SearchResult.GaveUp stop when stop.why().equals(PAUSED) -> new Decision.Paused();
       case SearchResult.GaveUp(String why, int most, long configurations) ->
           new Decision.GaveUp(
-              "%s after %d configurations; the furthest attempt explained %d of %d operations"
+              "%s after %d configurations; the best attempt ordered %d of %d operations"
                   .formatted(why, configurations, most, problem.mandatory()));
     };
   }
@@ -124,7 +124,7 @@ final class Search {
     }
     int length = position.writeTo(row);
     if (length < 0) {
-      stopped = "too many operations are open at once";
+      stopped = "too many operations are concurrent";
       return Arrival.STOPPED;
     }
     return seen.add(row, length) ? Arrival.NEW : Arrival.KNOWN;
@@ -132,11 +132,11 @@ final class Search {
 
   private boolean outOfBudget() {
     if (arrivals++ % CLOCK_EVERY == 0 && budget.timeIsUp()) {
-      stopped = "the time was up";
+      stopped = "the time limit was reached";
     } else if (arrivals > budget.configurations()) {
       stopped = PAUSED;
     } else if (outOfMemory(seen.bytes() + position.bytes(), seen.growthBytes())) {
-      stopped = "the memory was used up";
+      stopped = "the memory limit was reached";
     }
     return !stopped.isEmpty();
   }

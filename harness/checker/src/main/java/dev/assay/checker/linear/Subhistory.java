@@ -112,7 +112,7 @@ final class Subhistory<S, C> {
         OperationRecord operation = all.get(place);
         C call = model.interpret(operation);
         if (call == null || placed[place] || !walk.step(call)) {
-          return at(operation, "it is not legal there, or stands twice");
+          return at(operation, "it is not legal there, or appears twice");
         }
         placed[place] = true;
         // Nothing ordered before it may have been invoked after it completed.
@@ -123,7 +123,7 @@ final class Subhistory<S, C> {
                 : Math.max(
                     lastOfAll, last.merge(Sessions.sessionOf(operation), invoked, Math::max));
         if (latest > operation.returnIndex()) {
-          return at(operation, "it stands after one that was invoked when it was over");
+          return at(operation, "it follows an operation invoked after it completed");
         }
         if (order == Order.REAL_TIME || !model.readOnly(call)) {
           lastOfAll = Math.max(lastOfAll, invoked);
@@ -141,7 +141,7 @@ final class Subhistory<S, C> {
     }
 
     private static String at(OperationRecord operation, String why) {
-      return "at the operation of index %d: %s".formatted(operation.invoke().index(), why);
+      return "at the operation at index %d: %s".formatted(operation.invoke().index(), why);
     }
   }
 }

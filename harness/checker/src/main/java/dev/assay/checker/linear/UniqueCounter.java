@@ -120,7 +120,7 @@ public final class UniqueCounter {
   public static @Nullable Conflict conflict(List<OperationRecord> operations) {
     UniqueCounter counter = new UniqueCounter(new CounterModel(), operations);
     if (!counter.collect()) {
-      throw new IllegalArgumentException("one and the same amount must be added each time");
+      throw new IllegalArgumentException("every add must have the same amount");
     }
     return counter.place();
   }

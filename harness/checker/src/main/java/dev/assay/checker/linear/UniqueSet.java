@@ -135,10 +135,10 @@ record UniqueSet(
 
   private Finding phantom(String of, SetStory.Seen read, Object element) {
     return Story.of(
-            "the element %s%s was read, and %s",
-            element, of, failed.contains(element) ? "its add had failed" : "nobody added it")
+            "the element %s%s was read, but %s",
+            element, of, failed.contains(element) ? "its add had failed" : "no client added it")
         .then("However, %s shows it.", read.operation())
-        .broken(read.operation(), "%s cannot be in it", element)
+        .broken(read.operation(), "%s cannot be in the set", element)
         .finding();
   }
 
@@ -165,7 +165,7 @@ record UniqueSet(
    * the set (empty if there is only one); {@code reads} holds all reads, smallest first.
    */
   record SetStory(String of, List<Seen> reads) {
-    private static final String MISSING = "%s must be in it, and is not";
+    private static final String MISSING = "%s is missing";
 
     /** A read and its result. */
     record Seen(OperationRecord operation, Set<Object> elements) {}
@@ -177,10 +177,10 @@ record UniqueSet(
       return Story.of("two reads%s show sets of which neither contains the other", of)
           .then("Let %s show %s and not %s.", one.operation(), only, instead)
           .then(
-              "However, %s shows %s and not %s: whichever came first, nothing removes an element.",
+              "However, %s shows %s and not %s, although elements are never removed.",
               other.operation(), instead, only)
-          .known(one.operation(), "%s is in, %s is not", only, instead)
-          .broken(other.operation(), "%s is in, %s is not", instead, only)
+          .known(one.operation(), "%s is present, %s is not", only, instead)
+          .broken(other.operation(), "%s is present, %s is not", instead, only)
           .finding();
     }
 
@@ -192,13 +192,13 @@ record UniqueSet(
       Object lost = isRead(early) ? missing(seen(early), seen(late)) : element(early);
       return Story.of(
               isRead(early)
-                  ? "the element %2$s%1$s was read, and a later read does not show it"
-                  : "a read%s does not show the element %s, which was there before it began",
+                  ? "the element %2$s%1$s was read, but a later read does not show it"
+                  : "a read%s does not show the element %s, which was added before the read began",
               of,
               lost)
           .then(isRead(early) ? "Let %s show %s." : "Let %s add %s.", early, lost)
           .then("However, %s, which began later, does not show it.", late)
-          .known(early, "%s is in the set for good", lost)
+          .known(early, "%s is in the set from now on", lost)
           .broken(late, MISSING, lost)
           .finding();
     }
@@ -206,9 +206,9 @@ record UniqueSet(
     private Finding tooSoon(OperationRecord read, OperationRecord add) {
       return Story.of("the element %s%s was read before its add began", element(add), of)
           .then("Let %s be the add of %s.", add, element(add))
-          .then("However, %s was over before, and shows it.", read)
+          .then("However, %s completed before that add began, and shows the element.", read)
           .showing(add)
-          .broken(read, "%s cannot be in it yet", element(add))
+          .broken(read, "%s cannot be in the set yet", element(add))
           .finding();
     }
 
@@ -223,14 +223,14 @@ record UniqueSet(
               .orElseThrow()
               .operation();
       return Story.of(
-              "a read%s shows the element %s and not %s, which was there before the add of %s"
+              "a read%s shows the element %s but not %s, which was added before the add of %s"
                   + " began",
               of, second, first, second)
           .then("Let %s add %s.", early, first)
           .then("Then let %s, which began later, add %s.", late, second)
           .then("However, %s shows %s and not %s.", read, second, first)
-          .known(early, "%s is in", first)
-          .known(late, "%s and %s are in", first, second)
+          .known(early, "%s is in the set", first)
+          .known(late, "%s and %s are in the set", first, second)
           .broken(read, MISSING, first)
           .finding();
     }

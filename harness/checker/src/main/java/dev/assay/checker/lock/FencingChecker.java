@@ -59,11 +59,11 @@ public final class FencingChecker implements Checker {
     }
     tally.doubtIf(
         !compared,
-        "No resource accepted work under a second %s, so there was nothing to compare."
+        "No resource accepted requests with a second %s, so there was nothing to compare."
             .formatted(terms.number()));
     return tally.conclude(
         Map.of("accepted", done),
-        "Of %d pieces of work none was accepted after work under a higher %s."
+        "None of %d accepted requests came after a request with a higher %s."
             .formatted(done, terms.number()));
   }
 
@@ -83,20 +83,20 @@ public final class FencingChecker implements Checker {
   private Story stale(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
-    String first = "under %s %d".formatted(terms.number(), before.number());
-    String second = "under %s %d".formatted(terms.number(), later.number());
+    String first = "with %s %d".formatted(terms.number(), before.number());
+    String second = "with %s %d".formatted(terms.number(), later.number());
     String of = Words.of(key);
-    return Story.of("work %s was accepted by the resource%s after work %s", second, of, first)
+    return Story.of("the resource%2$s accepted a request %1$s after one %3$s", second, of, first)
         .then(
-            "Let work of %s %s be accepted by the resource%s, %s.",
+            "Let a request of %s %s be accepted by the resource%s, %s.",
             Words.who(early), first, of, Words.when(early))
         .then(
-            "Then let %s ask for work %s at %s, after that.",
+            "Then let %s send a request %s later, at %s.",
             Words.who(late), second, Words.begin(late))
         .then(
-            "However, it is accepted, though the %s is lower: somebody else came after its holder.",
+            "However, it is accepted, although its %s is lower and its sender had been superseded.",
             terms.number())
-        .known(early, "no %s below %d is accepted any more", terms.number(), before.number())
+        .known(early, "no %s below %d may be accepted from now on", terms.number(), before.number())
         .broken(late, "%s %d must be refused", terms.number(), later.number());
   }
 }

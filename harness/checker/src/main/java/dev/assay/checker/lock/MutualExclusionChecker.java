@@ -98,10 +98,10 @@ public final class MutualExclusionChecker implements Checker {
     }
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
-        certain == 0, "No holder is known to have had a live session after it was notified.");
+        certain == 0, "No holder is known to have had a live session after it became the holder.");
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
-        "Of %d holders none became one while another one surely was it.".formatted(acquired));
+        "No two of the %d holders provably overlapped.".formatted(acquired));
   }
 
   /**
@@ -138,7 +138,7 @@ public final class MutualExclusionChecker implements Checker {
     OperationRecord other =
         within ? null : second.signAfter(second.certain() ? second.from() : first.from());
     return Story.of(
-            "%s%s at %s: %s, since %s, and %s",
+            "%s%s at %s: %s (since %s) and %s",
             terms.two(),
             Words.of(key),
             Words.end(late),
@@ -147,14 +147,13 @@ public final class MutualExclusionChecker implements Checker {
             Words.who(late))
         .then("Let %s.", acquires(key, first, terms.become()))
         .then(
-            "Then let the %s of session %s that begins at %s succeed: the session is alive until"
-                + " then.",
+            "Then let the %s of session %s that begins at %s succeed: the session is still alive.",
             sign.invoke().f(), first.acquire().session(), Words.begin(sign))
-        .then("Before %s it begins no %s.", Words.end(late), terms.release())
+        .then("Before %s, that session begins no %s.", Words.end(late), terms.release())
         .then(
             "However, %s, %s",
             acquires(key, second, terms.becomes()),
-            other == null ? "while the first one holds." : aliveToo(first, second, other))
+            other == null ? "while the first is still the holder." : aliveToo(first, second, other))
         .known(first.acquire(), "%s", holder(first))
         .known(sign, "%s still", holder(first))
         .broken(late, "%s, and %s too", holder(first), who(second))
@@ -183,7 +182,7 @@ public final class MutualExclusionChecker implements Checker {
             .formatted(sign.invoke().f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
-        : "%s So it did not hold and end before %s, and after that the first one holds."
+        : "%s So it cannot have finished before %s, and after that the first is the holder."
             .formatted(alive, Words.end(first.acquire()));
   }
 
@@ -214,7 +213,7 @@ public final class MutualExclusionChecker implements Checker {
             number,
             before.number())
         .then(
-            "However, %s %s, %s, with %s %d: it grows from holder to holder.",
+            "However, %s %s, %s, with %s %d, which must increase with each holder.",
             Words.who(late), terms.becomes(), Words.when(late), number, later.number())
         .known(early, "every later %s is above %d", number, before.number())
         .broken(late, "%s %d is not above %d", number, later.number(), before.number());
@@ -312,7 +311,7 @@ public final class MutualExclusionChecker implements Checker {
     private static Object candidate(OperationRecord operation) {
       Object candidate = Values.map(operation.invoke()).get("candidate");
       if (candidate == null) {
-        throw HistoryException.at(operation.invoke(), "there is no candidate");
+        throw HistoryException.at(operation.invoke(), "the field candidate is missing");
       }
       return candidate;
     }

@@ -56,7 +56,7 @@ record Terms(
           "token",
           "acquire the lock",
           "acquires the lock",
-          "two hold the lock",
+          "two clients hold the lock",
           "both hold it",
           "No lock was acquired more than once.");
 
@@ -74,8 +74,8 @@ record Terms(
           "epoch",
           "become the leader",
           "becomes the leader",
-          "two are the leader",
-          "both are",
+          "two clients are the leader",
+          "both are the leader",
           "No election had a second leader, so there was nothing to compare.");
 
   /** The client operations of a history; throws if one is not named by these terms. */
@@ -87,7 +87,7 @@ record Terms(
     List<OperationRecord> operations = Operations.ofClients(history);
     for (OperationRecord operation : operations) {
       if (!kinds.contains(operation.invoke().f())) {
-        throw HistoryException.unknown(operation.invoke(), "known are " + String.join(", ", kinds));
+        throw HistoryException.unknown(operation.invoke(), "expected " + String.join(", ", kinds));
       }
     }
     return operations;

@@ -41,7 +41,7 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
               : new Call(true, answer.value() == Nil.NIL ? 0 : number(answer));
       case "add" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, number(invoke));
       case "increase" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, 1);
-      default -> throw HistoryException.unknown(invoke, "a counter knows add and read");
+      default -> throw HistoryException.unknown(invoke, "a counter supports add and read");
     };
   }
 
@@ -49,7 +49,8 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
     if (entry.value() instanceof Long number) {
       return number;
     }
-    throw HistoryException.at(entry, "the value of %s is no integer: %s", entry.f(), entry.value());
+    throw HistoryException.at(
+        entry, "the value of %s is not an integer: %s", entry.f(), entry.value());
   }
 
   @Override
@@ -75,6 +76,6 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
 
   @Override
   public String describeState(Long state) {
-    return midway && state == ANYWHERE ? "some count" : state.toString();
+    return midway && state == ANYWHERE ? "any count" : state.toString();
   }
 }

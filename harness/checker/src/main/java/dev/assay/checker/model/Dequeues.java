@@ -92,7 +92,7 @@ public final class Dequeues {
     if (!(completion.value() instanceof List<?> elements)) {
       throw HistoryException.at(
           completion,
-          "the value of a drain is the list of what it took, not %s",
+          "the value of a drain must be the list of dequeued elements, not %s",
           completion.value());
     }
     elements.forEach(

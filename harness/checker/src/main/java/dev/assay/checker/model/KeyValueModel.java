@@ -37,7 +37,7 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
       }
       case "put", "append" -> failed ? null : new Call(invoke.f(), text(invoke));
       default ->
-          throw HistoryException.unknown(invoke, "a key-value store knows get, put and append");
+          throw HistoryException.unknown(invoke, "a key-value store supports get, put and append");
     };
   }
 

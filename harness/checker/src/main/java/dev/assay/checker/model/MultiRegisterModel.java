@@ -41,7 +41,7 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     boolean known = answer != null && answer.value() != null && answer.value() != Nil.NIL;
     Entry told = known && answer != null ? answer : operation.invoke();
     if (!(told.value() instanceof List<?> things)) {
-      throw HistoryException.at(told, "its value is no list: %s", told.value());
+      throw HistoryException.at(told, "the value is not a list: %s", told.value());
     }
     List<Part> parts = new ArrayList<>();
     for (Object thing : things) {
@@ -65,7 +65,7 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     return switch (word) {
       case "r", "read" -> new Part(true, triple.get(1), value);
       case "w", "write" -> new Part(false, triple.get(1), value);
-      default -> throw HistoryException.at(entry, "registers know r and w, not %s", word);
+      default -> throw HistoryException.at(entry, "registers support r and w, not %s", word);
     };
   }
 

@@ -50,7 +50,7 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
           case "release" -> false;
           default ->
               throw HistoryException.unknown(
-                  operation.invoke(), "a mutex knows acquire and release");
+                  operation.invoke(), "a mutex supports acquire and release");
         };
     if (operation.outcome() == EntryType.FAIL) {
       return null;
@@ -74,7 +74,7 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
     }
     throw HistoryException.at(
         completion,
-        "an acquire of a fenced mutex returned no number, nor a map with one in %s",
+        "an acquire of a fenced mutex must return a number, or a map with a number in one of: %s",
         String.join(", ", TOKEN_FIELDS));
   }
 

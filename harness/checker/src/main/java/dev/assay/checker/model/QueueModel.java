@@ -65,13 +65,13 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     return switch (invoke.f()) {
       case "enqueue" -> enqueue(invoke);
       case "dequeue" -> dequeue(operation);
-      default -> throw HistoryException.unknown(invoke, "a queue knows enqueue, dequeue and drain");
+      default -> throw HistoryException.unknown(invoke, "a queue supports enqueue, dequeue, drain");
     };
   }
 
   private static Call enqueue(Entry invoke) {
     if (invoke.value() == Nil.NIL) {
-      throw HistoryException.at(invoke, "nil cannot be enqueued: it stands for an empty queue");
+      throw HistoryException.at(invoke, "nil cannot be enqueued: it denotes an empty queue");
     }
     return new Call.Enqueue(required(invoke));
   }
@@ -191,7 +191,7 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     return switch (call) {
       case Call.Enqueue(Object element) -> "enqueue of " + EntryJson.valueText(element);
       case Call.Dequeue(Object element) -> "dequeue of " + EntryJson.valueText(element);
-      case Call.DequeueAny() -> "dequeue of something";
+      case Call.DequeueAny() -> "dequeue of an unknown element";
       case Call.Empty() -> "dequeue that found nothing";
     };
   }

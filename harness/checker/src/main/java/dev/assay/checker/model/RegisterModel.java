@@ -38,7 +38,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
       case "cas" -> compareAndSet(operation);
       default ->
           throw HistoryException.unknown(
-              operation.invoke(), "a register knows read, write and cas");
+              operation.invoke(), "a register supports read, write and cas");
     };
   }
 
@@ -60,7 +60,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
         || pair.get(1) == null) {
       throw HistoryException.at(
           operation.invoke(),
-          "the value of a cas is [expected, replacement], not %s",
+          "the value of a cas must be [expected, replacement], not %s",
           operation.invoke().value());
     }
     if (operation.outcome() == EntryType.FAIL) {

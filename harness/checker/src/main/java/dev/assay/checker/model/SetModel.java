@@ -38,7 +38,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     return switch (invoke.f()) {
       case "add" -> add(operation);
       case "read" -> read(operation);
-      default -> throw HistoryException.unknown(invoke, "a set knows add and read");
+      default -> throw HistoryException.unknown(invoke, "a set supports add and read");
     };
   }
 
@@ -69,7 +69,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
       case null -> List.of();
       case Nil _ -> List.of();
       case List<?> elements -> elements;
-      default -> throw HistoryException.at(completion, "the value of a read of a set is a list");
+      default -> throw HistoryException.at(completion, "a read of a set must return a list");
     };
   }
 

@@ -65,7 +65,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     String error = answer != null && answer.type() == EntryType.FAIL ? answer.error() : "";
     String f = invoke.f();
     if (!reads(f) && !ZnodeTree.changes(f)) {
-      throw HistoryException.at(invoke, "a tree of znodes does not know %s", f);
+      throw HistoryException.at(invoke, "a znode tree does not support the operation %s", f);
     }
     if (error == null
         || (!error.isEmpty() && !REFUSALS.contains(error))
@@ -105,7 +105,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
       return map;
     }
     throw HistoryException.at(
-        entry, "the value of an operation on znodes is a map, not %s", entry.value());
+        entry, "the value of a znode operation must be a map, not %s", entry.value());
   }
 
   private static String text(Entry entry, Map<?, ?> fields, String name) {
@@ -116,7 +116,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     if (value == null && !name.equals("path")) {
       return "";
     }
-    throw HistoryException.at(entry, "%s is no text: %s", name, value);
+    throw HistoryException.at(entry, "%s is not a string: %s", name, value);
   }
 
   private static long number(Map<?, ?> fields) {

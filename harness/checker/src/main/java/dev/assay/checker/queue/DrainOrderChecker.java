@@ -102,13 +102,13 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     String before = text(first);
     String after = text(second);
     Finding finding =
-        Story.of("a drain took %s before %s, which was put in first", after, before)
-            .then("Let %s put %s in, %s.", Words.who(first), before, Words.when(first))
-            .then("Then let %s put %s in, %s.", Words.who(second), after, Words.when(second))
-            .then("However, %s, took %s before %s.", drain, after, before)
+        Story.of("a drain returned %s before %s, which was enqueued first", after, before)
+            .then("Let %s enqueue %s, %s.", Words.who(first), before, Words.when(first))
+            .then("Then let %s enqueue %s, %s.", Words.who(second), after, Words.when(second))
+            .then("However, %s, returned %s before %s.", drain, after, before)
             .known(first, "%s is in the queue", before)
             .showing(second)
-            .broken(drain, "%s comes out after %s", before, after)
+            .broken(drain, "%s is dequeued after %s", before, after)
             .finding();
     return Guarantee.invalid(
             name,

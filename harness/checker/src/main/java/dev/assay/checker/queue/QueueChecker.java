@@ -81,11 +81,11 @@ public final class QueueChecker implements Checker {
         }
       }
     }
-    tally.doubtIf(acknowledged == 0 || taken == 0, "No element was put in and taken.");
+    tally.doubtIf(acknowledged == 0 || taken == 0, "No element was both enqueued and dequeued.");
     tally.doubt(NodesAsked.gap(history, operations, "dequeue"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "taken", taken),
-        "%d elements were put in, and %d taken, each once and in order."
+        "%d elements were enqueued and %d dequeued, each once and in order."
             .formatted(acknowledged, taken));
   }
 
@@ -103,13 +103,13 @@ public final class QueueChecker implements Checker {
         continue;
       }
       if (!invoke.f().equals("enqueue")) {
-        throw HistoryException.unknown(invoke, "a queue knows enqueue, dequeue and drain");
+        throw HistoryException.unknown(invoke, "a queue supports enqueue, dequeue, drain");
       }
       if (element == null || element == Nil.NIL) {
         throw HistoryException.at(invoke, "an enqueue has no element");
       }
       if (enqueues.put(element, operation) != null) {
-        throw HistoryException.at(invoke, "the element was enqueued before");
+        throw HistoryException.at(invoke, "the element was already enqueued");
       }
     }
     return enqueues;
@@ -157,7 +157,7 @@ public final class QueueChecker implements Checker {
     private String enqueued(Stay stay) {
       OperationRecord put = put(stay);
       if (put == null) {
-        return "nobody enqueue the element %s".formatted(name(stay));
+        return "no client enqueue the element %s".formatted(name(stay));
       }
       String end =
           switch (put.outcome()) {
@@ -170,67 +170,67 @@ public final class QueueChecker implements Checker {
     }
 
     private Story phantom(Stay item, OperationRecord take) {
-      return Story.of("the element %s%s was taken, and nobody had put it in", name(item), of)
+      return Story.of("the element %s%s was dequeued but never enqueued", name(item), of)
           .then("Let %s.", enqueued(item))
-          .then("However, %s is given it.", take)
+          .then("However, %s returns it.", take)
           .showing(put(item))
           .broken(take, "%s cannot be in the queue", name(item));
     }
 
     private Story duplicated(Stay item, OperationRecord again) {
-      return Story.of("the element %s%s was taken twice", name(item), of)
+      return Story.of("the element %s%s was dequeued twice", name(item), of)
           .then("Let %s.", enqueued(item))
-          .then("Then let %s be given it.", item.take())
-          .then("However, %s is given it too.", again)
+          .then("Then let %s return it.", item.take())
+          .then("However, %s returns it too.", again)
           .known(put(item), "%s is in the queue, once", name(item))
           .known(item.take(), "%s is out of the queue", name(item))
-          .broken(again, "%s was taken out before", name(item));
+          .broken(again, "%s was already dequeued", name(item));
     }
 
     private Story outOfOrder(Stay item, Stay overtook, OperationRecord early) {
       OperationRecord late = item.take();
       return Story.of(
-              "the element %s%s was taken before %s, which had been put in earlier",
+              "the element %s%s was dequeued before %s, which had been enqueued earlier",
               name(overtook), of, name(item))
           .then("Let %s.", enqueued(item))
           .then("Then let %s.", enqueued(overtook))
-          .then("However, %s is given the later one.", early)
-          .thenIf(late == null, "Nobody is given the earlier one.")
-          .thenIf(late != null, "The earlier one is given to %s, after that.", late)
+          .then("However, %s returns the later element.", early)
+          .thenIf(late == null, "No dequeue returns the earlier element.")
+          .thenIf(late != null, "The earlier element is returned afterwards, by %s.", late)
           .known(put(item), "%s is in the queue", name(item))
           .known(put(overtook), "%s is behind %s", name(overtook), name(item))
-          .broken(early, "%s must come out before %s", name(item), name(overtook))
-          .known(late, "%s comes out too late", name(item));
+          .broken(early, "%s must be dequeued before %s", name(item), name(overtook))
+          .known(late, "%s is dequeued too late", name(item));
     }
 
     private Story missed(OperationRecord empty, List<Stay> there) {
       Story story =
           Story.of(
-              "the queue%s was found empty by %s, though something was there all the time",
+              "the queue%s was found empty by %s, although it was never empty in that time",
               of, empty);
       for (Stay item : there.subList(0, Math.min(MOST_SHOWN, there.size()))) {
         story
             .then("Let %s.", enqueued(item))
-            .thenIf(item.take() != null, "Let %s be given it.", item.take())
+            .thenIf(item.take() != null, "Let %s return it.", item.take())
             .known(put(item), "%s is in the queue", name(item))
             .known(item.take(), "%s is out of the queue", name(item));
       }
       return story
-          .then("However, %s finds nothing in between.", empty)
-          .broken(empty, "something must be in the queue");
+          .then("However, %s finds the queue empty in between.", empty)
+          .broken(empty, "the queue cannot be empty");
     }
 
     private Story lost(Stay item, OperationRecord empty, int others) {
       return Story.of("the element %s%s was acknowledged and is lost", name(item), of)
           .then("Let %s.", enqueued(item))
-          .thenIf(others == 0, "Nobody is given it.")
+          .thenIf(others == 0, "No dequeue returns it.")
           .thenIf(
               others > 0,
-              "Nobody is given it, and the %d dequeues of unknown outcome account for %d others.",
+              "No dequeue returns it; the %d dequeues of unknown outcome account for %d others.",
               others,
               others)
-          .then("However, %s, which begins after that, finds nothing.", empty)
-          .known(put(item), "%s is in the queue until it is taken", name(item))
+          .then("However, %s, which begins after that, finds the queue empty.", empty)
+          .known(put(item), "%s is in the queue until it is dequeued", name(item))
           .broken(empty, "%s must be in the queue", name(item));
     }
   }

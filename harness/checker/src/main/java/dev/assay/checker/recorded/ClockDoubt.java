@@ -41,9 +41,9 @@ public record ClockDoubt(Checker checker) implements Checker {
   private static Guarantee doubt(Guarantee lines, Guarantee times) {
     return Guarantee.unknown(
         lines.name(),
-        "The order of the lines and that of the times (:time) lead to different verdicts: %s by the"
+        "The line order and the timestamps (:time) give different verdicts: %s by the"
                 .formatted(lines.verdict().word())
-            + " lines, %s by the times. Write the lines in the order in which things happened."
+            + " lines, %s by the timestamps. Write the lines in the order of the events."
                 .formatted(times.verdict().word()));
   }
 }

@@ -78,7 +78,7 @@ public final class Remarks {
           settings.emptyPolls()
               ? "that a dequeue that failed as empty or exhausted found the queue empty"
                   + " (--failed-ops drop ignores it)"
-              : "that a failed dequeue says nothing (--failed-ops)");
+              : "that a failed dequeue is ignored (--failed-ops)");
     }
     boolean set = model.startsWith("set");
     if ((set || model.endsWith("counter")) && history.stream().anyMatch(Remarks::isNilRead)) {
@@ -86,7 +86,7 @@ public final class Remarks {
           settings.nilIsEmpty()
               ? "that a read of nil found %s (--nil unknown ignores it)"
                   .formatted(set ? "the empty set" : "0")
-              : "that a read of nil says nothing (--nil)");
+              : "that a read of nil is ignored (--nil)");
     }
     return Optional.empty();
   }
@@ -115,20 +115,20 @@ public final class Remarks {
 
   private static String text(FailedOps failedOps) {
     return switch (failedOps) {
-      case CONSTRAIN -> "a compare-and-set that failed met another value";
+      case CONSTRAIN -> "a failed compare-and-set found a different value";
       case CONSTRAIN_MISMATCH ->
-          "a compare-and-set that failed met another value where its error is mismatch, and says"
-              + " nothing else";
+          "a failed compare-and-set found a different value if its error is mismatch, and is"
+              + " ignored otherwise";
       case CONSTRAIN_UNEXPLAINED ->
-          "a compare-and-set that failed met another value unless it names another error";
-      case DROP -> "a compare-and-set that failed says nothing of the value";
+          "a failed compare-and-set found a different value unless it reports another error";
+      case DROP -> "a failed compare-and-set is ignored";
     };
   }
 
   private static String text(NilReads nilReads) {
     return switch (nilReads) {
-      case ABSENT -> "a read of nil found nothing there";
-      case UNKNOWN -> "a read of nil says nothing";
+      case ABSENT -> "a read of nil found no value";
+      case UNKNOWN -> "a read of nil is ignored";
     };
   }
 
@@ -138,7 +138,7 @@ public final class Remarks {
     List<String> hints = new ArrayList<>();
     if (PLAIN_VALUES.contains(model) && allPairs(operations)) {
       hints.add(
-          "all values are pairs: if they are [key value], as of Jepsen's independent, say"
+          "all values are pairs: if they are [key value], as in jepsen.independent, pass"
               + " --independent");
     }
     if ((model.equals("register") || model.equals("cas-register"))
@@ -197,7 +197,7 @@ public final class Remarks {
       Object other = other(value);
       if (other != null && !asked.contains(value) && asked.contains(other)) {
         return Optional.of(
-            "%s was read and %s was written: a text and a number are two values; write them alike"
+            "%s was read and %s was written: a string never equals a number; use one type"
                 .formatted(brief(value), brief(other)));
       }
     }

@@ -93,7 +93,7 @@ public final class ReplicaChecker implements Checker {
         }
         default ->
             throw HistoryException.unknown(
-                operation.invoke(), "a tree knows change, look, inspect");
+                operation.invoke(), "the replicas workload supports change, look and inspect");
       }
     }
     comparison.compareInRealTime();
@@ -102,11 +102,11 @@ public final class ReplicaChecker implements Checker {
     nodes.removeAll(NodesAsked.nodes(List.of(), inspections.keySet()));
     tally.doubtIf(inspections.isEmpty(), "No server was inspected.");
     tally.doubtIf(
-        !nodes.isEmpty(), "Not inspected were the servers %s.".formatted(String.join(", ", nodes)));
-    tally.doubtIf(comparison.repeats == 0, "No node was shown twice.");
+        !nodes.isEmpty(), "Servers not inspected: %s.".formatted(String.join(", ", nodes)));
+    tally.doubtIf(comparison.repeats == 0, "No node was observed twice.");
     return tally.conclude(
         Map.of("inspections", (long) inspections.size(), "shownAgain", comparison.repeats),
-        "All that was shown of each node agrees, in %d inspections and all looks."
+        "All observations of each node agree, across %d inspections and all reads."
             .formatted(inspections.size()));
   }
 
@@ -165,12 +165,12 @@ public final class ReplicaChecker implements Checker {
     return Story.of(
             "%s, created at position %d, is not shown by %s", before.path(), created, inspection)
         .then(
-            "Let %s, show %s, created at position %d, a node without owner.",
+            "Let %s, show %s, a persistent node created at position %d.",
             before.by(), before.path(), created)
-        .then("Then nobody deletes it.")
+        .then("No client deletes that node.")
         .then("However, %s, which began later, does not show it.", inspection)
-        .known(before.by(), "%s is there, and stays", before.path())
-        .broken(inspection, "%s must be shown, and is not", before.path());
+        .known(before.by(), "%s exists from now on", before.path())
+        .broken(inspection, "%s is missing", before.path());
   }
 
   /** When nodes may have been deleted. */
@@ -232,7 +232,7 @@ public final class ReplicaChecker implements Checker {
               new Rule("last changed", List.of("mzxid", "czxid"), List.of("version", "mtime")),
               new Rule("last changed", List.of("mzxid", "czxid"), List.of("data")),
               new Rule(
-                  "last changed in its children",
+                  "with children last changed",
                   List.of("pzxid"),
                   List.of("childVersion", "children")));
     }
@@ -303,9 +303,9 @@ public final class ReplicaChecker implements Checker {
               field, before.path(), state, one, other)
           .then("Let %s, show %s, %s, with %s %s.", before.by(), before.path(), state, field, one)
           .then(
-              "However, %s, shows it, %s too, with %s %s: one position stands for one state.",
+              "However, %s, shows it, also %s, with %s %s: one position must have one state.",
               shown.by(), rule.words + POSITION + shown.number(position), field, other)
-          .known(before.by(), "%s is %s there", field, one)
+          .known(before.by(), "%s is %s at that position", field, one)
           .broken(shown.by(), "%s is %s, not %s", field, other, one);
     }
 
@@ -319,7 +319,7 @@ public final class ReplicaChecker implements Checker {
               "However, %s, which began later, shows it with %d: an older state.",
               later.operation(), later.number())
           .known(before.operation(), "%s is %d or more", position, first)
-          .broken(later.operation(), "%s is %d again", position, later.number());
+          .broken(later.operation(), "%s is back at %d", position, later.number());
     }
   }
 
@@ -339,7 +339,7 @@ public final class ReplicaChecker implements Checker {
       List<ShownNode> nodes = new ArrayList<>();
       for (Object node : Values.list(completion)) {
         if (!(node instanceof Map<?, ?> fields)) {
-          throw HistoryException.at(completion, "an inspection shows maps, not %s", node);
+          throw HistoryException.at(completion, "an inspection must return maps, not %s", node);
         }
         nodes.add(of(completion, fields, inspection));
       }

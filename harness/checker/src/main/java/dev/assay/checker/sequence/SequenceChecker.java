@@ -58,7 +58,7 @@ public final class SequenceChecker implements Checker {
     tally.doubtIf(names == 0, "No next was acknowledged, so there is nothing to compare.");
     return tally.conclude(
         Map.of("names", names),
-        "All %d numbers were given once, and grow along real time.".formatted(names));
+        "All %d numbers are unique and increase in real-time order.".formatted(names));
   }
 
   /** One sequence's acknowledged {@code next} results, and each number's last possible drop. */
@@ -80,8 +80,7 @@ public final class SequenceChecker implements Checker {
               drops.put(number, operation);
             }
           }
-          default ->
-              throw HistoryException.unknown(operation.invoke(), "a sequence knows next and drop");
+          default -> throw HistoryException.unknown(operation.invoke(), "expected next or drop");
         }
       }
       return new Sequence(key, given, drops);
@@ -94,7 +93,7 @@ public final class SequenceChecker implements Checker {
       OperationRecord drop = drops.get(number);
       Story story =
           Story.of(
-                  "the number %d%s was given twice: to %s, %s, and to %s, %s",
+                  "the number %d%s was issued twice: to %s, %s, and to %s, %s",
                   number,
                   Words.of(key),
                   Words.who(first),
@@ -102,25 +101,25 @@ public final class SequenceChecker implements Checker {
                   Words.who(second),
                   Words.when(second))
               .then("Let %s.", given(before, "be"))
-              .known(first, "%d is given away for good", number);
+              .known(first, "%d must never be issued again", number);
       if (drop != null && drop.invoke().index() < second.returnIndex()) {
         story
             .then("Then let %s drop it, %s.", Words.who(drop), Words.when(drop))
-            .known(drop, "%d is gone, and stays so", number);
+            .known(drop, "%d is dropped and must not be reused", number);
       }
       return story
-          .then("However, %s: a number is given once.", given(again, "is"))
-          .broken(second, "%d was given before", number);
+          .then("However, %s: numbers must be unique.", given(again, "is"))
+          .broken(second, "%d was already issued", number);
     }
 
     private Story outOfOrder(Numbered before, Numbered next) {
       OperationRecord late = next.operation();
       return Story.of(
-              "the number %d%s was given after %d had been",
+              "the number %d%s was issued after the higher number %d",
               next.number(), Words.of(key), before.number())
           .then("Let %s.", given(before, "be"))
           .then(
-              "Then let %s ask for the next number at %s, after that.",
+              "Then let %s request the next number later, at %s.",
               Words.who(late), Words.begin(late))
           .then("However, it is given %d, which is smaller.", next.number())
           .known(before.operation(), "every later number is above %d", before.number())

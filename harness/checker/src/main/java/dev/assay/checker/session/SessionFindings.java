@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the explanations of session-order violations. */
 final class SessionFindings {
   /** Cites the observation that gives the version of a write of unknown outcome. */
-  private static final String SEEN = "It took effect, for %s.";
+  private static final String SEEN = "That write took effect. As proof, let %s.";
 
   private static final String FROM_HERE = "%sfrom here on version %d or later";
 
@@ -20,11 +20,11 @@ final class SessionFindings {
 
   static Story diverged(Step one, Step other) {
     return Story.of(
-            "version %d of key %s is %s for one and %s for another",
+            "version %d of key %s was seen both as %s and as %s",
             one.version(), one.key(), text(one), text(other))
         .then("Let %s.", did(one))
         .then("Then let %s.", did(other))
-        .then("However, a version of a key has one value: there are two truths.")
+        .then("However, each version of a key must have exactly one value.")
         .known(one.operation(), "%sversion %d is %s", which(one), one.version(), text(one))
         .broken(
             other.operation(), "%sversion %d is %s", which(other), other.version(), text(other));
@@ -32,12 +32,12 @@ final class SessionFindings {
 
   static Story repeated(Step one, Step other, @Nullable Step write) {
     return Story.of(
-            "%s was written to key %s once, and is there as version %d and as version %d",
+            "%s was written to key %s once, but appears as version %d and as version %d",
             text(one), one.key(), one.version(), other.version())
         .then("Let %s.", did(one))
         .then("Then let %s.", did(other))
         .then("However, the value was written once: the write took effect twice.")
-        .known(one.operation(), "%s%s is there as %s", which(one), text(one), version(one))
+        .known(one.operation(), "%s%s appears as %s", which(one), text(one), version(one))
         .broken(other.operation(), "%s%s again, as %s", which(other), text(other), version(other))
         .showing(write == null ? null : write.operation());
   }
@@ -57,7 +57,7 @@ final class SessionFindings {
         .thenIf(!first.sighting(), SEEN, did(earlier.sighting()))
         .then("Then let %s.", did(second))
         .thenIf(!second.sighting(), SEEN, did(later.sighting()))
-        .then("However, the first has the higher version: they took effect in the other order.")
+        .then("However, the first write has the higher version: they took effect in reverse order.")
         .known(first.operation(), "%sis version %d", which(first), earlier.version())
         .broken(
             second.operation(),
@@ -74,7 +74,7 @@ final class SessionFindings {
             read.key(), text(read))
         .then("Let %s.", did(read))
         .then("Then let %s.", did(write))
-        .then("However, the read already shows what was written behind it.")
+        .then("However, the read already shows the value of the later write.")
         .broken(read.operation(), "%s%s is not yet written", which(read), text(read))
         .known(write.operation(), "%s%s is written", which(write), text(write));
   }
@@ -93,12 +93,12 @@ final class SessionFindings {
   static Story tookEffectInThePast(Step read, Known late) {
     Step write = late.write();
     return Story.of(
-            "session %s saw version %d of key %s, and what it wrote then became version %d",
+            "session %s saw version %d of key %s, and its later write became version %d",
             session(write), read.version(), read.key(), late.version())
         .then("Let %s.", did(read))
         .then("Then let %s.", did(write))
         .thenIf(!write.sighting(), SEEN, did(late.sighting()))
-        .then("However, the write became older than what the session had seen before it.")
+        .then("However, the write's version is not newer than the one that the session had seen.")
         .known(read.operation(), "%swrites get a version above %d", which(read), read.version())
         .broken(write.operation(), "%sis version %d", which(write), late.version())
         .showing(late.sighting().operation());
@@ -119,16 +119,16 @@ final class SessionFindings {
   static Story phantom(Step read, @Nullable Step write) {
     String why =
         write == null
-            ? "nobody wrote it"
+            ? "no client wrote it"
             : write.outcome() == EntryType.FAIL
                 ? "its write had failed"
-                : "nobody had begun to write it";
-    return Story.of("a read of key %s shows %s, and %s", read.key(), text(read), why)
+                : "no client had begun to write it";
+    return Story.of("a read of key %s shows %s, but %s", read.key(), text(read), why)
         .then("Let %s.", did(read))
         .thenIf(write != null, "Then let %s.", write == null ? "" : did(write))
-        .then("However, the value cannot be there: %s.", why)
+        .then("However, that value cannot have been read: %s.", why)
         .showing(write == null ? null : write.operation())
-        .broken(read.operation(), "%s%s cannot be there", which(read), text(read));
+        .broken(read.operation(), "%s%s cannot be read", which(read), text(read));
   }
 
   /** A prefix that identifies the request within its burst. */

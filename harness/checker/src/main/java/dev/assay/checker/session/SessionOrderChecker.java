@@ -69,7 +69,7 @@ public final class SessionOrderChecker implements Checker {
       tally.doubtIf(
           compared == 0,
           "No session had two requests on one key answered, so there was no order to"
-              + " look at (%d bursts were answered).".formatted(bursts));
+              + " check (%d bursts were answered).".formatted(bursts));
       tally.add("bursts", bursts);
       tally.add("sessions", sessions.size());
       tally.add("keys", keys.size());
@@ -82,14 +82,14 @@ public final class SessionOrderChecker implements Checker {
           steps.stream().filter(step -> step.write() && step.outcome() == EntryType.INFO).count());
       return tally.conclude(
           Map.of(),
-          "The requests of each of the %d sessions took effect in its order (%d were compared)."
+          "The requests of all %d sessions took effect in session order (%d were compared)."
               .formatted(sessions.size(), compared));
     }
 
     private void collect(OperationRecord operation) {
       String f = operation.invoke().f();
       if (!f.equals("burst") && !f.equals("init")) {
-        throw HistoryException.at(operation.invoke(), "sessions know init and burst, not %s", f);
+        throw HistoryException.at(operation.invoke(), "sessions support init and burst, not %s", f);
       }
       List<Step> own = Bursts.steps(operation);
       meter.hold(own.size() * STEP_BYTES);
@@ -290,7 +290,7 @@ public final class SessionOrderChecker implements Checker {
               case "w" -> write(operation, position, line, request);
               case "r" -> read(operation, position, line, request);
               case "sync", "move" -> null;
-              default -> throw HistoryException.at(line, "no request of a burst: %s", request);
+              default -> throw HistoryException.at(line, "not a burst request: %s", request);
             };
         if (step != null) {
           steps.add(step);
@@ -353,7 +353,7 @@ public final class SessionOrderChecker implements Checker {
         case "ok" -> EntryType.OK;
         case "fail" -> EntryType.FAIL;
         case "info" -> EntryType.INFO;
-        default -> throw HistoryException.at(line, "no outcome: %s", request.get(place));
+        default -> throw HistoryException.at(line, "not a valid outcome: %s", request.get(place));
       };
     }
 
@@ -362,7 +362,7 @@ public final class SessionOrderChecker implements Checker {
         return list;
       }
       throw HistoryException.at(
-          line, "a burst is a list of requests, and a request is a list: %s", value);
+          line, "a burst must be a list of requests, and each request a list: %s", value);
     }
 
     private static Object at(Entry line, List<?> request, int place) {
@@ -376,14 +376,14 @@ public final class SessionOrderChecker implements Checker {
       if (at(line, request, place) instanceof String word) {
         return word;
       }
-      throw HistoryException.at(line, "a text is missing at place %d of %s", place, request);
+      throw HistoryException.at(line, "expected a string at position %d of %s", place, request);
     }
 
     private static long number(Entry line, List<?> request, int place) {
       if (at(line, request, place) instanceof Long number) {
         return number;
       }
-      throw HistoryException.at(line, "a number is missing at place %d of %s", place, request);
+      throw HistoryException.at(line, "expected a number at position %d of %s", place, request);
     }
   }
 

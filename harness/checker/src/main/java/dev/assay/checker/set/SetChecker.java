@@ -55,7 +55,7 @@ public final class SetChecker implements Checker {
       switch (operation.invoke().f()) {
         case "add" -> ledger.add(operation);
         case "read" -> ledger.read(operation);
-        default -> throw HistoryException.unknown(operation.invoke(), "a set knows add and read");
+        default -> throw HistoryException.unknown(operation.invoke(), "expected add or read");
       }
     }
     long reads = ledgers.values().stream().mapToLong(ledger -> ledger.reads.size()).sum();

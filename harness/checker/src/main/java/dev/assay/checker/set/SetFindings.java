@@ -22,39 +22,39 @@ final class SetFindings {
             "%s, which was %s, is missing from %s",
             element.acknowledged() ? "acknowledged" : "seen",
             read)
-        .thenIf(shown, "Then %s still showed it, for the last time.", last)
+        .thenIf(shown, "Then %s was the last to show it.", last)
         .then("However, %s does not show it: it is lost.", read)
-        .known(last, "%s is still there", text(element.value()))
-        .broken(read, "%s must be in it, and is not", text(element.value()));
+        .known(last, "%s is still present", text(element.value()))
+        .broken(read, "%s is missing", text(element.value()));
   }
 
   static Story stale(String key, Element element, OperationRecord missed, OperationRecord again) {
-    return added(key, element, "%s was known and is missing from %s, and comes back", missed)
+    return added(key, element, "%s was in the set, is missing from %s, and then reappears", missed)
         .then("However, %s, which began later, does not show it.", missed)
-        .then("Then %s shows it again: the read between was stale.", again)
-        .broken(missed, "%s must be in it, and is not", text(element.value()))
-        .known(again, "%s is there again", text(element.value()));
+        .then("Then %s shows it again: the read in between was stale.", again)
+        .broken(missed, "%s is missing", text(element.value()))
+        .known(again, "%s is present again", text(element.value()));
   }
 
   static Story duplicated(String key, Object value, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s comes twice in %s", element, read)
-        .then("%s comes twice in %s.", element, read)
+    return Story.of("%s appears twice in %s", element, read)
+        .then("%s appears twice in %s.", element, read)
         .broken(read, "it shows %s twice", text(value));
   }
 
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s is shown by %s, and no client had added it", element, read)
-        .then("%s is shown by %s, and no client had added it.", element, read)
+    return Story.of("%s appears in %s, but no client had added it", element, read)
+        .then("%s appears in %s, but no client had added it.", element, read)
         .broken(read, "it shows %s, which no client added", text(value));
   }
 
   static Story resurrected(String key, Object value, OperationRecord add, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s, whose add had failed, is shown by %s", element, read)
+    return Story.of("%s, whose add had failed, appears in %s", element, read)
         .then(
-            "Let %s be told at %s that its add of %s failed.",
+            "Let %s learn at %s that its add of %s failed.",
             Words.who(add), Words.end(add), element)
         .then("However, %s shows it.", read)
         .known(add, "%s is not in the set", text(value))
@@ -77,7 +77,7 @@ final class SetFindings {
           sure ? "acknowledged at " + Words.end(add) : "with unknown outcome");
     }
     return story.known(
-        add, sure ? "%s is in the set for good" : "%s may be in the set", text(element.value()));
+        add, sure ? "%s is in the set from now on" : "%s may be in the set", text(element.value()));
   }
 
   private static String text(Object element) {

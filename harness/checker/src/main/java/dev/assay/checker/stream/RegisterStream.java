@@ -305,11 +305,11 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     /** A value was seen that was never written or is already forgotten. */
     Violation unknown(OperationRecord operation, Object value) {
       return Story.of(
-              "%s saw %s%s, which nobody could see any more, or nobody had begun to write",
+              "%s saw %s%s, which was already overwritten or not yet written",
               operation, text(value), of)
           .then("Let %s see the value %s.", operation, text(value))
           .then(
-              "However, by %s it had been overwritten for good, or nobody had tried to write it.",
+              "However, by %s that value had been overwritten, or no client had tried to write it.",
               Words.begin(operation))
           .showing(operation)
           .violation(anomaly(operation));
@@ -319,14 +319,14 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
-              "%s shows that %s%s was made from %s, which nobody could see any more",
+              "%s shows that %s%s replaced %s, which could no longer be read",
               operation, text(change.value), of, expected)
-          .then("Let %s show that the value %s was there.", operation, text(change.value))
+          .then("Let %s show that the register held %s.", operation, text(change.value))
           .then(
-              "Only a compare-and-set from %s makes it, begun at line %d.",
+              "Only a compare-and-set from %s, begun at line %d, writes that value.",
               expected, change.made + 1)
           .then(
-              "However, that value was overwritten for good before, or nobody had tried to write"
+              "However, its expected value was already overwritten, or no client had tried to write"
                   + " it.")
           .showing(operation)
           .violation(anomaly(operation));
@@ -335,11 +335,10 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     /** Two compare-and-sets replaced a value that was written only once. */
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
       String value = text(stage.value);
-      return Story.of(
-              "two compare-and-sets replaced the value %s%s, which was there only once", value, of)
-          .then("Let a compare-and-set replace %s, and be seen to have done so.", value)
+      return Story.of("two compare-and-sets replaced the value %s%s, written only once", value, of)
+          .then("Let a compare-and-set replace %s, and its effect be observed.", value)
           .then(
-              "However, %s shows that another one replaced it by %s, and nobody wrote it again.",
+              "However, %s shows that another one replaced it with %s, and it was not rewritten.",
               operation, text(second.value))
           .showing(operation)
           .violation("double-cas");
@@ -348,7 +347,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     /** A value was seen after another one had replaced it. */
     Violation replaced(OperationRecord operation, Stage stage, Stage later) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, which had been replaced before", operation, value, of)
+      return Story.of("%s saw %s%s, which had already been replaced", operation, value, of)
           .then(
               "Let compare-and-sets lead from %s to %s, which was seen by line %d.",
               value, text(later.value), later.firstEnd + 1)
@@ -365,16 +364,16 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
       Story story = contradicted(operation, stage);
       if (first != null) {
         story.then(
-            "By then another value had been there, as %s shows, which ended at %s.",
+            "By then the register had held another value, as shown by %s, which ended at %s.",
             first, Words.end(first));
       }
       if (last != null && own != null) {
         story.then(
-            "However, %s, which began at %s, shows that it was there after %s, which had ended.",
+            "However, %s, which began at %s, shows that other value, and %s, had already ended.",
             last, Words.begin(last), own);
       } else {
         story.then(
-            "However, that other value was the later one, and nobody wrote the first again.");
+            "However, that other value was the later one, and no client wrote the first again.");
       }
       return story.showing(first, last, own).violation(anomaly(operation));
     }
@@ -383,8 +382,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     Violation contradiction(OperationRecord operation, Stage stage, OperationRecord forgotten) {
       return contradicted(operation, stage)
           .then(
-              "However, %s began after somebody had seen that value, and shows that another one"
-                  + " came.",
+              "However, %s began after a client had seen that value, and shows a different one.",
               forgotten)
           .showing(forgotten)
           .violation(anomaly(operation));
@@ -392,15 +390,15 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
     private Story contradicted(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, which another value had replaced before", operation, value, of)
-          .then("Let %s see or make the value %s.", operation, value)
+      return Story.of("%s saw %s%s, which another value had already replaced", operation, value, of)
+          .then("Let %s read or write the value %s.", operation, value)
           .showing(operation);
     }
 
     /** A compare-and-set was refused while the register held its expected value. */
     Violation refused(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of("a compare-and-set from %s%s was refused while that was the value", value, of)
+      return Story.of("a compare-and-set from %s%s was refused although it matched", value, of)
           .then(
               "Let the value be %s, and a compare-and-set that expects it be refused, by line %d.",
               value, stage.heldUntil + 1)
@@ -412,9 +410,9 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
     /** The value of a failed write was seen. */
     Violation failed(OperationRecord operation, Object value) {
-      return Story.of("%s failed, and its value %s%s was seen", operation, text(value), of)
-          .then("Let somebody see the value %s.", text(value))
-          .then("However, %s, which alone could make it, failed.", operation)
+      return Story.of("%s failed, but its value %s%s was seen", operation, text(value), of)
+          .then("Let a client see the value %s.", text(value))
+          .then("However, %s, the only operation that could write it, failed.", operation)
           .showing(operation)
           .violation("failed-write");
     }

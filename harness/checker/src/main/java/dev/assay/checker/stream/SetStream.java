@@ -32,7 +32,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   private static final long ELEMENT_BYTES = 150;
   private static final long OWN_BYTES = 1000;
   private static final String PHANTOM =
-      "%2$s is shown by %1$s, and no client had added it, or its add had failed";
+      "%2$s appears in %1$s, but no client had added it, or its add had failed";
 
   /** A begin that precedes everything. */
   private static final long EVER = -1;
@@ -112,7 +112,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
               ? null
               : "The %s is added a second time at index %d: streaming needs unique elements."
                   .formatted(name(SetModel.element(invoke)), invoke.index());
-      default -> throw HistoryException.unknown(invoke, "a set knows add and read");
+      default -> throw HistoryException.unknown(invoke, "a set supports add and read");
     };
   }
 
@@ -150,7 +150,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
       }
       case FAIL -> {
         if (!unseen) {
-          violation = of("resurrected", "%2$s was shown by a read, and %1$s failed", add, element);
+          violation = of("resurrected", "%2$s was shown by a read, but %1$s failed", add, element);
         }
       }
       case INFO, INVOKE, EVENT -> {
@@ -168,7 +168,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
     Map<Object, Span> open = new LinkedHashMap<>();
     for (Object element : elements) {
       if (!shown.add(element)) {
-        violation = of("duplicated", "%2$s comes twice in %1$s", read, element);
+        violation = of("duplicated", "%2$s appears twice in %1$s", read, element);
         return;
       }
       if (!settled.contains(element)) {
@@ -281,7 +281,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   private Violation missing(OperationRecord read, Object element) {
-    return Story.of("%s, which was known, is missing from %s", name(element), read)
+    return Story.of("%s, which was in the set, is missing from %s", name(element), read)
         .then("Let %s be acknowledged, or shown by a read.", name(element))
         .then("However, %s, which began after that, does not show it.", read)
         .showing(read)
@@ -290,7 +290,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
 
   private Violation turned(OperationRecord read, Object late, Object early) {
     return Story.of(
-            "%s shows %s and not %s, which was known before the add of the former began",
+            "%s shows %s but not %s, which was in the set before the add of the former began",
             read, name(late), name(early))
         .then("Let %s be acknowledged, or shown by a read.", name(early))
         .then("Then let the add of %s begin.", name(late))
@@ -303,9 +303,9 @@ final class SetStream implements StreamingObjects.ObjectStream {
     String one = text(apart.one());
     String other = text(apart.other());
     return Story.of("two reads%s show sets of which neither contains the other", Words.of(key))
-        .then("Let the read that line %d ends show %s and not %s.", apart.line() + 1, other, one)
+        .then("Let the read ending at line %d show %s and not %s.", apart.line() + 1, other, one)
         .then(
-            "However, %s shows %s and not %s: whichever came first, nothing removes an element.",
+            "However, %s shows %s and not %s, although elements are never removed.",
             read, one, other)
         .showing(read)
         .violation("apart");

@@ -50,9 +50,9 @@ public final class StreamingHints<S, C>
   private void look(HintedStream<S, C> object) {
     if (object.stuckAt >= 0) {
       stop(
-          "The order that the server reported does not explain the operation of index %d"
+          "The order that the server reported does not allow the operation at index %d"
                   .formatted(object.stuckAt)
-              + ": only a search of the whole history can say whether another one does.");
+              + ": only a search of the whole history can decide whether another order does.");
     }
   }
 
@@ -79,7 +79,7 @@ public final class StreamingHints<S, C>
   @Override
   Optional<String> gap() {
     return invoked() == 0
-        ? Optional.of("The history holds no operation of a client.")
+        ? Optional.of("The history has no client operations.")
         : placed() == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : Optional.empty();
   }
 

@@ -87,7 +87,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   String kept() {
-    return "One order for each set explains all %d operations that are known.".formatted(known);
+    return "Every set is linearizable (%d operations with a known outcome).".formatted(known);
   }
 
   @Override

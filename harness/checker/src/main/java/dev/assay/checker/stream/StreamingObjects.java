@@ -132,13 +132,13 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
         return;
       }
     } catch (HistoryException e) {
-      stop("The history cannot be judged: %s".formatted(e.getMessage()));
+      stop("The history cannot be checked: %s".formatted(e.getMessage()));
     }
     bytes += object.openState().bytes() - before;
     if (stopped == null && bytes > mostBytes) {
       full = true;
       stop(
-          "The history cannot be judged: index %d: what may still matter needs more than %d MB"
+          "The history cannot be checked: index %d: the checker's state needs more than %d MB"
               .formatted(entry.index(), mostBytes >> 20));
     }
   }
@@ -213,7 +213,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     /** The operation that this entry completes, or null. Throws if the history is malformed. */
     @Nullable OperationRecord accept(Entry entry) {
       if (entry.index() <= lastIndex) {
-        throw HistoryException.at(entry, "it comes after index %d", lastIndex);
+        throw HistoryException.at(entry, "out of order after index %d", lastIndex);
       }
       lastIndex = entry.index();
       if (!(entry.actor() instanceof Actor.Client)) {
@@ -235,7 +235,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
       if (before != null) {
         throw HistoryException.at(
             entry,
-            "process %s invokes an operation while that of index %d is open",
+            "process %s invokes an operation while its operation at index %d is still open",
             entry.actor(),
             before.index());
       }
@@ -244,12 +244,12 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     private OperationRecord complete(Entry entry) {
       Entry invoke = open.remove(identity(entry));
       if (invoke == null) {
-        throw HistoryException.at(entry, "it completes an operation that is not open");
+        throw HistoryException.at(entry, "this completion has no open invocation");
       }
       if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
         throw HistoryException.at(
             entry,
-            "%s by %s completes %s by %s of index %d",
+            "%s by %s completes %s by %s at index %d",
             entry.f(),
             entry.actor(),
             invoke.f(),

@@ -89,7 +89,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   @Override
   Optional<String> gap() {
     if (invoked() == 0) {
-      return Optional.of("The history holds no operation of a client.");
+      return Optional.of("The history has no client operations.");
     }
     if (!said) {
       return Optional.of(OrderChecker.NOTHING_SAID);
@@ -98,7 +98,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            "Of %d values only a search can tell whether their refused compare-and-sets fit."
+            "For %d values, only a search can decide if the refused compare-and-sets are valid."
                 .formatted(undecided));
   }
 

@@ -17,12 +17,12 @@ record CycleStory(TxnHistory history, boolean lists) {
     Anomaly anomaly = tell(cycle);
     List<String> story = new ArrayList<>();
     story.add(
-        "No read tells the order of all versions, but each order makes some cycle. This is that of"
-            + " the likeliest one.");
+        "The reads do not determine the version order, but every possible order has a cycle. This"
+            + " is the cycle of the likeliest order.");
     story.addAll(anomaly.story());
     return new Anomaly(
         anomaly.kind(),
-        "whatever the order of the versions was, transactions form a cycle: in the likeliest one "
+        "every possible version order has a dependency cycle: in the likeliest order, "
             + anomaly.sentence(),
         story,
         anomaly.transactions(),
@@ -148,25 +148,25 @@ record CycleStory(TxnHistory history, boolean lists) {
         case DependencyGraph.RW -> readWrite(from, fromName, to, toName);
         case DependencyGraph.WW_REALTIME ->
             new Reason(
-                "what T%d wrote was there before what T%d wrote was seen for the last time"
+                "T%d's write existed before T%d's write was last observed"
                     .formatted(fromName, toName),
                 onlyKey(from, TxnHistory.WRITE, to));
         case DependencyGraph.WW_FRACTURED ->
             new Reason(
-                "who read another write of T%d saw what T%d wrote instead"
+                "a transaction that read another write of T%d saw T%d's write instead"
                     .formatted(fromName, toName),
                 onlyKey(from, TxnHistory.WRITE, to));
         case DependencyGraph.RW_REALTIME ->
             new Reason(
-                "what T%d read was there before what T%d wrote was seen for the last time"
+                "the version that T%d read existed before T%d's write was last observed"
                     .formatted(fromName, toName),
                 onlyKey(from, TxnHistory.READ, to));
         case DependencyGraph.PROCESS ->
             new Reason(
-                "process %d had done T%d when it began T%d"
+                "process %d completed T%d before it began T%d"
                     .formatted(history.process[from], fromName, toName),
                 "");
-        default -> new Reason("T%d was over when T%d began".formatted(fromName, toName), "");
+        default -> new Reason("T%d completed before T%d began".formatted(fromName, toName), "");
       };
     }
 

@@ -88,7 +88,7 @@ final class ListVersions {
     if (writer == TxnHistory.NONE) {
       anomalies.add(
           AnomalyKind.PHANTOM_READ,
-          "the list %s was read with %s, which nobody appended"
+          "the list %s was read with %s, which no transaction appended"
               .formatted(history.key(key), history.value(element)),
           who);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
@@ -112,7 +112,7 @@ final class ListVersions {
         int key = history.opKey[op];
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
-            "the list %s was read with %s, but not with %s before it, which its transaction"
+            "the list %s was read with %s but without %s before it, which the same transaction"
                     .formatted(
                         history.key(key),
                         history.value(history.opElement[op]),
@@ -166,7 +166,7 @@ final class ListVersions {
     }
     anomalies.add(
         AnomalyKind.INCOMPATIBLE_ORDER,
-        "the list %s was read as %s and as %s, neither of which continues the other"
+        "the list %s was read as %s and as %s, neither of which is a prefix of the other"
             .formatted(
                 history.key(key),
                 history.listText(from, history.opLength[op]),
@@ -194,7 +194,7 @@ final class ListVersions {
         && !history.lastWriteOfKey(writer, history.writerOp[last])) {
       anomalies.add(
           AnomalyKind.G1B,
-          "a read of the list %s ends with %s, after which its transaction appended more"
+          "a read of the list %s ends with %s, which was not its writer's last append"
               .formatted(history.key(history.opKey[op]), history.value(last)),
           writer,
           txn);
@@ -252,7 +252,7 @@ final class ListVersions {
     if (!agrees) {
       anomalies.add(
           AnomalyKind.INTERNAL,
-          "a transaction read the list %s as %s, which does not agree with what it did"
+          "a transaction read the list %s as %s, which contradicts its own earlier operations"
               .formatted(
                   history.key(key), history.listText(history.opElement[op], history.opLength[op])),
           txn);

@@ -42,14 +42,11 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
     } else if (writer == txn && history.writerOp[shown] > op) {
       anomalies.add(
           AnomalyKind.FUTURE_READ,
-          what(op, shown) + ", which its transaction wrote only later",
+          what(op, shown) + ", which the reading transaction wrote only later",
           txn);
     } else if (writer != txn && !history.lastWriteOfKey(writer, history.writerOp[shown])) {
       anomalies.add(
-          AnomalyKind.G1B,
-          what(op, shown) + ", which its transaction itself overwrote",
-          writer,
-          txn);
+          AnomalyKind.G1B, what(op, shown) + ", which its writer later overwrote", writer, txn);
     }
   }
 
@@ -70,7 +67,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
       if (expected != shown) {
         anomalies.add(
             AnomalyKind.INTERNAL,
-            "a transaction read the register %s as %s, where it had left or seen %s"
+            "a transaction read the register %s as %s after it had written or read %s"
                 .formatted(
                     history.key(history.opKey[op]), history.value(shown), history.value(expected)),
             txn);

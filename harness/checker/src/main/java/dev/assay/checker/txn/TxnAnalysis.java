@@ -19,11 +19,11 @@ import java.util.Set;
 record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   private static final int[] NO_ORDER = {};
   private static final String TOO_MANY =
-      "No anomaly was found, but there are too many dependencies to look at all of them.";
+      "No anomaly was found, but there are too many dependencies to check them all.";
 
   private static final String MANY_ORDERS =
-      "No anomaly was found that all orders of the versions of a key have, but there are too many"
-          + " such orders to look at all of them.";
+      "No anomaly common to all version orders was found, but there are too many possible orders to"
+          + " check them all.";
 
   static TxnAnalysis of(TxnHistory history, boolean lists, Consistency consistency, Meter meter) {
     Anomalies anomalies = new Anomalies();
@@ -45,7 +45,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         if (history.opKind[op] == TxnHistory.WRITE
             && history.outcome[txn] != TxnHistory.FAIL
             && history.writerOp[element] != op) {
-          return "The value %s is written to %s twice, so that nobody can tell which one is read."
+          return "The value %s is written to %s twice, so a read of it is ambiguous."
               .formatted(history.value(element), history.key(history.opKey[op]));
         }
       }
@@ -102,7 +102,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         return graph.complete ? search(data, part, graph) : unknown(TOO_MANY);
       }
       return components.cyclic
-          ? unknown("There is a cycle of dependencies of no class.")
+          ? unknown("There is a dependency cycle that fits no anomaly class.")
           : witness(data, components, part, graph);
     }
 
@@ -184,7 +184,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         return new TxnAnalysis(anomalies, order, "");
       }
       String none =
-          "No anomaly was found, and no order that explains all either: %s.".formatted(fault);
+          "No anomaly was found, but no valid serial order was found either: %s.".formatted(fault);
       return graph.complete ? search(data, part, graph) : unknown(none);
     }
 
@@ -210,7 +210,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         case NONE -> {
           CycleStory story = new CycleStory(history, lists);
           trial.violation(story).ifPresent(each -> anomalies.addOneOfMany(each, trial.broken()));
-          yield unknown("There is a cycle of dependencies of no class.");
+          yield unknown("There is a dependency cycle that fits no anomaly class.");
         }
       };
     }
@@ -250,7 +250,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
           order,
           fault.isEmpty()
               ? ""
-              : "The order that was found does not explain all: %s.".formatted(fault));
+              : "The serial order that was found is not valid: %s.".formatted(fault));
     }
 
     private int[] topological(Components components, boolean[] part) {
@@ -397,15 +397,15 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       boolean[] placed = new boolean[history.size()];
       for (int txn : order) {
         if (placed[txn] || history.outcome[txn] == TxnHistory.FAIL) {
-          return "transaction %d stands twice, or had failed".formatted(txn);
+          return "transaction %d appears twice, or had failed".formatted(txn);
         }
         placed[txn] = true;
         if (level != AnomalyKind.Level.PLAIN && tooLate(txn, level)) {
-          return "transaction %d stands after one that began when it was over".formatted(txn);
+          return "transaction %d is ordered after one that began after it completed".formatted(txn);
         }
         for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
           if (!step(op)) {
-            return "a read of transaction %d shows something else".formatted(txn);
+            return "a read of transaction %d does not match the state at that point".formatted(txn);
           }
         }
       }

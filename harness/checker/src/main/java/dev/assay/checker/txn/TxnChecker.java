@@ -102,7 +102,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       TxnHistory history, TxnAnalysis analysis, List<OperationRecord> operations) {
     String name = consistency.word();
     if (history.size() == 0) {
-      return Guarantee.unknown(name, "The history holds no transaction of a client.");
+      return Guarantee.unknown(name, "The history has no client transactions.");
     }
     List<AnomalyKind> against =
         analysis.anomalies().kinds().stream().filter(consistency::forbids).toList();
@@ -126,7 +126,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return Guarantee.valid(
         name,
         consistency.ordered()
-            ? "One order explains all %d transactions that took effect."
+            ? "All %d transactions that took effect have a valid serial order."
                 .formatted(analysis.order().length)
             : noAnomaly(history.size()),
         details);
@@ -247,7 +247,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
           operation.outcome() == EntryType.OK && completion != null && says(completion.value());
       Entry told = known && completion != null ? completion : invoke;
       if (!(told.value() instanceof List<?> parts)) {
-        throw HistoryException.at(told, "its value is no list of operations: %s", told.value());
+        throw HistoryException.at(told, "the value is not a list of operations: %s", told.value());
       }
       for (Object part : parts) {
         part(told, part, known);
@@ -288,7 +288,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
             "%s",
             right
                 ? word + " has no value"
-                : "%s does not belong to a history of %s"
+                : "%s is not allowed in a history of %s"
                     .formatted(word, lists ? "list-append" : "registers"));
       }
       builder.write(key, builder.element(key, value));
@@ -306,7 +306,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         builder.read(key, elements, 0, elements.length);
       } else {
         throw HistoryException.at(
-            entry, "a read of a list returned no list: %s", EntryJson.valueText(value));
+            entry, "a read of a list did not return a list: %s", EntryJson.valueText(value));
       }
     }
 

@@ -15,7 +15,7 @@ public record FailureGraph(String title, List<Node> nodes, List<Edge> edges) {
     edges = List.copyOf(edges);
     for (Edge edge : edges) {
       if (Math.min(edge.from, edge.to) < 0 || Math.max(edge.from, edge.to) >= nodes.size()) {
-        throw new IllegalArgumentException("an edge to nowhere: " + edge);
+        throw new IllegalArgumentException("an edge has an unknown endpoint: " + edge);
       }
     }
   }

@@ -23,7 +23,7 @@ public final class Findings {
   /** Counts a violation, and builds its finding if it is the first of its anomaly. */
   public void note(String anomaly, Supplier<Finding> finding) {
     if (!anomalies.contains(anomaly)) {
-      throw new IllegalArgumentException("no class of this promise: " + anomaly);
+      throw new IllegalArgumentException("not an anomaly of this guarantee: " + anomaly);
     }
     counts.merge(anomaly, 1L, Long::sum);
     if (!first.containsKey(anomaly)) {

@@ -20,7 +20,7 @@ public final class Judging {
     try {
       return List.of(check.get());
     } catch (HistoryException e) {
-      return List.of(Guarantee.unknown(name, "The history cannot be judged: " + e.getMessage()));
+      return List.of(Guarantee.unknown(name, "The history cannot be checked: " + e.getMessage()));
     }
   }
 

@@ -71,19 +71,19 @@ public final class WatchChecker implements Checker {
       tally.within(this::walk);
       String told =
           anyLate
-              ? "Changes were told of in their order"
-              : "Each change that a session saw it was told of first";
+              ? "Notifications arrived in the order of the changes"
+              : "Every session was notified of a change before it saw that change";
       tally.doubtIf(
           looks == 0,
-          ("No session read again after a notification, so that nothing was exercised"
-                  + " (%d registrations, %d events).")
+          ("Nothing was tested: no session read again after a notification (%d registrations, %d"
+               + " events).")
               .formatted(registered, events));
       tally.add("registrations", registered);
       tally.add("events", events);
       tally.add("looksAfterEvents", looks);
       tally.add("sessions", watchers.keySet().stream().map(Place::owner).distinct().count());
       return tally.conclude(
-          Map.of(), "%s, and each of the %d events was asked for.".formatted(told, events));
+          Map.of(), "%s, and each of the %d events matches a watch.".formatted(told, events));
     }
 
     private void walk() {
@@ -100,7 +100,7 @@ public final class WatchChecker implements Checker {
     private void index(OperationRecord operation) {
       Entry invoke = operation.invoke();
       if (!KNOWN.contains(invoke.f())) {
-        throw HistoryException.unknown(invoke, "watches know write, delete, observe, add and list");
+        throw HistoryException.unknown(invoke, "expected write, delete, observe, add or list");
       }
       if (invoke.f().equals("delete")) {
         mortal.add(Registration.key(invoke));
@@ -201,7 +201,7 @@ public final class WatchChecker implements Checker {
       String session = Registration.session(event.session(), event.actor());
       List<Kind> kinds = Kind.of(String.valueOf(Events.fields(event).get("change")));
       if (kinds.isEmpty()) {
-        throw HistoryException.at(event, "no change that a watch tells of: %s", event.value());
+        throw HistoryException.at(event, "not a known type of watch event: %s", event.value());
       }
       Entry before = watcher(new Place(session, kinds.getFirst(), key)).lastEvent;
       boolean asked = false;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the explanations of watch violations. */
 final class WatchFindings {
-  private static final String TELL = "%s an event tell session %s at %s that %s.";
+  private static final String TELL = "%s an event notify session %s at %s that %s.";
 
   private WatchFindings() {}
 
@@ -21,30 +21,30 @@ final class WatchFindings {
     Entry event = told.event();
     return waiting(
             told.registration(),
-            "session %s was told at %s that %s, and then still saw %s",
+            "session %s was notified at %s that %s, but then still saw %s",
             session(next),
             event.moment(),
             change(event),
             state(next))
-        .then("Then let an event tell it at %s that %s.", event.moment(), change(event))
+        .then("Then let an event notify it at %s that %s.", event.moment(), change(event))
         .then("Then let %s.", did(next))
-        .then("However, that is no newer than what it had seen before the event.")
-        .known(event, "reads show it from here on")
+        .then("However, that is no newer than what the session had seen before the event.")
+        .known(event, "reads must show the change from here on")
         .broken(next.operation(), "it still shows %s", state(next));
   }
 
   static Story missed(Registration earlier, Registration later) {
     return waiting(
             earlier,
-            "session %s saw %s of %s change from %s to %s, and no event told it",
+            "session %s saw %s of %s change from %s to %s without a notification",
             session(later),
             later.kind() == Kind.DATA ? "the data" : "the children",
             later.key(),
             state(earlier),
             state(later))
         .then("Then let %s.", did(later))
-        .then("However, no event came in between: the watch missed the change.")
-        .broken(later.operation(), "%s, and no event came", state(later));
+        .then("However, no event arrived in between: the watch missed the change.")
+        .broken(later.operation(), "%s, but no event arrived", state(later));
   }
 
   /** The session saw the later change {@code shown}. */
@@ -52,25 +52,25 @@ final class WatchFindings {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
-            "session %s was not told that %s, though it saw what came later in %s",
+            "session %s was not notified that %s, although it saw a later change in %s",
             session(earlier),
             change(earlier),
             answered)
         .then("Then let %s be changed by %s.", earlier.key(), missing.change())
         .then(
             shown.equals(answered)
-                ? "Then let session %s see, in %s, that it was done."
-                : "Then let session %s see, in %s, that %s, was done.",
+                ? "Then let session %s see, in %s, that this operation took effect."
+                : "Then let session %s see, in %s, that %s, took effect.",
             session(earlier),
             answered,
             shown)
         .then(
-            "However, that began when the change of %s was over, and no event had told of"
-                + " it: the watch missed the change.",
+            "However, that operation began after the change of %s had completed, and no event had"
+                + " reported the change: the watch missed it.",
             earlier.key())
         .showing(shown)
         .known(missing.change(), "the event is due")
-        .broken(answered, "it sees what came later, and no event came");
+        .broken(answered, "it sees a later change, but no event arrived");
   }
 
   /**
@@ -84,7 +84,7 @@ final class WatchFindings {
     return waits(
             waiting(
                 earlier,
-                "session %s was told at %s that %s, and not before that %s, which came first",
+                "session %s was notified at %s that %s, but not of the earlier change: %s",
                 session(earlier),
                 event.moment(),
                 change(event),
@@ -95,7 +95,7 @@ final class WatchFindings {
             "Then let the next change of %s begin, at the earliest with %s.",
             registration.key(), next)
         .then(
-            "However, an event tells session %s, and none had told it that %s.",
+            "However, an event notifies session %s, before any event reported that %s.",
             told, change(earlier))
         .showing(next)
         .known(missing.change(), "the event of %s is due", earlier.key())
@@ -106,17 +106,17 @@ final class WatchFindings {
     String again = before == null ? "" : " again";
     Story story =
         Story.of(
-            "session %s was told at %s that %s, and had not asked for that%s",
+            "session %s was notified at %s that %s, but had not set a watch for that%s",
             session, event.moment(), change(event), again);
     if (before != null) {
       story
           .then(TELL, "Let", session, before.moment(), change(before))
-          .known(before, "the watch is used up");
+          .known(before, "the watch has fired");
     }
     return story
         .then(TELL, before == null ? "Let" : "Then let", session, event.moment(), change(event))
-        .then("However, the session had not asked for that%s.", again)
-        .broken(event, "there is no watch that it could be for");
+        .then("However, the session had not set a watch for that%s.", again)
+        .broken(event, "no watch matches this event");
   }
 
   /** Begins an explanation with a registration. */

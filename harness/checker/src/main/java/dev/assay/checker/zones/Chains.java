@@ -138,9 +138,9 @@ final class Chains {
   private void require(int operation, int required, int produced) {
     int by = writer[required];
     if (by == NONE && required != history.initial()) {
-      fail("nobody wrote what was found", operation);
+      fail("no operation wrote the observed value", operation);
     } else if (by != NONE && history.end()[operation] < history.start()[by]) {
-      fail("a value was found before it was written", by, operation);
+      fail("a value was observed before it was written", by, operation);
     } else if (produced == NONE) {
       touch(required, operation);
     } else if (next[required] == NONE) {

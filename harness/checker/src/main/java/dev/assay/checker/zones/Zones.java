@@ -121,7 +121,7 @@ public final class Zones {
         break;
       }
     }
-    chains.fail("a value was there before one that it replaced was last found", shown.toArray());
+    chains.fail("a value existed before its predecessor was last seen", shown.toArray());
   }
 
   private void circle() {
@@ -140,7 +140,7 @@ public final class Zones {
           reached[at] = true;
           bounds(at, shown);
         }
-        chains.fail("values replaced each other in a circle", shown.toArray());
+        chains.fail("values replaced each other in a cycle", shown.toArray());
         return;
       }
     }
@@ -186,13 +186,13 @@ public final class Zones {
       boolean within = position - 1 < until;
       if (forward(value)) {
         if (within) {
-          clash(current, value, "two values must both have been there");
+          clash(current, value, "two values must have been current at the same time");
           return;
         }
         current = value;
         until = zoneStart[value];
       } else if (within && zoneEnd[value] < until) {
-        clash(current, value, "a value was written while another one must have been there");
+        clash(current, value, "a value was written while another one must have been current");
         return;
       }
     }

@@ -97,8 +97,8 @@ class AppendCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Element 1 of a, acknowledged at 1.0 ms, is lost, and the read by process 3 on n3, "
-                + "from 4.0 ms to 5.0 ms does not show it.");
+            "Element 1 of a, acknowledged at 1.0 ms, is lost: the read by process 3 on n3, from 4.0"
+                + " ms to 5.0 ms does not show it.");
     assertThat(guarantee.story())
         .containsExactly(
             "Let element 1 of a be appended by process 1 on n1, acknowledged at 1.0 ms.",
@@ -178,7 +178,7 @@ class AppendCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Let element 1 be appended by process 1, acknowledged at 1.0 ms.",
-            "However, element 2 comes before it, which was begun later.");
+            "However, element 2 precedes it despite being appended later.");
   }
 
   @Test
@@ -204,8 +204,8 @@ class AppendCheckerTest {
   @Test
   void whatIsNoHistoryOfAListIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
-        .contains("index 0: a list knows append and read");
-    assertThat(judge("1 - invoke append -").reason()).contains("index 0: an append has");
+        .contains("index 0: unknown operation push; a list supports append and read");
+    assertThat(judge("1 - invoke append -").reason()).contains("index 0: each append needs");
     assertThat(judge("1 - invoke read -\n1 - ok read - 1").reason())
         .contains("index 1: the value of read is not a list");
   }

@@ -71,15 +71,14 @@ class BankCheckerTest {
                 """
                 + read("{'a':95,'b':100}"));
     expect(guarantee, Verdict.INVALID, "wrong-total");
-    assertThat(guarantee.reason()).isEqualTo("The accounts hold 195 together, not 200.");
+    assertThat(guarantee.reason()).isEqualTo("The accounts total 195 instead of 200.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 on n1 open the accounts a, b at once, from 0.0 ms to 1.0 ms, "
-                + "with 100 each.",
-            "Then every transfer takes from one account what it gives to another, "
-                + "or does nothing.",
-            "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, "
-                + "shows {\"a\":95,\"b\":100}: that is 195 and not 200.");
+            "Let process 1 on n1 open the accounts a, b atomically, from 0.0 ms to 1.0 ms, with 100"
+                + " each.",
+            "A transfer either moves money between accounts or has no effect.",
+            "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, shows"
+                + " {\"a\":95,\"b\":100}: the total is 195 instead of 200.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -195,8 +194,9 @@ class BankCheckerTest {
         .contains("index 3: the balance a of read is not a number");
     assertThat(judge(OPENED + read("{'a':9223372036854775807,'b':1}")).reason())
         .contains("overflow");
-    assertThat(judge("1 - invoke deposit - 4").reason()).contains("index 0: a bank knows open");
+    assertThat(judge("1 - invoke deposit - 4").reason())
+        .contains("index 0: unknown operation deposit; a bank supports open");
     assertThat(judge("1 - invoke open - {'accounts':[]}\n" + read("{'a':1}")).reason())
-        .contains("index 0: a bank has accounts");
+        .contains("index 0: an open needs a non-empty list in the field accounts");
   }
 }

@@ -73,7 +73,7 @@ class BarrierCheckerTest {
         did(0, "pass"));
     assertThat(judge(did(0, "enter", "pass")).reason())
         .isEqualTo(
-            "Process 0 passed the barrier of r, of 2 parties, when only [0] had begun to"
+            "Process 0 passed the barrier of r, which has 2 parties, when only [0] had begun to"
                 + " enter.");
   }
 

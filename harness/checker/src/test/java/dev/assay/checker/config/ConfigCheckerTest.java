@@ -94,7 +94,7 @@ class ConfigCheckerTest {
   @Test
   void whatNobodyWroteIsAPhantom() {
     assertThat(expect("phantom", WRITES + look(2, "b", "99", 1)).story().getFirst())
-        .isEqualTo("Let nobody write 99.");
+        .isEqualTo("Let no client write 99.");
     expect("phantom", look(2, "b", "10", 0) + WRITES);
     String failed =
         """
@@ -136,7 +136,7 @@ class ConfigCheckerTest {
     assertThat(judge(WRITES).reason()).contains("final phase");
     assertThat(judge(END).verdict()).isEqualTo(Verdict.INVALID);
     assertThat(judge("1 a invoke write k 10").reason()).contains("No change");
-    assertThat(judge(WRITES + "1 a invoke write k 10").reason()).contains("a value of its own");
+    assertThat(judge(WRITES + "1 a invoke write k 10").reason()).contains("needs a unique value");
     assertThat(judge(WRITES + "1 a invoke read k").reason()).contains("write and observe");
   }
 }

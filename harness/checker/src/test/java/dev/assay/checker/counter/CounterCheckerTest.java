@@ -119,10 +119,10 @@ class CounterCheckerTest {
                 + "which must be at least 2 by then.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the counter of c begin with 0.",
-            "Then let 2 increments be begun and acknowledged, the last one from 2.0 ms to 3.0 ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which begins after that, "
-                + "shows 1 and not at least 2.");
+            "Let the counter of c start at 0.",
+            "Then let 2 increments begin and be acknowledged, the last one from 2.0 ms to 3.0 ms.",
+            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which begins after that,"
+                + " shows 1 instead of at least 2.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -159,9 +159,9 @@ class CounterCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the counter begin with 0.",
-            "Until 3.0 ms at most 1 increments can have taken effect since.",
-            "However, the read by process 2, from 2.0 ms to 3.0 ms shows 2 and not at most 1.");
+            "Let the counter start at 0.",
+            "Between then and 3.0 ms, at most 1 increments can have taken effect.",
+            "However, the read by process 2, from 2.0 ms to 3.0 ms shows 2 instead of at most 1.");
   }
 
   @Test
@@ -223,10 +223,10 @@ class CounterCheckerTest {
   @Test
   void whatIsNoHistoryOfACounterIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke read -\n1 - ok read - 'a'").reason())
-        .isEqualTo("The history cannot be judged: index 1: the value of read is not a number");
+        .isEqualTo("The history cannot be checked: index 1: the value of read is not a number");
     assertThat(judge("1 - invoke add -").reason())
-        .contains("index 0: a counter knows increase and read");
+        .contains("index 0: unknown operation add; expected increase or read");
     assertThat(judge("1 - invoke read -\n1 - ok read - 9999999999999").reason())
-        .contains("index 1: no counter counts to that");
+        .contains("index 1: the count is out of range");
   }
 }

@@ -78,10 +78,10 @@ class EphemeralCheckerTest {
         expect("vanished", table.formatted("0xa", "own", "'b'", "0xa", "own", "'b'"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Node a is missing from the list by process 2 on n2 from 12.0 ms to 13.0 ms, though"
-                + " its session 0xa was alive after that.");
+            "Node a is missing from the list by process 2 on n2 from 12.0 ms to 13.0 ms, although"
+                + " its session 0xa was still alive afterwards.");
     assertThat(guarantee.story().getFirst())
-        .isEqualTo("Let session 0xa own node a (process 1), acknowledged at 11.0 ms.");
+        .isEqualTo("Let session 0xa create node a (process 1), acknowledged at 11.0 ms.");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("vanished", table.formatted("-", "list", "", "0xa", "list", "['a','b']"));
     expectValid(table.formatted("0xa", "own", "'b'", "0xc", "own", "'b'"));
@@ -119,7 +119,7 @@ class EphemeralCheckerTest {
         @3002 2/n2 0xb ok     list    - ['a']
         """;
     Guarantee guarantee = expect("survives", table.formatted("expired"));
-    assertThat(guarantee.reason()).contains("a server had said that its session had expired");
+    assertThat(guarantee.reason()).contains("a server had reported its session as expired");
     assertThat(guarantee.evidence()).hasSize(5);
     expectValid(table.formatted("disconnected"));
     expectValid(table.formatted("given-up"));
@@ -176,7 +176,7 @@ class EphemeralCheckerTest {
         @16 2 0xb ok     list  - ['a']
         """;
     Guarantee guarantee = expect("survives", table.formatted("ok", "", "0xc", "ok", ""));
-    assertThat(guarantee.reason()).contains("Node a is in the list", "had been ended before");
+    assertThat(guarantee.reason()).contains("Node a is in the list", "its session had been closed");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("survives", table.formatted("info", "", "-", "ok", ""));
     expectValid(table.formatted("ok", "", "0xc", "info", ""));
@@ -226,9 +226,9 @@ class EphemeralCheckerTest {
     Guarantee guarantee = expect("survives", finalPhase(acknowledged, 23_001));
     assertThat(guarantee.story())
         .containsExactly(
-            "Let session 0xa own node a (process 1), acknowledged at 11.0 ms.",
-            "Then let its client be gone at 15000.0 ms, and the system serve from 16000.0 ms on.",
-            "Then the session had 7000 ms to end (twice its timeout, and 3 s).",
+            "Let session 0xa create node a (process 1), acknowledged at 11.0 ms.",
+            "Then let its client stop at 15000.0 ms, and the system serve from 16000.0 ms on.",
+            "Then the session had 7000 ms to expire (twice its timeout + 3 s).",
             "However, the list by process 3 from 23001.0 ms to 30000.0 ms still shows it.");
     expectValid(finalPhase(acknowledged, 23_000));
     expect("survives", finalPhase("@11 1 0xa info own - 'a'", 23_001));
@@ -271,7 +271,7 @@ class EphemeralCheckerTest {
     Guarantee guarantee = expect("expired-early", table.formatted(2_399));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa expired 1399 ms after it had shown a sign of life; its timeout is 2000"
+            "Session 0xa expired 1399 ms after an acknowledged request, but its timeout is 2000"
                 + " ms.");
     assertThat(guarantee.evidence()).hasSize(3);
     expectValid(table.formatted(2_400));
@@ -297,8 +297,8 @@ class EphemeralCheckerTest {
             """);
     assertThat(nobodyLives.reason())
         .isEqualTo(
-            "No list was made while a session that owned a node was known to live, so that nothing"
-                + " was exercised (1 nodes, 1 lists).");
+            "Nothing was tested: no list ran while a session that owned a node was known to be"
+                + " alive (1 nodes, 1 lists).");
     Guarantee nobodyEnds =
         judge(
             """
@@ -322,12 +322,13 @@ class EphemeralCheckerTest {
 
   @Test
   void refusesWhatItDoesNotKnow() {
-    assertThat(judge("1 0xa invoke add - 'a'").reason()).contains("index 0: nodes know");
+    assertThat(judge("1 0xa invoke add - 'a'").reason())
+        .contains("index 0: the operations on nodes are");
     assertThat(judge("1 0xa invoke own -").reason()).contains("index 0: own has no id");
     assertThat(judge("1 0xa invoke own - 'a'\n2 0xb invoke own - 'a'").reason())
         .contains("index 1: the id a was used before");
     assertThat(judge("1 0xa invoke list -\n1 0xa ok list - 'a'").reason())
-        .contains("index 1: the value of a list is a list");
+        .contains("index 1: a list operation must return a list");
   }
 
   @Test
@@ -335,6 +336,6 @@ class EphemeralCheckerTest {
     Guarantee guarantee =
         new EphemeralChecker().check(HistoryTable.of(GOOD), new Limits(60_000, 900)).getFirst();
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("the memory was used up after 0 of 1 lists");
+    assertThat(guarantee.reason()).contains("the memory limit was reached after 0 of 1 lists");
   }
 }

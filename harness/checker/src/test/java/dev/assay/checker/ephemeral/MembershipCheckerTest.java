@@ -82,8 +82,8 @@ class MembershipCheckerTest {
     Guarantee guarantee = judge(GOOD + QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[1]"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Member 1 is in the list by process 8 from 13.0 ms to 14.0 ms, though it had been taken"
-                + " away before.");
+            "Member 1 is in the list by process 8 from 13.0 ms to 14.0 ms, although it had been"
+                + " removed.");
     assertThat(guarantee.story().getFirst()).startsWith("Let session e join as member 1");
   }
 
@@ -122,7 +122,7 @@ class MembershipCheckerTest {
   @Test
   void whatGroupsDoNotKnowIsUnknown() {
     assertThat(judge(GOOD + "1 a invoke own g 9").reason())
-        .contains("members know die, join, leave, members, quit, not own");
+        .contains("the operations on members are die, join, leave, members, quit, not own");
   }
 
   /** The same history in other words. */

@@ -168,7 +168,8 @@ class EventualCheckersTest {
     for (Checker checker : List.of(SET, QUEUE, COUNTER, new UniqueIdsChecker())) {
       assertThat(checker.check(List.of(), Limits.DEFAULT).getFirst().verdict())
           .isEqualTo(Verdict.UNKNOWN);
-      assertThat(expect(Verdict.UNKNOWN, checker, "0 ok write 1").reason()).contains("not write");
+      assertThat(expect(Verdict.UNKNOWN, checker, "0 ok write 1").reason())
+          .contains("unknown operation write");
     }
   }
 }

@@ -45,7 +45,8 @@ class FaultStrikeTest {
     assertThat(strike.feltNanos()).isEqualTo(5_000_000);
     assertThat(strike.told())
         .isEqualTo(
-            "n2 led, and 1 operation was open at n1; 20.0 ms before, a client had sent read to n1");
+            "n2 was leader, and 1 operation was in flight at n1; 20.0 ms earlier, a client had sent"
+                + " read to n1");
   }
 
   @Test
@@ -53,7 +54,7 @@ class FaultStrikeTest {
     List<Entry> history = history();
     FaultStrike strike = FaultStrike.all(history, List.of(history.get(7))).getFirst();
     assertThat(strike.last()).isEqualTo(history.get(7));
-    assertThat(strike.told()).endsWith("3.0 ms before, n2 had answered write");
+    assertThat(strike.told()).endsWith("3.0 ms earlier, n2 had answered write");
   }
 
   @Test

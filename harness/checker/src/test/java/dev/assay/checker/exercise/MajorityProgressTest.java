@@ -76,9 +76,9 @@ class MajorityProgressTest {
     assertThat(guarantee.anomaly()).isEqualTo("no-progress");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "During kill of n1 the nodes n2 and n3 ran, reached each other and were reached by"
-                + " clients, and yet answered none of 20 operations for 5000 ms, the declared time"
-                + " of a failover.");
+            "During kill of n1, the nodes n2 and n3 were up and reachable by each other and by"
+                + " clients, but answered none of 20 operations for 5000 ms, the declared failover"
+                + " time.");
     assertThat(guarantee.story()).hasSize(3);
     assertThat(guarantee.evidence()).hasSize(5);
   }
@@ -104,8 +104,8 @@ class MajorityProgressTest {
     Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
     assertThat(guarantee.reason())
         .endsWith(
-            "Once more, the fault ended, another one began or the harness stalled before an"
-                + " answer, after at most 1000 ms.");
+            "Once more, the fault ended, another began or the harness stalled before any response,"
+                + " after at most 1000 ms.");
   }
 
   @Test

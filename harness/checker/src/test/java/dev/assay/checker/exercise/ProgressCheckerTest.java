@@ -37,7 +37,7 @@ class ProgressCheckerTest {
   private static void expectUnknown(String why, String... tables) {
     Guarantee guarantee = judge(tables);
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("none can be judged", why);
+    assertThat(guarantee.reason()).contains("only a healthy majority can be checked", why);
   }
 
   private static String read(int process, String node, long from, long to, String outcome) {
@@ -103,8 +103,8 @@ class ProgressCheckerTest {
     String tried = read(1, "n1", 10_200, 14_000, "fail");
     String burst =
         "@9000 1/n1 - invoke burst - [['w','x',1],['move','n3']]\n@9010 1/n1 - ok burst -\n";
-    expectUnknown("nobody asked the majority", RUN, toDead, DEAD, tried, BACK);
-    expectUnknown("nobody asked the majority", RUN, burst, DEAD, tried, BACK);
+    expectUnknown("no client sent the majority", RUN, toDead, DEAD, tried, BACK);
+    expectUnknown("no client sent the majority", RUN, burst, DEAD, tried, BACK);
     assertThat(
             judge(RUN, DEAD, toAlive, tried, read(2, "n3", 11_000, 11_100, "ok"), BACK).verdict())
         .isEqualTo(Verdict.VALID);
@@ -116,7 +116,7 @@ class ProgressCheckerTest {
   void aFaultThatWasShorterIsNotJudgedUnlessTheCoreServed() {
     String shorter = BACK.replace("@17000", "@15099");
     expectUnknown(
-        "it lasted only 4999 ms, and 5000 ms were given",
+        "the fault lasted only 4999 ms of the 5000 ms allowed",
         RUN,
         DEAD,
         read(1, "n1", 10_200, 14_000, "info"),
@@ -144,8 +144,8 @@ class ProgressCheckerTest {
 
   @Test
   void whoWasNotAskedInTimeIsNotBlamed() {
-    expectUnknown("nobody asked the majority", RUN, DEAD, BACK);
-    expectUnknown("nobody asked", RUN, DEAD, read(1, "n1", 12_601, 16_000, "info"), BACK);
+    expectUnknown("no client sent the majority", RUN, DEAD, BACK);
+    expectUnknown("no client sent", RUN, DEAD, read(1, "n1", 12_601, 16_000, "info"), BACK);
     Guarantee asked = judge(RUN, DEAD, read(1, "n1", 12_600, 16_000, "info"), BACK);
     assertThat(asked.anomaly()).isEqualTo("no-progress");
   }
@@ -157,11 +157,10 @@ class ProgressCheckerTest {
 
   @Test
   void aFaultThatWasNeverBegunOrNeverProvenIsNotJudged() {
-    expectUnknown("no such fault was begun", RUN, read(1, "n1", 1, 2, "ok"));
+    expectUnknown("no such fault was started", RUN, read(1, "n1", 1, 2, "ok"));
     expectUnknown(
-        "it was never proven", RUN, DEAD.replace("'proven':true", "'proven':false"), BACK);
-    expectUnknown(
-        "does not say by when", RUN, DEAD.replace("'deadlineMillis'", "'deadline'"), BACK);
+        "the fault was never proven", RUN, DEAD.replace("'proven':true", "'proven':false"), BACK);
+    expectUnknown("gives no deadline", RUN, DEAD.replace("'deadlineMillis'", "'deadline'"), BACK);
   }
 
   @Test

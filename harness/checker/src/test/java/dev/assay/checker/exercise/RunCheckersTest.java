@@ -70,7 +70,7 @@ class RunCheckersTest {
     RunHistory history = goodRun().operation("cas", List.of(1L, 2L), EntryType.FAIL).ending();
     Guarantee guarantee = judge(new ExercisedChecker(), history);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("None of the 1 operations cas succeeded");
+    assertThat(guarantee.reason()).contains("None of the 1 cas operations succeeded");
   }
 
   @Test
@@ -105,8 +105,8 @@ class RunCheckersTest {
             .fault(1, "kill", "begin", false)
             .fault(1, "kill", "end", true);
     Guarantee guarantee = judge(new ExercisedChecker(), unproven);
-    assertThat(guarantee.reason()).contains("kill was asked for", "begun once", "and 1 more");
-    assertThat(guarantee.story().getLast()).contains("pause was asked for");
+    assertThat(guarantee.reason()).contains("kill was requested", "started once", "and 1 more");
+    assertThat(guarantee.story().getLast()).contains("pause was requested");
   }
 
   @Test
@@ -142,7 +142,7 @@ class RunCheckersTest {
   void aFaultThatIsNotProvenHealedIsNamed() {
     RunHistory history = goodRun().fault(3, "kill", "begin", true);
     assertThat(judge(new ExercisedChecker(), history).reason())
-        .contains("f 2 faults kill proven in effect only 1 were proven healed");
+        .contains("2 kill faults were proven to be in effect, but only 1 were proven healed");
     history.fault(3, "kill", "end", true);
     assertThat(judge(new ExercisedChecker(), history).verdict()).isEqualTo(Verdict.VALID);
   }
@@ -184,7 +184,7 @@ class RunCheckersTest {
             .event("healed", Map.of("deadlineMillis", 500L))
             .event("end", Map.of());
     Guarantee guarantee = judge(new RecoveryChecker(), history);
-    assertThat(guarantee.reason()).endsWith("Without a process: n2.");
+    assertThat(guarantee.reason()).endsWith("Not running: n2.");
     assertThat(guarantee.story().getFirst())
         .contains("The process of n2 ended at", "exit status 137");
     assertThat(guarantee.evidence()).hasSize(2);
@@ -195,7 +195,7 @@ class RunCheckersTest {
     for (boolean begun : List.of(true, false)) {
       Guarantee guarantee = withoutAnEnd("membership", begun);
       assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-      assertThat(guarantee.reason()).contains("the fault membership was not seen to be over");
+      assertThat(guarantee.reason()).contains("the fault membership was not proven healed");
       assertThat(withoutAnEnd("kill", begun).anomaly()).isEqualTo("no-recovery");
       assertThat(withoutAnEnd("core", begun).anomaly()).isEqualTo("no-recovery");
     }
@@ -252,7 +252,7 @@ class RunCheckersTest {
         judge(new NodeDeathChecker(), goodRun().died("n1", true).died("n2", false));
     assertThat(guarantee.anomaly()).isEqualTo("unprovoked-death");
     assertThat(guarantee.reason())
-        .isEqualTo("Node n2 died at 14 ms though no fault killed it (exit status 137).");
+        .isEqualTo("Node n2 died at 14 ms although no fault killed it (exit status 137).");
   }
 
   @Test

@@ -105,7 +105,7 @@ class JudgeTest {
   void anOperationThatTheWorkloadDoesNotKnowIsUnknown() {
     Judgement judgement = judge(run().operation("drain", 1L, EntryType.OK).ending().build());
     assertThat(judgement.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judgement.reason()).contains("not drain");
+    assertThat(judgement.reason()).contains("unknown operation drain");
   }
 
   @Test

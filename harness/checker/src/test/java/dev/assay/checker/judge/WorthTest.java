@@ -56,13 +56,13 @@ final class WorthTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "0 | Thin: 0 operations succeeded under faults, fewer than is usual in the",
-        "1 | Thin: 1 operation succeeded under faults, fewer than is usual in the",
-        "19 | Thin: 19 operations succeeded under faults, fewer than is usual in the",
-        "20 | Thin: runs as dense as this one find 0 of the 3 seeded bugs that processes show,",
-        "1999 | Thin: runs as dense as this one find 1 of the 3 seeded bugs that processes show,",
-        "2000 | Runs as dense as this one find 2 of the 3 seeded bugs that processes show,",
-        "9000000 | Runs as dense as this one find 2 of the 3 seeded bugs that processes show,"
+        "0 | Thin run: 0 operations succeeded under faults, fewer than is usual in the",
+        "1 | Thin run: 1 operation succeeded under faults, fewer than is usual in the",
+        "19 | Thin run: 19 operations succeeded under faults, fewer than is usual in the",
+        "20 | Thin run: runs with this load find 0 of the 3 seeded bugs visible in processes,",
+        "1999 | Thin run: runs with this load find 1 of the 3 seeded bugs visible in processes,",
+        "2000 | Runs with this load find 2 of the 3 seeded bugs visible in processes,",
+        "9000000 | Runs with this load find 2 of the 3 seeded bugs visible in processes,"
       })
   void aRunIsWorthWhatTheDensestLevelFindsThatItReaches(long density, String text) {
     Worth worth = MADE_UP.worth(density);
@@ -115,7 +115,8 @@ final class WorthTest {
   @ValueSource(strings = {"process", "docker"})
   void aValidRunOnRealNodesSaysWhatItIsWorth(String cluster) {
     Judgement judgement = judged(cluster, 1);
-    assertThat(judgement.worth().orElseThrow().text()).startsWith("Thin: 1 operation succeeded");
+    assertThat(judgement.worth().orElseThrow().text())
+        .startsWith("Thin run: 1 operation succeeded");
     assertThat(JudgementJson.toLine(judgement, Map.of()))
         .contains("\"worth\":{\"thin\":true,\"operations\":1,\"of\":");
   }

@@ -125,7 +125,7 @@ class KafkaCheckerTest {
       delimiter = '|',
       value = {
         "0 ok poll [[:poll {}]] | No successful poll returned a message",
-        "0 ok read 1 | a log knows send, poll",
+        "0 ok read 1 | a log supports send, poll",
         "0 ok txn [[:append 1 2]] | a step must be",
         "0 ok txn [[]] | a step must be",
         "0 ok poll [[:poll [1 2]]] | a step must be",

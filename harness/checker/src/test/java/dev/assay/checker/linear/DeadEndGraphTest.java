@@ -67,7 +67,8 @@ class DeadEndGraphTest {
         .filteredOn(Node::end)
         .isNotEmpty()
         .allMatch(node -> node.lines().toString().contains("is not possible in this state"));
-    assertThat(graph.nodes().toString()).contains("comes after r3, which was over before it began");
+    assertThat(graph.nodes().toString())
+        .contains("must follow r3, which completed before it began");
   }
 
   @Test
@@ -85,7 +86,7 @@ class DeadEndGraphTest {
     }
     FailureGraph graph = DeadEnds.of(register, Order.REAL_TIME, told).graph("why");
     assertThat(graph.title())
-        .matches("why \\(\\d+ of 449 configurations: those on the ways that come furthest\\)");
+        .matches("why \\(\\d+ of 449 configurations: those on the longest paths\\)");
     assertThat(graph.nodes()).hasSizeBetween(8, 60);
     assertThat(graph.nodes()).filteredOn(Node::end).hasSize(6);
     assertThat(graph.edges()).hasSizeGreaterThanOrEqualTo(graph.nodes().size() - 1);

@@ -41,7 +41,7 @@ class LimitsTest {
     assertThat(Search.run(problem, budget))
         .isInstanceOfSatisfying(
             SearchResult.GaveUp.class,
-            gaveUp -> assertThat(gaveUp.why()).isEqualTo("the memory was used up"));
+            gaveUp -> assertThat(gaveUp.why()).isEqualTo("the memory limit was reached"));
   }
 
   @Test
@@ -54,7 +54,7 @@ class LimitsTest {
     assertThat(Search.run(problem, budget))
         .isInstanceOfSatisfying(
             SearchResult.GaveUp.class,
-            gaveUp -> assertThat(gaveUp.why()).isEqualTo("the time was up"));
+            gaveUp -> assertThat(gaveUp.why()).isEqualTo("the time limit was reached"));
   }
 
   @Test
@@ -90,7 +90,7 @@ class LimitsTest {
     Guarantee unknown =
         OrderChecker.linearizable(REGISTER).check(history.build(), limits).getFirst();
     assertThat(unknown.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(unknown.reason()).contains("key x", "memory was used up", "of 44 operations");
+    assertThat(unknown.reason()).contains("key x", "memory limit was reached", "of 44 operations");
     history.add(EntryType.INVOKE, 200, "read", "y", null, null);
     history.add(EntryType.OK, 200, "read", "y", 5L, null);
     Guarantee invalid =

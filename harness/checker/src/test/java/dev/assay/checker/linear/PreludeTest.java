@@ -48,8 +48,7 @@ class PreludeTest {
     Guarantee guarantee = judge();
     assertThat(guarantee.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(guarantee.story().getFirst())
-        .isEqualTo(
-            "Before this there were 100 operations, after which the state could only be \"v100\".");
+        .isEqualTo("After 100 earlier operations, the state could only be \"v100\".");
     assertThat(guarantee.story()).hasSizeLessThan(6).anyMatch(line -> line.contains("get of"));
     assertThat(guarantee.evidence()).hasSize(2);
   }

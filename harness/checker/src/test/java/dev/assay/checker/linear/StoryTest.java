@@ -46,7 +46,7 @@ class StoryTest {
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
         .contains("However, w2 had been acknowledged at 163.0 ms, before r3 began at 164.0 ms")
-        .contains("In the order w1, w2 the state is then 2, and r3 (read of 1) cannot come next.");
+        .contains("After w1, w2 the state is 2, and r3 (read of 1) cannot come next.");
     assertThat(guarantee.reason()).contains("stale-read", "key x", "process 3 on n0");
     KnownSteps.lead(guarantee);
     assertThat(guarantee.known())
@@ -98,7 +98,7 @@ class StoryTest {
     Guarantee guarantee = judge(busyRegister().did(3, "read", 77L));
     assertThat(guarantee.anomaly()).isEqualTo("phantom-read");
     assertThat(guarantee.evidence()).hasSize(2);
-    assertThat(guarantee.story().toString()).contains("However, nobody ever wrote 77.");
+    assertThat(guarantee.story().toString()).contains("However, no client ever wrote 77.");
   }
 
   @Test
@@ -139,7 +139,7 @@ class StoryTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("That c1 found what it replaced is taken as given")
+        .contains("The value that c1 replaced is assumed present")
         .contains("both c2 and c3 claim to have replaced the value 160");
   }
 

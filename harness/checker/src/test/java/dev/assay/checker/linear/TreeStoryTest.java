@@ -84,7 +84,7 @@ class TreeStoryTest {
     assertThat(guarantee.story().toString())
         .contains("set of /d/n3 to \"data 11 of 3\", version 11 by process 2")
         .contains("However, s2 had been acknowledged at")
-        .contains("the state is then \"data 11 of 3\", version 11, and g3")
+        .contains("the state is \"data 11 of 3\", version 11, and g3")
         .doesNotContain("n5");
     assertThat(guarantee.reason()).contains("get of /d/n3 as \"data 10 of 3\", version 10");
   }
@@ -96,7 +96,7 @@ class TreeStoryTest {
     Guarantee guarantee = judge();
     assertThat(guarantee.anomaly()).isEqualTo("phantom-read");
     assertThat(guarantee.evidence()).hasSize(2);
-    assertThat(guarantee.story().toString()).contains("nobody ever wrote \"7777\", version 4");
+    assertThat(guarantee.story().toString()).contains("no client ever wrote \"7777\", version 4");
   }
 
   @Test
@@ -123,7 +123,7 @@ class TreeStoryTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("That s1 found what it replaced is taken as given")
+        .contains("The value that s1 replaced is assumed present")
         .contains("claim to have replaced the value version 1")
         .doesNotContain("/b");
   }

@@ -66,12 +66,12 @@ class ElectionCheckersTest {
     expect(table, Verdict.INVALID, "two-leaders");
     assertThat(judge(0, table).reason())
         .isEqualTo(
-            "Two are the leader of e at 7.0 ms: process 1 on n1, since 5.0 ms, and process 2 on"
-                + " n2.");
+            "Two clients are the leader of e at 7.0 ms: process 1 on n1 (since 5.0 ms) and process"
+                + " 2 on n2.");
     assertThat(judge(0, table).story().getLast())
         .isEqualTo(
             "However, process 2 on n2 becomes the leader of e, from 6.0 ms to 7.0 ms, with epoch 6"
-                + " in session b, while the first one holds.");
+                + " in session b, while the first is still the holder.");
   }
 
   @Test
@@ -134,8 +134,7 @@ class ElectionCheckersTest {
     assertThat(stale.name()).isEqualTo("fenced");
     assertThat(stale.anomaly()).isEqualTo("stale-leader");
     assertThat(stale.reason())
-        .isEqualTo(
-            "Work under epoch 5 was accepted by the resource of e after work under epoch 6.");
+        .isEqualTo("The resource of e accepted a request with epoch 5 after one with epoch 6.");
     assertThat(judge(1, FIRST + FIRST_PUBLISHES.formatted("ok") + later).verdict())
         .isEqualTo(Verdict.VALID);
     assertThat(judge(1, FIRST + later + FIRST_PUBLISHES.formatted("info")).verdict())
@@ -145,8 +144,8 @@ class ElectionCheckersTest {
   @Test
   void whatIsNoElectionIsUnknown() {
     assertThat(judge(0, FIRST + "1 a invoke acquire e {'item':5}").reason())
-        .contains("known are campaign, lead, publish, resign");
+        .contains("expected campaign, lead, publish, resign");
     assertThat(judge(0, FIRST + "3 c invoke lead e {'item':5}\n3 c ok lead e {'epoch':5}").reason())
-        .contains("there is no candidate");
+        .contains("the field candidate is missing");
   }
 }

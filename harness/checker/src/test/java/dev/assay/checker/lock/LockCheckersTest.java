@@ -66,16 +66,17 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Two hold the lock at 3.0 ms: process 1 on n1, since 1.0 ms, and process 2 on n2.");
+            "Two clients hold the lock at 3.0 ms: process 1 on n1 (since 1.0 ms) and process 2 on"
+                + " n2.");
     assertThat(guarantee.story())
         .containsExactly(
             "Let process 1 on n1 acquire the lock, from 0.0 ms to 1.0 ms, with token 5 in session"
                 + " a.",
-            "Then let the work of session a that begins at 4.0 ms succeed: "
-                + "the session is alive until then.",
-            "Before 3.0 ms it begins no release.",
-            "However, process 2 on n2 acquires the lock, from 2.0 ms to 3.0 ms, "
-                + "with token 6 in session b, while the first one holds.");
+            "Then let the work of session a that begins at 4.0 ms succeed: the session is still"
+                + " alive.",
+            "Before 3.0 ms, that session begins no release.",
+            "However, process 2 on n2 acquires the lock, from 2.0 ms to 3.0 ms, with token 6 in"
+                + " session b, while the first is still the holder.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -103,8 +104,8 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            "and is alive too: its work that begins at 3.0 ms succeeds."
-                + " So it did not hold and end before 2.0 ms, and after that the first one holds.");
+            "and is alive too: its work that begins at 3.0 ms succeeds. So it cannot have finished"
+                + " before 2.0 ms, and after that the first is the holder.");
   }
 
   @Test
@@ -289,8 +290,7 @@ class LockCheckersTest {
         .contains("No holder is known");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
-    assertThat(exclusion("1 - invoke read -").reason())
-        .contains("known are acquire, work, release");
+    assertThat(exclusion("1 - invoke read -").reason()).contains("expected acquire, work, release");
   }
 
   @Test
@@ -309,14 +309,14 @@ class LockCheckersTest {
     Guarantee guarantee = fencing(table.formatted("ok"));
     expect(guarantee, Verdict.INVALID, "stale-holder");
     assertThat(guarantee.reason())
-        .isEqualTo("Work under token 5 was accepted by the resource after work under token 6.");
+        .isEqualTo("The resource accepted a request with token 5 after one with token 6.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let work of process 2 under token 6 be accepted by the resource, "
+            "Let a request of process 2 with token 6 be accepted by the resource, "
                 + "from 0.0 ms to 1.0 ms.",
-            "Then let process 1 ask for work under token 5 at 2.0 ms, after that.",
-            "However, it is accepted, though the token is lower: "
-                + "somebody else came after its holder.");
+            "Then let process 1 send a request under token 5 later, at 2.0 ms.",
+            "However, it is accepted, although its token is lower and its sender had been"
+                + " superseded.");
   }
 
   @Test

@@ -111,8 +111,7 @@ class QueueCheckerTest {
     expectValid(table);
     Guarantee lost = expect("lost", table + "3 - invoke enqueue - 3\n3 - ok enqueue - 3\n");
     assertThat(lost.story())
-        .contains(
-            "Nobody is given it, and the 1 dequeues of unknown outcome account for 1 others.");
+        .contains("No dequeue returns it; the 1 dequeues of unknown outcome account for 1 others.");
   }
 
   @Test
@@ -152,9 +151,9 @@ class QueueCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Let process 1 on n1 enqueue the element 1 of q, from 0.0 ms to 1.0 ms, acknowledged.",
-            "Nobody is given it.",
-            "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which begins after "
-                + "that, finds nothing.");
+            "No dequeue returns it.",
+            "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which begins after"
+                + " that, finds the queue empty.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 6L, 7L);
   }
 
@@ -227,9 +226,9 @@ class QueueCheckerTest {
         .containsExactly(
             "Let process 1 enqueue the element 1, from 0.0 ms to 1.0 ms, acknowledged.",
             "Then let process 2 enqueue the element 2, begun at 2.0 ms, with unknown outcome.",
-            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms is given the later one.",
-            "The earlier one is given to the dequeue by process 3, from 6.0 ms to 7.0 ms, "
-                + "after that.");
+            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms returns the later element.",
+            "The earlier element is returned afterwards, by the dequeue by process 3, from 6.0 ms"
+                + " to 7.0 ms.");
   }
 
   @Test
@@ -282,10 +281,10 @@ class QueueCheckerTest {
   @Test
   void whatIsNoHistoryOfAQueueIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
-        .contains("index 0: a queue knows enqueue, dequeue and drain");
+        .contains("index 0: unknown operation push; a queue supports enqueue, dequeue, drain");
     assertThat(judge("1 - invoke enqueue -").reason()).contains("index 0: an enqueue has no");
     assertThat(judge("1 - invoke enqueue - 1\n2 - invoke enqueue - 1").reason())
-        .contains("index 1: the element was enqueued before");
-    assertThat(judge("").reason()).isEqualTo("No element was put in and taken.");
+        .contains("index 1: the element was already enqueued");
+    assertThat(judge("").reason()).isEqualTo("No element was both enqueued and dequeued.");
   }
 }

@@ -194,11 +194,10 @@ class RecordedChecksTest {
         """;
     RecordedHistory recorded = read(first.formatted(2) + second);
     assertThat(recorded.history().notices())
-        .containsExactly(
-            "the times (:time) run backwards, by up to 500 ns, for the first time at" + " line 5");
+        .containsExactly("the timestamps (:time) run backwards, by up to 500 ns, first at line 5");
     Guarantee guarantee = judge("register", first.formatted(2) + second, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("invalid by the lines, valid by the times");
+    assertThat(guarantee.reason()).contains("invalid by the lines, valid by the timestamps");
     assertThat(verdict("register", second + first.formatted(7))).isEqualTo(Verdict.INVALID);
     assertThat(verdict("register", first.formatted(1) + second)).isEqualTo(Verdict.VALID);
   }
@@ -238,8 +237,8 @@ class RecordedChecksTest {
     ModelSettings settings = settings(recorded.meaning(), Optional.empty());
     assertThat(Remarks.assumed("cas-register", entries, recorded.meaning(), settings))
         .hasValue(
-            "as Jepsen's checkers take it, a compare-and-set that failed says nothing of the value"
-                + " (--failed-ops); a read of nil says nothing (--nil)");
+            "as Jepsen's checkers read it, a failed compare-and-set is ignored (--failed-ops); a"
+                + " read of nil is ignored (--nil)");
     assertThat(Remarks.assumed("queue", entries, recorded.meaning(), settings)).isEmpty();
     ModelSettings other =
         new ModelSettings(
@@ -248,7 +247,7 @@ class RecordedChecksTest {
             Consistency.STRICT_SERIALIZABLE,
             Optional.empty());
     assertThat(Remarks.assumed("cas-register", entries, recorded.meaning(), other).orElseThrow())
-        .contains("met another value", "found nothing there");
+        .contains("found a different value", "found no value");
   }
 
   @Test

@@ -90,9 +90,8 @@ class ReplicaCheckerTest {
         .containsExactly(
             "Let the inspect by process 1 on n1, from 0.0 ms to 1.0 ms, show /a, "
                 + "last changed at position 7, with mtime 120.",
-            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, shows it, "
-                + "last changed at position 7 too, with mtime 1: one position stands for one"
-                + " state.");
+            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, shows it, also last"
+                + " changed at position 7, with mtime 1: one position must have one state.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -127,9 +126,9 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "missing");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the inspect by process 1 on n1, from 0.0 ms to 1.0 ms, show /a, "
-                + "created at position 5, a node without owner.",
-            "Then nobody deletes it.",
+            "Let the inspect by process 1 on n1, from 0.0 ms to 1.0 ms, show /a, a persistent node"
+                + " created at position 5.",
+            "No client deletes that node.",
             "However, the inspect by process 2 on n2, from 2.0 ms to 3.0 ms, "
                 + "which began later, does not show it.");
   }
@@ -232,7 +231,7 @@ class ReplicaCheckerTest {
     String run = "nemesis - event run - {'nodes':['n1','n2','n3']}";
     Guarantee guarantee = judge(run, inspected(1, A), inspected(2, A));
     expect(guarantee, Verdict.UNKNOWN, "");
-    assertThat(guarantee.reason()).isEqualTo("Not inspected were the servers n3.");
+    assertThat(guarantee.reason()).isEqualTo("Servers not inspected: n3.");
     expect(judge(inspected(1), inspected(2)), Verdict.UNKNOWN, "");
     expect(judge(run, inspected(1, A), inspected(2)), Verdict.INVALID, "missing");
   }
@@ -247,6 +246,7 @@ class ReplicaCheckerTest {
     assertThat(judge(inspected(1, "'data':'x'")).reason()).contains("index 1: a node has no path");
     assertThat(judge(inspected(1, A.replace("5", "'5'"))).reason())
         .contains("index 1: czxid of /a of inspect is not a number");
-    assertThat(judge("1 - invoke read -").reason()).contains("index 0: a tree knows change, look");
+    assertThat(judge("1 - invoke read -").reason())
+        .contains("index 0: unknown operation read; the replicas workload supports change, look");
   }
 }

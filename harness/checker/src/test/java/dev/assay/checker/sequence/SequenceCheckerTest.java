@@ -78,14 +78,14 @@ class SequenceCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "The number 4 of q was given twice: to process 1 on n1, from 0.0 ms to 1.0 ms, "
-                + "and to process 2 on n2, from 4.0 ms to 5.0 ms.");
+            "The number 4 of q was issued twice: to process 1 on n1, from 0.0 ms to 1.0 ms, and to"
+                + " process 2 on n2, from 4.0 ms to 5.0 ms.");
     assertThat(guarantee.story())
         .containsExactly(
             "Let process 1 on n1 be given the number 4 of q, from 0.0 ms to 1.0 ms.",
             "Then let process 1 on n1 drop it, from 2.0 ms to 3.0 ms.",
-            "However, process 2 on n2 is given the number 4 of q, from 4.0 ms to 5.0 ms: "
-                + "a number is given once.");
+            "However, process 2 on n2 is given the number 4 of q, from 4.0 ms to 5.0 ms: numbers"
+                + " must be unique.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -120,7 +120,7 @@ class SequenceCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Let process 3 be given the number 11, from 2.0 ms to 3.0 ms.",
-            "Then let process 2 ask for the next number at 4.0 ms, after that.",
+            "Then let process 2 request the next number later, at 4.0 ms.",
             "However, it is given 7, which is smaller.");
   }
 
@@ -168,9 +168,10 @@ class SequenceCheckerTest {
   @Test
   void whatIsNoHistoryOfASequenceIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke next -\n1 - ok next - 'a'").reason())
-        .isEqualTo("The history cannot be judged: index 1: the value of next is not a number");
+        .isEqualTo("The history cannot be checked: index 1: the value of next is not a number");
     assertThat(judge("1 - invoke add - 1").reason())
-        .contains("index 0: a sequence knows next and drop");
-    assertThat(judge("1 - ok next - 1").reason()).contains("index 0: it completes an operation");
+        .contains("index 0: unknown operation add; expected next or drop");
+    assertThat(judge("1 - ok next - 1").reason())
+        .contains("index 0: this completion has no open invocation");
   }
 }

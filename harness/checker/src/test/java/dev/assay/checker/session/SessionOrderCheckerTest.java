@@ -147,7 +147,7 @@ class SessionOrderCheckerTest {
             3 0xc ok     burst - [['r','x',3,'ok',1]]
             """);
     assertThat(guarantee.story())
-        .anyMatch(each -> each.startsWith("It took effect, for session 0xc"));
+        .anyMatch(each -> each.startsWith("That write took effect. As proof, let session 0xc"));
   }
 
   @Test
@@ -313,7 +313,7 @@ class SessionOrderCheckerTest {
             1 0xa ok     burst - [['w','x',5,'ok',4],['r','y',null,'ok',-1]]
             """);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("no order to look at", "1 bursts");
+    assertThat(guarantee.reason()).contains("no order to check", "1 bursts");
   }
 
   @Test
@@ -321,14 +321,14 @@ class SessionOrderCheckerTest {
     for (String value : List.of("5", "[5]", "[['w','x']]", "[['w',1,2]]", "[['q','x']]")) {
       Guarantee guarantee = judge("1 0xa invoke burst - " + value);
       assertThat(guarantee.verdict()).as(value).isEqualTo(Verdict.UNKNOWN);
-      assertThat(guarantee.reason()).contains("cannot be judged: index 0");
+      assertThat(guarantee.reason()).contains("cannot be checked: index 0");
     }
     String invocation = "1 0xa invoke burst - [['r','x']]\n";
     for (String value :
         List.of("[['r','x',1,'ok']]", "[['r','x',1,'yes',2]]", "[['r','x',1,'ok','2']]")) {
       assertThat(judge(invocation + "1 0xa ok burst - " + value).reason()).contains("index 1");
     }
-    assertThat(judge("1 0xa invoke read x").reason()).contains("sessions know init and burst");
+    assertThat(judge("1 0xa invoke read x").reason()).contains("sessions support init and burst");
   }
 
   @Test
@@ -345,6 +345,6 @@ class SessionOrderCheckerTest {
         new SessionOrderChecker().check(history, new Limits(60_000, 1_300)).getFirst();
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .isEqualTo("Not decided: the memory was used up after 1 of 2 bursts.");
+        .isEqualTo("Not decided: the memory limit was reached after 1 of 2 bursts.");
   }
 }

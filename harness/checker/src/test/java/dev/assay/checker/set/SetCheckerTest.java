@@ -80,7 +80,7 @@ class SetCheckerTest {
   void whatWasSeenBeforeItWasAddedAgainComesFromTheAddThatFailed() {
     add(1, EntryType.FAIL).read("n1", 1L).add(1, EntryType.OK);
     finalPhase().read("n1", 1L);
-    expect("resurrected", "Element 1, whose add had failed, is shown by");
+    expect("resurrected", "Element 1, whose add had failed, appears in");
   }
 
   @Test
@@ -102,7 +102,7 @@ class SetCheckerTest {
   void anElementThatIsMissingAndComesBackIsStale() {
     add(1, EntryType.OK).read("n1").read("n1", 1L);
     finalPhase().read("n1", 1L);
-    expect("stale", "Element 1", "comes back");
+    expect("stale", "Element 1", "then reappears");
   }
 
   @Test
@@ -111,7 +111,7 @@ class SetCheckerTest {
     add(2, EntryType.OK);
     read("n1", 2L).read("n1", 1L, 2L);
     finalPhase().read("n1", 1L, 2L);
-    expect("stale", "Element 1", "comes back");
+    expect("stale", "Element 1", "then reappears");
   }
 
   @Test
@@ -127,7 +127,7 @@ class SetCheckerTest {
   void anElementThatComesTwiceIsDuplicated() {
     add(1, EntryType.OK);
     finalPhase().read("n1", 1L, 1L);
-    expect("duplicated", "Element 1 comes twice");
+    expect("duplicated", "Element 1 appears twice");
   }
 
   @Test
@@ -195,7 +195,8 @@ class SetCheckerTest {
   void refusesWhatIsNoSet() {
     line(EntryType.INVOKE, new Actor.Client(1), "remove", 1L, "n1");
     assertThat(judge().verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judge().reason()).contains("index 0: a set knows add and read, not remove");
+    assertThat(judge().reason())
+        .contains("index 0: unknown operation remove; expected add or read");
     entries.clear();
     line(EntryType.INVOKE, new Actor.Client(1), "read", null, "n1");
     line(EntryType.OK, new Actor.Client(1), "read", 1L, "n1");
@@ -214,6 +215,6 @@ class SetCheckerTest {
     Guarantee guarantee = new SetChecker().check(entries, new Limits(60_000, 3_000)).getFirst();
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .isEqualTo("Not all reads were compared: the memory was used up after 1 of 2 reads.");
+        .isEqualTo("Not all reads were compared: the memory limit was reached after 1 of 2 reads.");
   }
 }

@@ -93,7 +93,7 @@ class StreamingHintsTest {
     end(0, "set", "x", 2, 3).end(1, "set", "y", 1, 2).did(2, "get", "x", 2, 3);
     Guarantee guarantee = judge(lines);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).isEqualTo("One order explains all 4 operations.");
+    assertThat(guarantee.reason()).isEqualTo("The history is linearizable (4 operations).");
   }
 
   @Test
@@ -143,7 +143,7 @@ class StreamingHintsTest {
   @Test
   void anOpenOperationThatMakesNoSenseIsNamed() {
     did(0, "create", "", 0, 1).line(EntryType.INVOKE, 0, "set", Map.of("data", "x"), null);
-    assertThat(judge(lines).reason()).contains("cannot be judged: index 2");
+    assertThat(judge(lines).reason()).contains("cannot be checked: index 2");
   }
 
   @Test

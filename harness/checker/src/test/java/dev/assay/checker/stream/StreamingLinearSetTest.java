@@ -111,7 +111,7 @@ class StreamingLinearSetTest {
   void anElementThatAnEarlierReadShowedMayNotBeMissing() {
     isInvalid(
         new Lines().invoke(0, "add", 1L).did(1, "read", List.of(1L)).did(2, "read", List.of()),
-        "lement 1, which was known, is missing");
+        "lement 1, which was in the set, is missing");
   }
 
   @Test
@@ -124,7 +124,7 @@ class StreamingLinearSetTest {
             .did(0, "add", 2L);
     isInvalid(
         lines.ok(3, "read", List.of(1L)).ok(2, "read", List.of(2L)),
-        "shows element 2 and not element 1, which was known before");
+        "shows element 2 but not element 1, which was in the set before");
   }
 
   @Test
@@ -132,7 +132,7 @@ class StreamingLinearSetTest {
     Lines lines = new Lines().invoke(0, "add", 1L).line(EntryType.INFO, 0, "add", 1L);
     lines.did(1, "add", 2L).did(1, "read", List.of(2L)).did(1, "read", List.of(1L, 2L));
     isValid(lines);
-    isInvalid(lines.did(1, "read", List.of(2L)), "lement 1, which was known, is missing");
+    isInvalid(lines.did(1, "read", List.of(2L)), "lement 1, which was in the set, is missing");
   }
 
   @Test
@@ -154,7 +154,7 @@ class StreamingLinearSetTest {
             "The element \"a\" is added a second time at index 2: streaming needs unique"
                 + " elements.");
     assertThat(judge(new Lines().did(0, "take", 1L).entries()).guarantee().reason())
-        .contains("index 0: a set knows add and read, not take");
+        .contains("index 0: unknown operation take; a set supports add and read");
     assertThat(judge(new Lines().did(0, "read", 1L).entries()).guarantee().verdict())
         .isEqualTo(Verdict.UNKNOWN);
   }

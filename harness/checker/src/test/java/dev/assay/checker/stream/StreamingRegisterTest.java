@@ -140,12 +140,13 @@ class StreamingRegisterTest {
   @Test
   void whatIsNoRegisterIsUnknown() {
     assertThat(judge(new Lines()).verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judge(new Lines().did(0, "enqueue", 1L)).reason()).contains("not enqueue");
+    assertThat(judge(new Lines().did(0, "enqueue", 1L)).reason())
+        .contains("unknown operation enqueue");
     assertThat(judge(new Lines().invoke(0, "write", null)).reason()).contains("has no value");
     assertThat(judge(new Lines().invoke(0, "cas", 1L)).reason()).contains("[expected");
     assertThatThrownBy(() -> judge(new Lines().ok(0, "read", 1L)))
         .isInstanceOf(HistoryException.class)
-        .hasMessage("index 0: it completes an operation that is not open");
+        .hasMessage("index 0: this completion has no open invocation");
   }
 
   /** A million operations of ten clients; every tenth is of unknown outcome in the second half. */

@@ -48,7 +48,8 @@ class TxnCheckerTest {
             .alone(0, read("x", 1L, 2L), append("y", 1), read("y", 1L));
     Guarantee guarantee = strict(txns);
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).contains("explains all 4 transactions");
+    assertThat(guarantee.reason())
+        .contains("All 4 transactions that took effect have a valid serial order");
     assertThat(guarantee.details()).doesNotContainKey(Checker.WITNESS);
     Guarantee told =
         TxnChecker.ofLists(Consistency.SERIALIZABLE)

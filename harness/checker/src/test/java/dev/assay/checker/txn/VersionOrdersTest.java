@@ -58,7 +58,7 @@ class VersionOrdersTest {
             .ok(3, write("x", 2));
     Guarantee guarantee = registers(txns, Consistency.STRONG_SESSION_SERIALIZABLE);
     breaks(guarantee, "G-single-process", "strong-session-consistent-view");
-    assertThat(guarantee.reason()).contains("whatever the order of the versions was");
+    assertThat(guarantee.reason()).contains("every possible version order has");
     valid(registers(txns, Consistency.SERIALIZABLE));
     valid(registers(txns, Consistency.STRONG_SESSION_READ_COMMITTED));
   }
@@ -129,7 +129,7 @@ class VersionOrdersTest {
     Guarantee guarantee =
         lists(new Txns().together(0, transactions), Consistency.SNAPSHOT_ISOLATION);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("too many such orders");
+    assertThat(guarantee.reason()).contains("too many possible orders");
   }
 
   /**
@@ -206,6 +206,6 @@ class VersionOrdersTest {
     Assertions.assertThatThrownBy(
             () -> RegisterOrder.find(history, part, AnomalyKind.Level.PLAIN, meter))
         .isInstanceOf(LimitReached.class)
-        .hasMessageContaining("the time was up");
+        .hasMessageContaining("the time limit was reached");
   }
 }

@@ -71,6 +71,6 @@ class FailureDotTest {
   void anEdgeMustJoinTwoNodes() {
     assertThatThrownBy(() -> new FailureGraph("", List.of(), List.of(new Edge(0, 0, ""))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("nowhere");
+        .hasMessageContaining("unknown endpoint");
   }
 }

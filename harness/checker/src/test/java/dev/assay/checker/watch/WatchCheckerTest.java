@@ -83,8 +83,8 @@ class WatchCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa saw the data of x change from 5 as version 3 to 6 as version 4, and no"
-                + " event told it.");
+            "Session 0xa saw the data of x change from 5 as version 3 to 6 as version 4 without a"
+                + " notification.");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
             "Let session 0xa observe x and set a watch (process 1 on n2, from 5.0 ms to 6.0 ms),"
@@ -169,8 +169,8 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("twice", table + "1 0xa event watch x {'change':'data-changed'}");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was told at 10.0 ms that the data of x changed, and had not asked for"
-                + " that again.");
+            "Session 0xa was notified at 10.0 ms that the data of x changed, but had not set a"
+                + " watch for that again.");
     assertThat(guarantee.story()).hasSize(3);
   }
 
@@ -178,7 +178,7 @@ class WatchCheckerTest {
   void anEventThatNobodyEverAskedForIsOneTooMany() {
     Guarantee guarantee = expect("twice", "1 0xa event watch x {'change':'created'}");
     assertThat(guarantee.story()).hasSize(2);
-    assertThat(guarantee.reason()).contains("x was created, and had not asked for that.");
+    assertThat(guarantee.reason()).contains("x was created, but had not set a watch for that.");
   }
 
   @Test
@@ -209,7 +209,7 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("before-data", table.formatted("5", 3));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was told at 7.0 ms that the data of x changed, and then still saw 5 as"
+            "Session 0xa was notified at 7.0 ms that the data of x changed, but then still saw 5 as"
                 + " version 3.");
     assertThat(guarantee.evidence()).hasSize(5);
     expect("before-data", table.formatted("4", 2));
@@ -377,17 +377,20 @@ class WatchCheckerTest {
             1 0xa event  watch   x {'change':'data-changed'}
             """);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("nothing was exercised (1 registrations, 1 events)");
+    assertThat(guarantee.reason())
+        .contains("no session read again after a notification (1 registrations, 1 events)");
   }
 
   @Test
   void refusesWhatItDoesNotKnow() {
-    assertThat(judge("1 0xa invoke lock x").reason()).contains("index 0: watches know write");
+    assertThat(judge("1 0xa invoke lock x").reason())
+        .contains("index 0: unknown operation lock; expected write");
     assertThat(judge("1 0xa invoke observe -").reason()).contains("index 0: observe has no key");
-    assertThat(judge("1 0xa event watch x {'change':'moved'}").reason()).contains("no change");
+    assertThat(judge("1 0xa event watch x {'change':'moved'}").reason())
+        .contains("not a known type of watch event");
     String invocation = "1 0xa invoke observe x\n";
     assertThat(judge(invocation + "1 0xa ok observe x {'value':5}").reason())
-        .contains("index 1: the value of observe has a version");
+        .contains("index 1: the value of observe has no version");
   }
 
   @Test
@@ -395,7 +398,7 @@ class WatchCheckerTest {
     Guarantee guarantee =
         new WatchChecker().check(HistoryTable.of(GOOD), new Limits(60_000, 700)).getFirst();
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("the memory was used up after 1 of 5 lines");
+    assertThat(guarantee.reason()).contains("the memory limit was reached after 1 of 5 lines");
   }
 
   @Test

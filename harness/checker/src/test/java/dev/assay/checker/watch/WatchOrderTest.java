@@ -46,8 +46,8 @@ class WatchOrderTest {
     Guarantee guarantee = expect("ordered", changed + TOLD_OF_Y + TOLD_OF_X);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was told at 13.0 ms that the data of y changed, and not before that x was"
-                + " written, which came first.");
+            "Session 0xa was notified at 13.0 ms that the data of y changed, but not of the earlier"
+                + " change: x was written.");
     assertThat(guarantee.story())
         .hasSize(5)
         .contains(
@@ -137,7 +137,7 @@ class WatchOrderTest {
     Guarantee guarantee = expect("missed", changed + own);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was not told that x was written, though it saw what came later in the"
+            "Session 0xa was not notified that x was written, although it saw a later change in the"
                 + " write by process 1 on n1, from 11.0 ms to 12.0 ms.");
     assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(6);
@@ -161,7 +161,9 @@ class WatchOrderTest {
     String looked = "1/n1 0xa invoke observe x\n1/n1 0xa ok observe x {'value':3,'version':1}\n";
     expectValid(watched + X_WRITTEN + own + looked);
     assertThat(judge(GOOD + watched).reason())
-        .isEqualTo("Changes were told of in their order, and each of the 1 events was asked for.");
+        .isEqualTo(
+            "Notifications arrived in the order of the changes, and each of the 1 events matches a"
+                + " watch.");
     expectValid(watched + X_WRITTEN + Y_WRITTEN + own + TOLD_OF_X + TOLD_OF_Y);
     expect("ordered", watched + X_WRITTEN + Y_WRITTEN + own + TOLD_OF_Y + TOLD_OF_X);
     String failed = "1/n1 0xa invoke observe x\n1/n1 0xa fail observe x\n";

@@ -108,12 +108,12 @@ final class AccessService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("trespass", "a client reads the node of another", this::trespass),
-        Plant.of("overheard", "a client is told of the node of another", this::overheard),
-        Plant.of("locked-out", "a client is refused its own node", s -> own(s, "refused")),
-        Plant.of("vanished", "a node is gone that its owner has not left", s -> own(s, "nothing")),
-        Plant.of("missed", "who listens is not told of a change", s -> own(s, "done")),
-        Plant.of("twice", "who listens is told of a change again", this::twice));
+        Plant.of("trespass", "a client reads another client's node", this::trespass),
+        Plant.of("overheard", "a client is notified of another client's node", this::overheard),
+        Plant.of("locked-out", "a client is denied access to its own node", s -> own(s, "refused")),
+        Plant.of("vanished", "a node vanishes without a delete", s -> own(s, "nothing")),
+        Plant.of("missed", "a watching client is not notified of a change", s -> own(s, "done")),
+        Plant.of("twice", "a watching client is notified of a change twice", this::twice));
   }
 
   /** Makes {@code owner} listen and enter a node; returns the enter request. */

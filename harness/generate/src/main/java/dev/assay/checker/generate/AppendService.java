@@ -77,12 +77,12 @@ final class AppendService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        plant("lost", "an element was acknowledged and is not there", List.of()),
+        plant("lost", "an acknowledged element is missing", List.of()),
         plant("incompatible-order", "two reads show different orders", List.of(1L, 0L)),
         plant("duplicated", "a read shows an element twice", List.of(0L, 1L, 1L)),
-        plant("phantom", "a read shows an element that nobody appended", List.of(0L, 1L, 2L)),
-        Plant.of("out-of-order", "an element stands before one that was there", this::outOfOrder),
-        Plant.of("stale", "a read does not show what was seen before", this::stale));
+        plant("phantom", "a read shows an element that no client appended", List.of(0L, 1L, 2L)),
+        Plant.of("out-of-order", "an element precedes an earlier append", this::outOfOrder),
+        Plant.of("stale", "a read misses an element that was already seen", this::stale));
   }
 
   private Plant plant(String anomaly, String says, List<Long> shown) {

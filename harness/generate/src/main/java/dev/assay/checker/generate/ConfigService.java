@@ -56,11 +56,11 @@ final class ConfigService extends Watched {
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
-    plants.add(Plant.of("phantom", "a look shows what nobody wrote", this::phantom));
+    plants.add(Plant.of("phantom", "a read shows a value that no client wrote", this::phantom));
     plants.add(Plant.of("forked", "one version has two values", this::forked));
-    plants.add(Plant.of("out-of-order", "a change has a version below one before", this::falls));
+    plants.add(Plant.of("out-of-order", "a change lowers the version", this::falls));
     plants.add(Plant.of("went-back", "a session sees an older version than before", this::back));
-    plants.add(Plant.of("stale", "a look after a sync does not show a change", this::stale));
+    plants.add(Plant.of("stale", "a read after a sync misses a change", this::stale));
     plants.addAll(super.plants());
     return plants;
   }

@@ -56,11 +56,11 @@ final class CounterService extends Service.OfSeveral {
   @Override
   public List<Plant> plants() {
     return List.of(
-        wrongRead("lost-increment", "an increment was acknowledged and does not count", 0),
+        wrongRead("lost-increment", "an acknowledged increment is not counted", 0),
         wrongRead("phantom-increment", "a read shows more than can have been added", 2),
         Plant.of(
             "went-back",
-            "a read shows less than one before it",
+            "a read shows less than an earlier read",
             script -> {
               String key = "c" + nextKey++;
               // Indeterminate, so only the first read shows that it took effect.

@@ -33,7 +33,7 @@ final class CounterStore extends Store.Randomized {
     return List.of(
         plant(
             "lost-add",
-            "an add was acknowledged and never counts",
+            "an acknowledged add is never counted",
             script -> {
               script.did("read", null);
               script.says("add", ONE, Answer.ok(ONE));
@@ -41,7 +41,7 @@ final class CounterStore extends Store.Randomized {
             }),
         plant(
             "stale-read",
-            "a read shows less than one before it",
+            "a read shows less than an earlier read",
             script -> {
               script.did("add", ONE);
               script.did("read", null);

@@ -133,11 +133,10 @@ final class ElectionService extends Service.OfSeveral {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("two-leaders", "somebody leads while another leader lives", this::twoLeaders),
-        Plant.of("epoch-order", "an epoch is smaller than that of a leader before", this::falls),
-        new Plant("same-epoch", "epoch-order", "two lead in the same epoch", this::same),
-        Plant.of(
-            "stale-leader", "what an earlier leader publishes is accepted", this::staleLeader));
+        Plant.of("two-leaders", "a client leads while another leader is alive", this::twoLeaders),
+        Plant.of("epoch-order", "an epoch is lower than an earlier leader's", this::falls),
+        new Plant("same-epoch", "epoch-order", "two leaders have the same epoch", this::same),
+        Plant.of("stale-leader", "a publish by a former leader is accepted", this::staleLeader));
   }
 
   /** Picks an election and makes all its candidates resign. */

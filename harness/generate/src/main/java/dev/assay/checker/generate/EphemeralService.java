@@ -188,12 +188,12 @@ final class EphemeralService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
-    plants.add(Plant.of("vanished", "it is missing while its session lives", this::vanished));
-    plants.add(survives("survives", "was left", (script, owner) -> script.did(owner, leave())));
+    plants.add(Plant.of("vanished", "a live session's node is missing", this::vanished));
+    plants.add(survives("survives", "was closed", (script, owner) -> script.did(owner, leave())));
     plants.add(survives("survives-expiry", "has expired", Script::expires));
     if (members) {
       plants.add(
-          new Plant("survives-quitting", "survives", "it is there when it quit", this::quits));
+          new Plant("survives-quitting", "survives", "a member quits but stays", this::quits));
     }
     plants.add(Plant.of("expired-early", "a session expires too early", this::expiredEarly));
     return plants;
@@ -204,7 +204,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     return new Plant(
         name,
         "survives",
-        "it is there when its session " + how,
+        "a node still exists after its session " + how,
         script -> {
           int owner = script.process();
           Owned owned = owns(script, owner, any());

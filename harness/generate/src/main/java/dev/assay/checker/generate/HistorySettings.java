@@ -28,7 +28,7 @@ public record HistorySettings(
     atLeast("values", values, 0);
     if (indeterminate > operations / 2) {
       throw new IllegalArgumentException(
-          "at most half of %d operations may be of unknown outcome, not %d"
+          "at most half of the %d operations may have an unknown outcome, not %d"
               .formatted(operations, indeterminate));
     }
   }

@@ -41,9 +41,9 @@ final class KeyValueStore extends Store.Randomized {
   @Override
   public List<Plant> plants() {
     return List.of(
-        plant("lost-append", "an append was acknowledged and is never seen", this::lost),
-        plant("stale-get", "a get misses what was appended before", this::stale),
-        plant("reordered", "a get shows appends in another order", this::reordered),
+        plant("lost-append", "an acknowledged append is never seen", this::lost),
+        plant("stale-get", "a get misses an earlier append", this::stale),
+        plant("reordered", "a get shows appends in the wrong order", this::reordered),
         plant(
             "appended-twice",
             "a get shows an append twice",
@@ -54,7 +54,7 @@ final class KeyValueStore extends Store.Randomized {
             }),
         plant(
             "phantom",
-            "a get shows what nobody put or appended",
+            "a get shows a value that no client put or appended",
             script -> script.says("get", null, Answer.ok(text + fresh()))),
         plant("failed-append", "a get shows an append that failed", this::failed));
   }

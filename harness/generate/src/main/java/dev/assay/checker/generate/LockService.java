@@ -110,13 +110,14 @@ final class LockService extends Service.OfSeveral {
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
     plants.add(
-        Plant.of("two-holders", "it is given away while its holder lives", this::twoHolders));
-    plants.add(Plant.of("token-order", "a token is smaller than one before", this::tokenFalls));
-    plants.add(new Plant("same-token", "token-order", "two have the same token", this::sameToken));
+        Plant.of("two-holders", "the lock is granted while its holder is alive", this::twoHolders));
+    plants.add(Plant.of("token-order", "a token is lower than an earlier one", this::tokenFalls));
+    plants.add(
+        new Plant("same-token", "token-order", "two holders share a token", this::sameToken));
     if (fenced) {
       plants.add(
           Plant.of(
-              "stale-holder", "work is accepted after that of a later holder", this::staleHolder));
+              "stale-holder", "a former holder's work is accepted too late", this::staleHolder));
     }
     return plants;
   }

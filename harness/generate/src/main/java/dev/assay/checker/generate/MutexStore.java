@@ -84,14 +84,13 @@ final class MutexStore extends Store.Randomized {
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
-    plants.add(plant("two-holders", "two hold the lock at a time", this::twoHolders));
+    plants.add(plant("two-holders", "two clients hold the lock at once", this::twoHolders));
     if (!anybody()) {
-      plants.add(
-          plant("foreign-release", "it is released by one who does not hold it", this::foreign));
+      plants.add(plant("foreign-release", "a non-holder releases the lock", this::foreign));
       plants.add(
           plant(
               "released-twice",
-              "it is released once too often",
+              "the lock is released twice",
               script -> {
                 int process = script.process();
                 free(script);
@@ -101,7 +100,7 @@ final class MutexStore extends Store.Randomized {
               }));
     }
     if (kind == Kind.FENCED) {
-      plants.add(plant("stale-token", "a fencing token does not grow", this::staleToken));
+      plants.add(plant("stale-token", "a fencing token does not increase", this::staleToken));
     }
     return plants;
   }

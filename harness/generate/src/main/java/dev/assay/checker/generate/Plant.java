@@ -24,6 +24,6 @@ record Plant(String name, String anomaly, String says, Consumer<Script> script) 
     }
     String known = String.join(", ", subject.plants().keySet());
     throw new IllegalArgumentException(
-        "%s has no violation %s; known are %s".formatted(subject.word(), name, known));
+        "%s has no violation %s; expected one of: %s".formatted(subject.word(), name, known));
   }
 }

@@ -48,12 +48,12 @@ final class PnCounterService extends Store.Randomized implements Service {
         new Plant(
             "lost-add",
             "wrong-total",
-            "an add was acknowledged and never counts",
+            "an acknowledged add is never counted",
             script -> script.says("add", PLANTED, Answer.ok(PLANTED))),
         new Plant(
             "failed-add",
             "wrong-total",
-            "an add failed and counts",
+            "a failed add is counted",
             script -> {
               script.says("add", -PLANTED, Answer.fail(-PLANTED, "refused"));
               sum -= PLANTED;

@@ -87,16 +87,16 @@ final class QueueService extends Service.OfSeveral {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("lost", "an element went in, and the queue is found empty", this::lost),
-        Plant.of("duplicated", "an element comes out twice", this::twice),
+        Plant.of("lost", "an element is enqueued, but the queue is found empty", this::lost),
+        Plant.of("duplicated", "an element is dequeued twice", this::twice),
         Plant.of(
             "phantom",
-            "an element comes out that nobody put in",
+            "an element that no client enqueued is dequeued",
             script -> script.says(script.process(), dequeue(any()), Answer.ok(next++))),
         new Plant(
             "failed-enqueue",
             "phantom",
-            "an element comes out whose enqueue failed",
+            "an element whose enqueue failed is dequeued",
             script -> {
               Request enqueue = enqueue(any());
               script.was(script.process(), enqueue, enqueue.fail("refused"));
@@ -104,7 +104,7 @@ final class QueueService extends Service.OfSeveral {
               script.says(script.process(), dequeue, enqueue.ok());
             }),
         Plant.of("out-of-order", "an element is overtaken by a later one", this::overtaken),
-        Plant.of("missed", "nothing is found while something is there", this::missed));
+        Plant.of("missed", "a non-empty queue is found empty", this::missed));
   }
 
   private Request enqueued(Script script, String key) {

@@ -53,26 +53,26 @@ final class QueueStore extends Store.Randomized {
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
-    plants.add(plant("lost", "an element went in and never comes out", this::lost));
-    plants.add(plant("twice", "an element comes out twice", this::twice));
+    plants.add(plant("lost", "an enqueued element is never dequeued", this::lost));
+    plants.add(plant("twice", "an element is dequeued twice", this::twice));
     if (ordered) {
       plants.add(plant("out-of-order", "an element is overtaken by a later one", this::overtaken));
     }
     plants.add(
         plant(
             "phantom",
-            "an element comes out that nobody put in",
+            "an element that no client enqueued is dequeued",
             script -> script.says("dequeue", null, Answer.ok(fresh()))));
     plants.add(
         plant(
             "failed-enqueue",
-            "an element comes out whose enqueue failed",
+            "an element whose enqueue failed is dequeued",
             script -> {
               Long element = fresh();
               script.says("enqueue", element, Answer.fail(element, "refused"));
               script.says("dequeue", null, Answer.ok(element));
             }));
-    plants.add(plant("found-empty", "nothing is found while something is there", this::empty));
+    plants.add(plant("found-empty", "a non-empty queue is found empty", this::empty));
     return plants;
   }
 

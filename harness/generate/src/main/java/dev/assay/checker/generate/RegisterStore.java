@@ -66,11 +66,11 @@ final class RegisterStore extends Store.Randomized {
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
     plants.add(Plant.of("stale-read", "a read shows a value that was replaced", this::stale));
-    plants.add(Plant.of("lost-write", "a write was acknowledged and is never seen", this::lost));
+    plants.add(Plant.of("lost-write", "an acknowledged write is never seen", this::lost));
     plants.add(
         Plant.of(
             "phantom-read",
-            "a read shows what nobody wrote",
+            "a read shows a value that no client wrote",
             script -> script.says("read", null, Answer.ok(fresh()))));
     plants.add(Plant.of("failed-write", "a read shows a write that failed", this::failed));
     plants.add(Plant.of("future-read", "a read shows a write that comes later", this::future));
@@ -80,7 +80,7 @@ final class RegisterStore extends Store.Randomized {
           new Plant(
               "wrong-refusal",
               "non-linearizable",
-              "a compare-and-set fails though its value is there (with --failed-ops constrain)",
+              "a compare-and-set fails although the value matches (with --failed-ops constrain)",
               this::refused));
     }
     return plants;

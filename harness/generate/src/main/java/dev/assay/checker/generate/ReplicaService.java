@@ -169,7 +169,7 @@ final class ReplicaService extends Store.Randomized implements Service {
     return List.of(
         Plant.of(
             "diverged",
-            "two servers show different times of one change",
+            "two servers show different timestamps for one change",
             script -> {
               String path = created(script);
               script.did(script.process(), look(path));

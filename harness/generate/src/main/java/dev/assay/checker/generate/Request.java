@@ -31,7 +31,7 @@ record Request(String f, @Nullable String key, @Nullable Object value, boolean c
     if (value instanceof Long number) {
       return number;
     }
-    throw new IllegalStateException("no number: " + this);
+    throw new IllegalStateException("not a number: " + this);
   }
 
   /** A successful completion that echoes the request's value. */

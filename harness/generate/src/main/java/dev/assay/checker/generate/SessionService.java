@@ -174,17 +174,17 @@ final class SessionService extends Store.Randomized implements Service {
   public List<Plant> plants() {
     return List.of(
         Plant.of("diverged", "one version has two values", this::diverged),
-        Plant.of("repeated", "one write is there as two versions", this::repeated),
-        Plant.of("reordered", "two writes of a session take effect the other way", this::reordered),
-        new Plant("read-ahead", "reordered", "a read shows a write behind it", this::readAhead),
+        Plant.of("repeated", "one write appears as two versions", this::repeated),
+        Plant.of("reordered", "a session's writes take effect in reverse order", this::reordered),
+        new Plant("read-ahead", "reordered", "a read shows a later write", this::readAhead),
         Plant.of("went-back", "a session sees an older version than before", this::wentBack),
         new Plant(
             "written-in-the-past",
             "went-back",
-            "a session's write is older than what it had seen",
+            "a session's write gets an older version than it had seen",
             this::writtenInThePast),
         Plant.of("lost-own-write", "a session does not see its own write", this::lostOwnWrite),
-        Plant.of("phantom", "a session reads what nobody wrote", this::phantom));
+        Plant.of("phantom", "a session reads a value that no client wrote", this::phantom));
   }
 
   /** A key, its first value, and the process that created it. */

@@ -23,7 +23,7 @@ final class SetFullService extends SetStore implements Service {
 
   @Override
   public List<Plant> plants() {
-    Plant lost = Plant.of("lost", "an element was acknowledged and is never read", this::lost);
+    Plant lost = Plant.of("lost", "an acknowledged element is never read", this::lost);
     return ofRun
         ? List.of(
             lost,

@@ -23,9 +23,9 @@ final class SetService extends SetStore implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("lost", "an element was acknowledged, and no node has it at the end", this::lost),
-        Plant.of("stale", "an element is missing from a read, and comes back", this::comesBack),
-        Plant.of("phantom", "a read shows an element that nobody added", this::phantom),
+        Plant.of("lost", "an acknowledged element is on no node at the end", this::lost),
+        Plant.of("stale", "an element is missing from a read and then reappears", this::comesBack),
+        Plant.of("phantom", "a read shows an element that no client added", this::phantom),
         Plant.of("resurrected", "a read shows an element whose add failed", this::resurrected),
         Plant.of("duplicated", "a read shows an element twice", this::twice));
   }

@@ -56,12 +56,12 @@ class SetStore extends Store.Randomized {
   @Override
   public List<Plant> plants() {
     return List.of(
-        plant("lost", "an element was acknowledged and is never seen", this::lost),
+        plant("lost", "an acknowledged element is never seen", this::lost),
         plant("stale", "an element was seen, and a later read misses it", this::stale),
-        plant("phantom", "a read shows an element that nobody added", this::phantom),
+        plant("phantom", "a read shows an element that no client added", this::phantom),
         plant("failed-add", "a read shows an element whose add failed", this::failed),
         plant("duplicated", "a read shows an element twice", this::twice),
-        plant("disagreeing", "each of two reads misses what the other one shows", this::disagree));
+        plant("disagreeing", "two reads each miss the other's element", this::disagree));
   }
 
   final void lost(Script script) {

@@ -57,11 +57,11 @@ final class TotalQueueService extends Store.Randomized implements Service {
     return List.of(
         Plant.of(
             "lost",
-            "an element was acknowledged and never comes out",
+            "an acknowledged element is never dequeued",
             script -> script.says("enqueue", ++last, Answer.ok(last))),
         Plant.of(
             "unexpected",
-            "an element comes out that was not enqueued",
+            "an element that was not enqueued is dequeued",
             script -> script.says("dequeue", null, Answer.ok(++last))));
   }
 }

@@ -131,7 +131,7 @@ final class TxnStore extends Store.Randomized {
           x=1 y=1 | x=2 y=2 | x:12 | y:21
         G1a all: a read shows what a failed transaction wrote
           ! x=1 ; x:1
-        G1b all: a read shows what its writer replaced itself
+        G1b all: a read shows a value that its writer overwrote
           x=1 x=2 | x:1 | x:12
         G1c all: two transactions see each other's writes
           x=1 y:1 | y=1 x:1
@@ -143,7 +143,7 @@ final class TxnStore extends Store.Randomized {
           x=1 | y=1 | x:1 y: | y:1 x:
         G2-item all: each of two transactions misses the other's write
           x=1 y: | y=1 x:
-        G0-process lists: a process' writes are in the wrong order
+        G0-process lists: a process's writes are in the wrong order
           A x=1 ; A x=2 ; x:21
         G1c-process transactions: a process reads what it writes later
           A x:1 ; A x=1
@@ -153,7 +153,7 @@ final class TxnStore extends Store.Randomized {
           x=1 ; x=2 ; x:21
         G1c-realtime all: a read shows what is written later
           x:1 ; x=1
-        G-single-realtime all: a read misses what was over before
+        G-single-realtime all: a read misses a write that had completed
           x=1 ; A x: ; A x:1
         internal all: a transaction does not see its own write
           x=1 x:
@@ -165,7 +165,7 @@ final class TxnStore extends Store.Randomized {
           x=1 ; x:11
         incompatible-order lists: two reads disagree on the order
           x=1 | x=2 | x:1 | x:2
-        phantom-read all: a read shows what nobody wrote
+        phantom-read all: a read shows a value that no client wrote
           x:7
         """;
 

@@ -36,7 +36,7 @@ final class UniqueIdsService extends Store.Randomized implements Service {
     return List.of(
         Plant.of(
             "duplicated",
-            "an id is given twice",
+            "an id is issued twice",
             script -> script.says("generate", null, Answer.ok(1L))));
   }
 }

@@ -144,15 +144,15 @@ abstract class Watched extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("before-data", "who is told of a change does not see it", this::beforeData),
-        Plant.of("missed", "a change is seen of which nobody told", this::missed),
+        Plant.of("before-data", "a notified client does not see the change", this::beforeData),
+        Plant.of("missed", "a client sees a change without a notification", this::missed),
         new Plant(
             "missed-before-another",
             "missed",
-            "a later change is seen of something else, and nobody told of the first",
+            "a client sees a later change elsewhere before it is notified of the first",
             this::missedBeforeAnother),
-        Plant.of("ordered", "a later change is told of first", this::ordered),
-        Plant.of("twice", "an event comes for which nobody asked", this::twice));
+        Plant.of("ordered", "notifications arrive out of order", this::ordered),
+        Plant.of("twice", "an event arrives without a watch", this::twice));
   }
 
   /** A key that was written once. */

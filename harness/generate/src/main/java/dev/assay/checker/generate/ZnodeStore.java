@@ -125,7 +125,7 @@ final class ZnodeStore extends Store.Randomized {
             plant(
                 "stale-read",
                 "stale-read",
-                "a get shows data that were replaced",
+                "a get shows data that was replaced",
                 (script, path) -> {
                   script.did("set", holding(path, NEW));
                   script.did("get", Map.of("path", path));
@@ -134,7 +134,7 @@ final class ZnodeStore extends Store.Randomized {
             plant(
                 "lost-write",
                 "lost-write",
-                "a set was acknowledged and is never seen",
+                "an acknowledged set is never seen",
                 (script, path) -> {
                   set(script, path, 1);
                   script.did("get", Map.of("path", path));
@@ -142,17 +142,17 @@ final class ZnodeStore extends Store.Randomized {
             plant(
                 "phantom-read",
                 "phantom-read",
-                "a get shows data that nobody wrote",
+                "a get shows data that no client wrote",
                 (script, path) -> got(script, path, "nobody wrote this")),
             plant(
                 "wrong-version",
                 "phantom-value",
-                "a set says another version than the next",
+                "a set returns a version other than the next one",
                 (script, path) -> set(script, path, 2)),
             plant(
                 "created-twice",
                 "double-cas",
-                "a node is created that is there",
+                "a create succeeds although the node exists",
                 ZnodePlants::created),
             missing(
                 "orphan",
@@ -162,17 +162,17 @@ final class ZnodeStore extends Store.Randomized {
             missing(
                 "wrong-refusal",
                 "non-linearizable",
-                "a create is refused by a node that is not there",
+                "a create fails with node-exists although the node is absent",
                 (script, path) -> refused(script, "create", holding(path, OLD), "node-exists")),
             plant(
                 "vanished",
                 "lost-write",
-                "a node that was created is not there",
+                "a created node is missing",
                 (script, path) -> refused(script, "get", Map.of("path", path), "no-node")),
             plant(
                 "resurrected",
                 "lost-write",
-                "a node that was deleted is there",
+                "a deleted node still exists",
                 (script, path) -> {
                   script.did("delete", Map.of("path", path));
                   got(script, path, OLD);
@@ -188,7 +188,7 @@ final class ZnodeStore extends Store.Randomized {
             plant(
                 "phantom-child",
                 "non-linearizable",
-                "a child is listed that nobody created",
+                "a child that no client created is listed",
                 (script, path) -> listed(script, path, List.of("child"))));
 
     private ZnodePlants() {}

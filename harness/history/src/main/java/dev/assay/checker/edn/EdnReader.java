@@ -178,7 +178,7 @@ public final class EdnReader {
     while (true) {
       Object value = nextOrClosing();
       if (value == null) {
-        throw in.broken("what was opened on line %d is not closed".formatted(from));
+        throw in.broken("the bracket opened on line %d is not closed".formatted(from));
       }
       if (value instanceof Closing(char bracket)) {
         if (bracket != closing) {
@@ -195,7 +195,7 @@ public final class EdnReader {
     List<Object> elements = elements('}');
     Set<Object> set = new LinkedHashSet<>(elements);
     if (set.size() < elements.size()) {
-      throw in.broken("a set with an element twice");
+      throw in.broken("a set has a duplicate element");
     }
     return set;
   }
@@ -212,7 +212,7 @@ public final class EdnReader {
         key = new Edn.Keyword(own.isEmpty() ? namespace : own.equals("_") ? "" : own, name);
       }
       if (map.put(key, elements.get(at + 1)) != null) {
-        throw in.broken("a map with the key %s twice".formatted(key));
+        throw in.broken("a map has the key %s twice".formatted(key));
       }
     }
     return map;

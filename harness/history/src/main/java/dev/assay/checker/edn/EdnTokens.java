@@ -78,7 +78,7 @@ final class EdnTokens {
       return small;
     }
     if (token.length() > LONGEST_NUMBER) {
-      throw in.broken("a number of %d digits".formatted(token.length()));
+      throw in.broken("a number is too long (%d digits)".formatted(token.length()));
     }
     Matcher ratio = RATIO.matcher(token);
     if (ratio.matches()) {

@@ -34,7 +34,7 @@ final class BinaryHistoryReader implements EntrySource {
     int version = magic[magic.length - 1];
     if (version != BinaryForm.VERSION) {
       throw new HistoryException(
-          "byte %d: version %d of the binary form is not known".formatted(offset - 1, version));
+          "byte %d: unsupported version %d of the binary format".formatted(offset - 1, version));
     }
   }
 
@@ -79,10 +79,10 @@ final class BinaryHistoryReader implements EntrySource {
     int stored = fields.getInt();
     int checksum = fields.getInt();
     if (BinaryForm.checksum(head, fields.position()) != fields.getInt()) {
-      throw new HistoryException("the checksum of a chunk's head is wrong");
+      throw new HistoryException("a chunk header has a wrong checksum");
     }
     if (length < 0 || stored < 0 || stored > length || length > BinaryForm.LONGEST_CHUNK) {
-      throw new HistoryException("a chunk of %d bytes, stored as %d".formatted(length, stored));
+      throw new HistoryException("invalid chunk size %d, stored as %d".formatted(length, stored));
     }
     byte[] bytes = read(stored);
     if (bytes.length < stored) {
@@ -107,7 +107,7 @@ final class BinaryHistoryReader implements EntrySource {
             offset == chunkOffset
                 ? "byte %d: the file ends without its end mark: the recorder was stopped"
                     .formatted(offset)
-                : "byte %d: a last chunk that is cut short is left out: the recorder was stopped"
+                : "byte %d: the truncated last chunk is ignored: the recorder was stopped"
                     .formatted(chunkOffset));
     return null;
   }
@@ -146,12 +146,12 @@ final class BinaryHistoryReader implements EntrySource {
   private void end(byte[] content) throws IOException {
     if (content.length != BinaryForm.END_BYTES || ByteBuffer.wrap(content).getLong() != entries) {
       throw new HistoryException(
-          "the end mark does not fit the %d entries before it".formatted(entries));
+          "the end mark does not match the %d entries before it".formatted(entries));
     }
     ended = true;
     chunkOffset = offset;
     if (read(1).length > 0) {
-      throw new HistoryException("something comes after the end mark");
+      throw new HistoryException("there is data after the end mark");
     }
   }
 }

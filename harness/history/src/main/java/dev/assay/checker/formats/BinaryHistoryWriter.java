@@ -40,7 +40,7 @@ final class BinaryHistoryWriter implements EntrySink {
 
   private void chunk(byte kind, byte[] content) throws IOException {
     if (content.length > BinaryForm.LONGEST_CHUNK) {
-      throw new IllegalArgumentException("an entry of %d bytes".formatted(content.length));
+      throw new IllegalArgumentException("entry too large: %d bytes".formatted(content.length));
     }
     byte[] stored = new byte[content.length];
     deflater.reset();

@@ -103,7 +103,7 @@ final class ChunkReader {
   private String known(BinaryInput in) {
     long number = in.number();
     if (number < 0 || number >= texts.length) {
-      throw new HistoryException("there is no text %d".formatted(number));
+      throw new HistoryException("string %d is not in the string table".formatted(number));
     }
     return texts[(int) number];
   }
@@ -171,7 +171,7 @@ final class ChunkReader {
 
     int octet() {
       if (at == end) {
-        throw new HistoryException("it ends early");
+        throw new HistoryException("the chunk ends early");
       }
       return bytes[at++] & 0xff;
     }
@@ -205,7 +205,7 @@ final class ChunkReader {
     int count() {
       long count = number();
       if (count < 0 || count > left()) {
-        throw new HistoryException("it says to hold %d things, and is too short".formatted(count));
+        throw new HistoryException("the chunk is too short for %d items".formatted(count));
       }
       return (int) count;
     }

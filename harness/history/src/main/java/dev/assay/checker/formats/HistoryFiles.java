@@ -134,7 +134,7 @@ public final class HistoryFiles {
     Matcher quoted = OTHER_QUOTES.matcher(bare);
     if (quoted.lookingAt()) {
       throw new HistoryException(
-          "its names stand in %s; JSON has them in \", as Python's json.dumps writes them"
+          "its keys are quoted with %s; JSON needs \", as Python's json.dumps writes it"
               .formatted(quoted.group(1)));
     }
     if (bare.startsWith("{")) {
@@ -155,7 +155,7 @@ public final class HistoryFiles {
       return HistoryFormat.JEPSEN_LOG;
     }
     throw new HistoryException(
-        "it begins as no history that is known: %s; the formats are %s (--format says which it is)"
+        "unknown history format: the file starts with %s; pass --format with one of: %s"
             .formatted(EntryJson.valueText(firstLine(bare)), HistoryFormat.words()));
   }
 

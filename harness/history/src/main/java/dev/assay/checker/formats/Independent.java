@@ -77,7 +77,7 @@ public final class Independent {
       keyless.set(Math.max(at, partners[at]));
     }
     left.forEach((f, count) ->
-        notices.add("operations without a key are left out: %d of %s".formatted(count, f)));
+        notices.add("operations without a key are ignored: %d of %s".formatted(count, f)));
     return keyless;
   }
 
@@ -119,7 +119,7 @@ public final class Independent {
   }
 
   private static HistoryException notAPair(Entry entry) {
-    return HistoryException.at(entry, "not a pair of key and value: %s", entry.value());
+    return HistoryException.at(entry, "not a [key value] pair: %s", entry.value());
   }
 
   /** Unwraps a pair that some versions of Jepsen print as a tagged literal. */

@@ -76,7 +76,7 @@ final class JepsenLogReader implements EntrySource {
   public List<String> notices() {
     return skipped == 0
         ? List.of()
-        : List.of("%d lines hold no operation and were skipped".formatted(skipped));
+        : List.of("%d lines without an operation were skipped".formatted(skipped));
   }
 
   static boolean holdsOperation(String line) {

@@ -103,7 +103,7 @@ final class LooseEntries {
   private void demandInvocations() {
     if (completionsAlone) {
       throw new HistoryException(
-          "it invokes an operation, and lines before it complete what nobody had invoked");
+          "this line is an invocation, but earlier lines are completions without invocations");
     }
     invoked = true;
   }
@@ -113,7 +113,7 @@ final class LooseEntries {
     if (clients && withoutProcess != anonymous) {
       throw withoutProcess
           ? missing("process")
-          : new HistoryException("it names a process, and the lines before it name none");
+          : new HistoryException("this line names a process, but earlier lines do not");
     }
     boolean unnamed =
         f == null && (type == EntryType.INVOKE || (!invoked && (withoutProcess || steps)));
@@ -122,7 +122,7 @@ final class LooseEntries {
     } else if (unnamed && !nameless) {
       throw missing("f");
     } else if (f != null && nameless) {
-      throw new HistoryException("it has an :f, and the lines before it have none");
+      throw new HistoryException("this line has an :f, but earlier lines do not");
     }
     anonymous = withoutProcess;
     clients = true;
@@ -137,7 +137,7 @@ final class LooseEntries {
       }
       if (open.put(identity, named) != null) {
         throw new HistoryException(
-            "process %s invokes an operation while another one of it is open".formatted(actor));
+            "process %s invokes an operation while another is still open".formatted(actor));
       }
       return named;
     }
@@ -157,7 +157,7 @@ final class LooseEntries {
 
   private void demandNothingInvoked() {
     if (invoked) {
-      throw new HistoryException("it completes an operation that is not open");
+      throw new HistoryException("this completion has no open invocation");
     }
     completionsAlone = true;
   }
@@ -239,7 +239,7 @@ final class LooseEntries {
       case "info" -> EntryType.INFO;
       case "event" -> {
         if (own == null) {
-          throw new HistoryException("the type :event is of our own format only");
+          throw new HistoryException("the type :event exists only in Assay's format");
         }
         yield EntryType.EVENT;
       }
@@ -281,7 +281,7 @@ final class LooseEntries {
         ? (String) value
         : switch (value) {
           case Long _, Double _, Boolean _, List<?> _, Map<?, ?> _ -> EntryJson.valueText(value);
-          default -> throw new HistoryException("not text: " + value);
+          default -> throw new HistoryException("not a string: " + value);
         };
   }
 

@@ -14,9 +14,9 @@ public enum Meaning {
   /** A failed compare-and-set gives its reason, and a read of nil means no value. */
   ASSAY("assay", "as Assay writes it"),
   /** Jepsen, Knossos and Elle: failed operations are ignored, and nil means unknown. */
-  JEPSEN("jepsen", "as Jepsen's checkers take it"),
+  JEPSEN("jepsen", "as Jepsen's checkers read it"),
   /** Porcupine's logs: a failed compare-and-set means a value mismatch. */
-  PORCUPINE("porcupine", "as porcupine takes it");
+  PORCUPINE("porcupine", "as porcupine reads it");
 
   private static final String FIELD = "meaning";
 

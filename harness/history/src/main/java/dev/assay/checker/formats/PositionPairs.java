@@ -36,7 +36,7 @@ final class PositionPairs {
    */
   Open complete(@Nullable String f, @Nullable Object value, long index) {
     if (open.isEmpty()) {
-      throw new HistoryException("no operation is open that it could complete");
+      throw new HistoryException("this completion has no open invocation");
     }
     List<Open> named = open.stream().filter(each -> f == null || f.equals(each.f())).toList();
     List<Open> fitting = named.stream().filter(each -> fits(each.value(), value)).toList();
@@ -49,7 +49,7 @@ final class PositionPairs {
     }
     if (found == null) {
       throw new HistoryException(
-          "it could complete %d operations, and no line names a process"
+          "this completion matches %d open operations, and no line names a process"
               .formatted(candidates.size()));
     }
     open.remove(found);

@@ -52,7 +52,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     TimeOrder.broken(entries)
         .ifPresent(broken ->
             notices.add(
-                "the times (:time) run backwards, by up to %d ns, for the first time at line %d"
+                "the timestamps (:time) run backwards, by up to %d ns, first at line %d"
                     .formatted(broken.backwards(), broken.line() + 1)));
     return new RecordedHistory(new History(entries, notices), meaning);
   }
@@ -80,7 +80,7 @@ public record RecordedHistory(History history, Meaning meaning) {
       numbers.put(name, new Actor.Client(next++));
     }
     notices.add(
-        "clients with names are told by numbers: "
+        "named clients are reported by number: "
             + numbers.entrySet().stream()
                 .limit(MOST_NAMED)
                 .map(each -> "%s is process %s".formatted(each.getKey(), each.getValue()))
@@ -110,8 +110,8 @@ public record RecordedHistory(History history, Meaning meaning) {
       return entries;
     }
     notices.add(
-        "it holds completions alone: no order in real time is judged, and each operation is told"
-            + " as a process of its own, with the number of its place in the file");
+        "the file has only completions: real-time order is not checked, and each operation is"
+            + " reported as its own process, numbered by its position in the file");
     List<Entry> invoked = new ArrayList<>();
     for (EntryType type : List.of(EntryType.INVOKE, EntryType.OK)) {
       for (Entry entry : done) {
@@ -162,7 +162,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     if (!whose.isEmpty()) {
       List<String> named = whose.stream().distinct().sorted().limit(MOST_NAMED).toList();
       notices.add(
-          "lines that are not of clients' operations are not judged: %d (of %s)"
+          "lines that are not client operations are not checked: %d (from %s)"
               .formatted(whose.size(), String.join(", ", named)));
     }
   }

@@ -6,7 +6,7 @@ public sealed interface Actor {
   record Client(int number) implements Actor {
     public Client {
       if (number < 0) {
-        throw new IllegalArgumentException("a process number is not negative: " + number);
+        throw new IllegalArgumentException("a process number must not be negative: " + number);
       }
     }
 

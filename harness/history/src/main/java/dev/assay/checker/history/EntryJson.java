@@ -155,7 +155,7 @@ public final class EntryJson {
     if (value instanceof String || PlainValue.of(value) instanceof Long) {
       return PlainValue.of(value).toString();
     }
-    throw new HistoryException("%s is not text: %s".formatted(name, value));
+    throw new HistoryException("%s is not a string: %s".formatted(name, value));
   }
 
   private static String required(String name, @Nullable Object value) {

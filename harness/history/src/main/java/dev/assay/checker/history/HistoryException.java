@@ -22,6 +22,6 @@ public final class HistoryException extends RuntimeException {
 
   /** An exception for an operation that is not one of the known ones. */
   public static HistoryException unknown(Entry line, String known) {
-    return at(line, "%s, not %s", known, line.f());
+    return at(line, "unknown operation %2$s; %1$s", known, line.f());
   }
 }

@@ -106,7 +106,7 @@ public final class HistoryReader implements EntrySource {
     }
     notices =
         List.of(
-            "line %d is cut short and is left out: the recorder was stopped while it wrote"
+            "line %d is truncated and is ignored: the recorder was stopped while writing it"
                 .formatted(lines));
     return null;
   }
@@ -129,7 +129,7 @@ public final class HistoryReader implements EntrySource {
     }
     if (entry.index() != entries) {
       throw new HistoryException(
-          "line %d: the index is %d, expected %d: the history is not dense"
+          "line %d: the index is %d, expected %d: indexes must be consecutive"
               .formatted(lines, entry.index(), entries));
     }
     entries++;

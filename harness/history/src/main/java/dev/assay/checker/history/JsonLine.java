@@ -20,7 +20,7 @@ final class JsonLine {
 
   JsonLine value(@Nullable Object value) {
     switch (value) {
-      case null -> throw new IllegalArgumentException("null inside a value is written as Nil.NIL");
+      case null -> throw new IllegalArgumentException("write null inside a value as Nil.NIL");
       case String text -> quote(text);
       case Long number -> out.append(number.longValue());
       case Boolean truth -> out.append(truth.booleanValue());
@@ -52,7 +52,7 @@ final class JsonLine {
     for (Map.Entry<?, ?> field : map.entrySet()) {
       out.append(separator);
       if (!(field.getKey() instanceof String name)) {
-        throw new IllegalArgumentException("a map's keys are text: " + field.getKey());
+        throw new IllegalArgumentException("a map's keys must be strings: " + field.getKey());
       }
       quote(wellFormed(name));
       out.append(':');

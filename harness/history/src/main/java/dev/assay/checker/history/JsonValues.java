@@ -106,7 +106,7 @@ public final class JsonValues {
       parser.nextToken();
       @Nullable Object before = fields.put(name, read(parser));
       if (before != null) {
-        throw new HistoryException("the field %s stands twice".formatted(name));
+        throw new HistoryException("the field %s appears twice".formatted(name));
       }
     }
     return fields;

@@ -32,7 +32,7 @@ final class Pairing {
 
   void accept(Entry entry) {
     if (entry.index() <= lastIndex) {
-      broken(entry, "it comes after index %d".formatted(lastIndex));
+      broken(entry, "out of order after index %d".formatted(lastIndex));
     }
     lastIndex = entry.index();
     if (entry.type() == EntryType.INVOKE) {
@@ -62,7 +62,7 @@ final class Pairing {
     if (before != null) {
       broken(
           entry,
-          "process %s invokes an operation while that of index %d is open"
+          "process %s invokes an operation while its operation at index %d is still open"
               .formatted(entry.actor(), before.invoke().index()));
     }
     invocations.add(position);
@@ -83,7 +83,7 @@ final class Pairing {
     if (begun == null) {
       // In Jepsen's format both lines of a nemesis operation are "info".
       if (entry.actor() instanceof Actor.Client) {
-        broken(entry, "it completes an operation that is not open");
+        broken(entry, "this completion has no open invocation");
       }
       return;
     }
@@ -91,7 +91,7 @@ final class Pairing {
     if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
       broken(
           entry,
-          "%s by %s completes %s by %s of index %d"
+          "%s by %s completes %s by %s at index %d"
               .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
     }
     completions.set(begun.operation(), position);

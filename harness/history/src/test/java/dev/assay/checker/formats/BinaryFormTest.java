@@ -65,7 +65,7 @@ class BinaryFormTest {
                 .formatted(bytes.length - end));
     History cut = read(Arrays.copyOf(bytes, bytes.length - end - 1));
     assertThat(cut.entries()).isEqualTo(entries.subList(0, 2 * BinaryForm.CHUNK_ENTRIES));
-    assertThat(cut.notices().getFirst()).contains("a last chunk that is cut short is left out");
+    assertThat(cut.notices().getFirst()).contains("the truncated last chunk is ignored");
     for (int length = 8; length < bytes.length; length += 1 + bytes.length / 200) {
       History part = read(Arrays.copyOf(bytes, length));
       assertThat(part.entries()).isEqualTo(entries.subList(0, part.entries().size()));
@@ -94,7 +94,7 @@ class BinaryFormTest {
     byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
     assertThatThrownBy(() -> read(longer))
         .isInstanceOf(HistoryException.class)
-        .hasMessage("byte %d: something comes after the end mark".formatted(bytes.length));
+        .hasMessage("byte %d: there is data after the end mark".formatted(bytes.length));
     byte[] later = bytes.clone();
     later[7] = 2;
     assertThatThrownBy(() -> read(later)).hasMessageContaining("version 2");

@@ -49,7 +49,8 @@ class ElleJsonTest {
   @Test
   void aGuessIsTold() throws IOException {
     assertThat(Reading.history(FIRST, HistoryFormat.AUTO).notices())
-        .containsExactly("read as elle-cli's JSON, since it does not begin as our own format");
+        .containsExactly(
+            "read as elle-cli's JSON, since the file does not start like Assay's format");
     assertThat(Reading.history(FIRST, HistoryFormat.ELLE_JSON).notices()).isEmpty();
   }
 
@@ -61,7 +62,7 @@ class ElleJsonTest {
     assertThat(history.entries().getFirst().op()).isEqualTo(3);
     assertThatThrownBy(() -> Reading.entries(ours + ours))
         .isInstanceOf(HistoryException.class)
-        .hasMessageContaining("not dense");
+        .hasMessageContaining("must be consecutive");
   }
 
   @Test

@@ -98,8 +98,8 @@ class HistoryFilesTest {
             """);
     assertThat(history.notices())
         .containsExactly(
-            "1 lines hold no operation and were skipped",
-            "lines that are not of clients' operations are not judged: 1 (of nemesis)");
+            "1 lines without an operation were skipped",
+            "lines that are not client operations are not checked: 1 (from nemesis)");
     assertThat(history.entries())
         .extracting(Entry::type)
         .containsExactly(
@@ -131,6 +131,6 @@ class HistoryFilesTest {
     assertThat(Operations.ofClients(split)).hasSize(1);
     assertThatThrownBy(() -> Independent.split(read(MAPS).entries()))
         .isInstanceOf(HistoryException.class)
-        .hasMessageContaining("index 0: not a pair");
+        .hasMessageContaining("index 0: not a [key value] pair");
   }
 }

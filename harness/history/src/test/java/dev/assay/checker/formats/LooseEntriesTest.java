@@ -65,17 +65,17 @@ class LooseEntriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{:type :invoke}{:type :ok}{:type :ok :value 1} | no operation is open that it could",
-        "{:type :invoke :value 1}{:process 1 :type :ok} | it names a process, and the lines",
+        "{:type :invoke}{:type :ok}{:type :ok :value 1} | this completion has no open invocation",
+        "{:type :invoke :value 1}{:process 1 :type :ok} | this line names a process, but earlier",
         "{:process 1 :type :invoke :f :w}{:type :ok :f :w} | the field :process is missing",
         "{:process 1 :type :invoke :f :w}{:process 2 :type :invoke} | the field :f is missing",
         "{:process 1 :type :ok} | the field :f is missing",
         "{:process 1 :type :invoke}{:process 2 :type :invoke :f :w} | it has an :f",
         "{:process -1 :type :invoke :f :w} | the process -1 is out of range",
         "{:process 1 :f :w} | the field :type is missing",
-        "{:process 1 :type :event :f :w} | of our own format only",
+        "{:process 1 :type :event :f :w} | exists only in Assay's format",
         "{:f :w :type :invoke :value 1}{:f :w :type :invoke :value 1}"
-            + "{:f :x :type :invoke}{:f :w :type :ok :value 1} | could complete 2 operations",
+            + "{:f :x :type :invoke}{:f :w :type :ok :value 1} | matches 2 open operations",
       })
   void whatCannotBeToldIsBroken(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(text))

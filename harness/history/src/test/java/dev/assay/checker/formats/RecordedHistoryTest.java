@@ -52,8 +52,8 @@ class RecordedHistoryTest {
         .containsExactly("0", "1", "2");
     assertThat(history.notices())
         .containsExactly(
-            "clients with names are told by numbers: setup is process 1, b is process 2",
-            "lines that are not of clients' operations are not judged: 2 (of logger, nemesis)");
+            "named clients are reported by number: setup is process 1, b is process 2",
+            "lines that are not client operations are not checked: 2 (from logger, nemesis)");
   }
 
   @Test
@@ -72,7 +72,7 @@ class RecordedHistoryTest {
     assertThat(operations.getLast().invoke().index())
         .isLessThan(operations.getFirst().returnIndex());
     assertThat(operations).extracting(each -> each.invoke().actor()).doesNotHaveDuplicates();
-    assertThat(history.notices()).singleElement().asString().contains("completions alone");
+    assertThat(history.notices()).singleElement().asString().contains("only completions");
     assertThat(operations("{:type :ok, :value [[:r :x nil]]}")).hasSize(1);
   }
 
@@ -80,7 +80,7 @@ class RecordedHistoryTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{:process 9, :type :ok, :f :read} | it completes an operation that is not open",
+        "{:process 9, :type :ok, :f :read} | this completion has no open invocation",
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :invoke, :f :read} | while"
             + " another",
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | w completes read",
@@ -97,7 +97,8 @@ class RecordedHistoryTest {
     assertThatThrownBy(() ->
             Reading.entries(
                 "{:process 1, :type :ok, :f :read}\n{:process 1, :type :invoke, :f :read}"))
-        .hasMessageStartingWith("line 2: it invokes an operation, and lines before it complete");
+        .hasMessageStartingWith(
+            "line 2: this line is an invocation, but earlier lines are completions");
   }
 
   @Test
@@ -240,7 +241,7 @@ class RecordedHistoryTest {
   void otherQuotesThanThoseOfJsonAreNamed(String quote) {
     for (String text : List.of(JSON, LINES)) {
       assertThatThrownBy(() -> Reading.entries(text.replace("\"", quote)))
-          .hasMessageContaining("its names stand in " + quote);
+          .hasMessageContaining("its keys are quoted with " + quote);
     }
   }
 
@@ -255,7 +256,7 @@ class RecordedHistoryTest {
     for (String text : List.of("time,process,f\n1,2,read\n", "hello", "<html>", "process: 1\n")) {
       assertThatThrownBy(() -> Reading.entries(text))
           .isInstanceOf(HistoryException.class)
-          .hasMessageContainingAll("begins as no history", "jsonl, edn", "--format");
+          .hasMessageContainingAll("unknown history format", "jsonl, edn", "--format");
     }
   }
 
@@ -300,6 +301,6 @@ class RecordedHistoryTest {
     assertThat(history.entries().getLast().value()).isEqualTo(List.of(1L, 2L));
     assertThat(history.entries()).extracting(Entry::value).contains(Nil.NIL);
     assertThat(history.notices())
-        .containsExactly("operations without a key are left out: 1 of refresh");
+        .containsExactly("operations without a key are ignored: 1 of refresh");
   }
 }

@@ -128,7 +128,7 @@ class EntryJsonTest {
         "{\"index\":0,\"type\":\"ok\",\"process\":-1,\"f\":\"x\"} | process is neither",
         "{\"index\":0,\"type\":\"ok\",\"process\":1} | f is missing",
         "{\"index\":-4,\"type\":\"ok\",\"process\":1,\"f\":\"x\"} | index is negative",
-        "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"f\":\"y\"} | stands twice",
+        "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"f\":\"y\"} | appears twice",
         "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"op\":\"a\"} | op is not an"
             + " integer",
         "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"hint\":3} | hint is not an"

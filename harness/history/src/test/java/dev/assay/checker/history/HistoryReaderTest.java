@@ -39,7 +39,7 @@ class HistoryReaderTest {
     for (String tail : List.of(whole.substring(0, whole.length() - 1), "{\"index\":1,\"ty", "ä")) {
       History history = History.read(bytes(line(0) + "\n" + tail));
       assertThat(history.entries()).hasSize(1);
-      assertThat(history.notices()).singleElement().asString().contains("line 2", "left out");
+      assertThat(history.notices()).singleElement().asString().contains("line 2", "is ignored");
     }
   }
 

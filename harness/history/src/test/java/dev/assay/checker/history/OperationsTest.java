@@ -65,10 +65,11 @@ class OperationsTest {
     line(EntryType.INVOKE, 1, "read", -1).line(EntryType.INVOKE, 1, "read", -1);
     assertThatThrownBy(() -> Operations.pair(entries))
         .isInstanceOf(HistoryException.class)
-        .hasMessage("index 1: process 1 invokes an operation while that of index 0 is open");
+        .hasMessage(
+            "index 1: process 1 invokes an operation while its operation at index 0 is still open");
     entries.clear();
     line(EntryType.OK, 1, "read", -1);
-    assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("not open");
+    assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("no open invocation");
     entries.clear();
     line(EntryType.INVOKE, 1, "read", 3).line(EntryType.OK, 1, "write", 3);
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("completes read");
@@ -78,6 +79,6 @@ class OperationsTest {
         .line(EntryType.INVOKE, 1, "read", 3);
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("used before");
     List<Entry> backwards = entries.reversed();
-    assertThatThrownBy(() -> Operations.pair(backwards)).hasMessageContaining("comes after");
+    assertThatThrownBy(() -> Operations.pair(backwards)).hasMessageContaining("out of order after");
   }
 }
