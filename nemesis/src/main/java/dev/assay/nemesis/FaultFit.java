@@ -87,7 +87,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     } else if (usual.duration().leastMillis() > DURATION.mostMillis() && !spec.faults().isEmpty()) {
       int named = (int) spec.faults().stream().filter(run.faultWords()::contains).count();
       notes.add(
-          "faults are shorter than the declared failover time, since "
+          "faults are shorter than the declared failover time, because "
               + noRoom(usual, spec, named));
     }
     if (!policy.keepsData() && !spec.faults().isEmpty()) {
@@ -101,14 +101,14 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             .count();
     if (flapping > 0) {
       notes.add(
-          "flapping: %d of the %d planned faults (healed and cut in turn)"
+          "flapping: %d of the %d planned faults (alternately healed and cut)"
               .formatted(flapping, run.plan().size()));
     }
     return notes;
   }
 
   private static String noRoom(FaultPolicy policy, RunSpec spec, int named) {
-    return "a run of %s has no room for %s of %s, %s apart: use --time-limit %s"
+    return "a run of %s is too short for %s of %s, %s apart: use --time-limit %s"
         .formatted(
             TimeRange.text(spec.timeLimitMillis()),
             named > 1 ? named + " faults" : "a fault",

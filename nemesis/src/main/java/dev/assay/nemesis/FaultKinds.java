@@ -123,16 +123,16 @@ public final class FaultKinds {
         return "the system keeps no data across restarts";
       }
       if (!actions.contains(action(kind))) {
-        return lacking.getOrDefault(action(kind), "nothing can do that to this cluster");
+        return lacking.getOrDefault(action(kind), "this cluster does not support it");
       }
       // A reset is proven by the clients' connections too.
       if (!clients && (kind == FaultKind.ISOLATE_CLIENTS || kind == FaultKind.RESET)) {
-        return "its clients follow the leader, and faults do not reach their links";
+        return "the clients follow the leader, and faults do not affect their links";
       }
       if (kind.cutsPeers() && !peers) {
-        return "the links between the nodes are out of reach, and only those of clients are not";
+        return "faults can affect only client links here, not links between nodes";
       }
-      return kind.hitsLeader() && !leader ? "the nodes do not say which of them leads" : "";
+      return kind.hitsLeader() && !leader ? "the nodes do not report which one is the leader" : "";
     }
   }
 
@@ -150,7 +150,7 @@ public final class FaultKinds {
       } else if (!word.equals(NONE)) {
         kinds.add(named(word, nodes, means).word());
       } else if (words.size() > 1) {
-        throw new IllegalArgumentException("none stands alone, or not at all: " + words);
+        throw new IllegalArgumentException("none cannot be combined with other faults: " + words);
       }
     }
     return List.copyOf(kinds);
@@ -199,7 +199,7 @@ public final class FaultKinds {
                 () -> new IllegalArgumentException(KnownNames.unknown("fault", word, known())));
     if (kind.leastNodes() > nodes) {
       throw new IllegalArgumentException(
-          "the fault %s needs at least %d nodes, and there are %d"
+          "the fault %s needs at least %d nodes, but there are %d"
               .formatted(word, kind.leastNodes(), nodes));
     }
     String lack = means.lack(kind, nodes);

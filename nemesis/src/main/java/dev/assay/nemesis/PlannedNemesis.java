@@ -163,7 +163,7 @@ public final class PlannedNemesis implements Nemesis {
             driver.post(() -> {
               if (node.isEmpty()) {
                 queue(begun.kind).release(begun.fault.id());
-                String why = "the moment " + trigger.moment() + " did not come within ";
+                String why = "the trigger " + trigger.moment() + " did not occur within ";
                 begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
               } else {
                 String hit = trigger.hitsMomentNode() ? node : "";
@@ -177,7 +177,7 @@ public final class PlannedNemesis implements Nemesis {
       return;
     }
     if (begun.kind.hitsLeader() && special.isEmpty()) {
-      begun.answer(notApplied(begun.fault, "begin", "no node said that it leads"));
+      begun.answer(notApplied(begun.fault, "begin", "no node reported being the leader"));
       return;
     }
     FaultAction action =
@@ -296,7 +296,7 @@ public final class PlannedNemesis implements Nemesis {
     }
     ended.answer(
         ended.action == null || ended.failed == null
-            ? notApplied(fault, "begin", "it ended before it was in effect")
+            ? notApplied(fault, "begin", "it ended before it took effect")
             : report(fault, "begin", ended.action, ended.failed));
     finish(ended, done);
   }
@@ -310,7 +310,7 @@ public final class PlannedNemesis implements Nemesis {
     }
     if (action == null) {
       queue(ended.kind).release(fault.id());
-      done.accept(notApplied(fault, "end", "it never came into effect"));
+      done.accept(notApplied(fault, "end", "it never took effect"));
     } else if (restarted != null) {
       queue(ended.kind).release(fault.id());
       done.accept(report(fault, "end", action, restarted));
@@ -359,7 +359,7 @@ public final class PlannedNemesis implements Nemesis {
       value.put(Parameters.FLAP_MILLIS, millis);
       value.put(
           "proof",
-          "%s; then flapping: healed and cut in turn, every %s ms"
+          "%s; then flapping: alternately healed and cut, every %s ms"
               .formatted(evidence.proof(), millis));
     }
     value.put("nodes", action.nodes());

@@ -196,7 +196,7 @@ public final class Schedule {
       Seed seed) {
     if (lasts.compareTo(deadline) <= 0) {
       throw new IllegalArgumentException(
-          "a core for %s, and %s to show".formatted(lasts, deadline));
+          "a core fault of %s must outlast its deadline of %s".formatted(lasts, deadline));
     }
     Map<String, Object> parameters = Parameters.draw(FaultKind.CORE, voters, seed.random());
     parameters.computeIfPresent(

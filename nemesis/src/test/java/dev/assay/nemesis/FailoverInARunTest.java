@@ -378,7 +378,7 @@ class FailoverInARunTest {
     Guarantee recovers = new RecoveryChecker().check(ran.history(), Limits.DEFAULT).getFirst();
     assertThat(recovers.reason()).endsWith("Not serving: n3.");
     assertThat(recovers.story())
-        .contains("The last answer of n3: looking of epoch 1 (no snapshot).");
+        .contains("The last answer of n3: looking in epoch 1 (no snapshot).");
   }
 
   @Test

@@ -98,11 +98,11 @@ class FaultFitTest {
     assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), List.of()), usual))
         .singleElement()
         .asString()
-        .endsWith("has no room for a fault of 66s-90s, 12s-24s apart: use --time-limit 289s");
+        .endsWith("is too short for a fault of 66s-90s, 12s-24s apart: use --time-limit 289s");
     assertThatThrownBy(
             () -> fitted(new FaultFit(ASKED, true), usual, List.of("kill", "pause"), 3, 5, 1))
         .hasMessage(
-            "a run of 5s has no room for 2 faults of 2s-8s, 500ms apart: use --time-limit 18s");
+            "a run of 5s is too short for 2 faults of 2s-8s, 500ms apart: use --time-limit 18s");
   }
 
   @ParameterizedTest

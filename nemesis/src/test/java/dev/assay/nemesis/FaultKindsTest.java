@@ -53,7 +53,7 @@ class FaultKindsTest {
     assertThat(FaultKinds.expand(List.of("none"), 5, ALL)).isEmpty();
     assertThat(FaultKinds.expand(List.of(), 5, ALL)).isEmpty();
     assertThatThrownBy(() -> FaultKinds.expand(List.of("none", "kill"), 5, ALL))
-        .hasMessageContaining("none stands alone");
+        .hasMessageContaining("none cannot be combined");
   }
 
   @Test
@@ -80,9 +80,9 @@ class FaultKindsTest {
   @Test
   void aKindThatIsNamedMustBePossible() {
     assertThatThrownBy(() -> FaultKinds.expand(List.of("partition-ring"), 2, ALL))
-        .hasMessage("the fault partition-ring needs at least 3 nodes, and there are 2");
+        .hasMessage("the fault partition-ring needs at least 3 nodes, but there are 2");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("pause"), 3, Set.of(ActionKind.KILL)))
-        .hasMessage("the fault pause is not possible here: nothing can do that to this cluster");
+        .hasMessage("the fault pause is not possible here: this cluster does not support it");
   }
 
   private static final Set<ActionKind> SIMULATED =
@@ -130,7 +130,7 @@ class FaultKindsTest {
     assertThatThrownBy(() -> FaultKinds.expand(List.of("disk"), 3, ALL))
         .hasMessage("no fault of the group disk is possible here");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("bit-flip"), 3, ALL))
-        .hasMessage("the fault bit-flip is not possible here: nothing can do that to this cluster");
+        .hasMessage("the fault bit-flip is not possible here: this cluster does not support it");
   }
 
   @Test
@@ -150,9 +150,9 @@ class FaultKindsTest {
     assertThat(FaultKinds.expand(List.of("mixed"), 3, clients))
         .containsExactly("delay", "isolate-clients", "reset");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("partition-one"), 3, clients))
-        .hasMessageContaining("partition-one is not possible here: the links between the nodes");
+        .hasMessageContaining("partition-one is not possible here: faults can affect only client");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("kill"), 3, clients))
-        .hasMessageContaining("nothing can do that to this cluster");
+        .hasMessageContaining("this cluster does not support it");
   }
 
   @Test
@@ -163,6 +163,6 @@ class FaultKindsTest {
         .contains("kill", "partition")
         .doesNotContain("kill-leader", "partition-leader");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("kill-leader"), 3, unled))
-        .hasMessageContaining("do not say which of them leads");
+        .hasMessageContaining("do not report which one is the leader");
   }
 }

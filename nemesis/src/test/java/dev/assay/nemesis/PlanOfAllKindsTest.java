@@ -244,6 +244,6 @@ class PlanOfAllKindsTest {
                 Duration.ofSeconds(9),
                 Duration.ofSeconds(10),
                 seed))
-        .hasMessage("a core for PT9S, and PT10S to show");
+        .hasMessage("a core fault of PT9S must outlast its deadline of PT10S");
   }
 }

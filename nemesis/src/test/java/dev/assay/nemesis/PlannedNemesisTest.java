@@ -194,7 +194,7 @@ class PlannedNemesisTest {
     assertThat(answers.getLast())
         .containsEntry("applied", false)
         .containsEntry("proven", false)
-        .containsEntry("proof", "no node said that it leads");
+        .containsEntry("proof", "no node reported being the leader");
   }
 
   @Test

@@ -185,7 +185,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     void carryOut(Operation operation, Conversation conversation) {
       if (!(operation.value() instanceof Map<?, ?> value)) {
-        throw new IllegalArgumentException("nobody asks for " + operation);
+        throw new IllegalArgumentException("the operation names no user: " + operation);
       }
       if (proven) {
         carryOut(operation, value, conversation);
@@ -214,7 +214,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
             conversation.change(
                 new Request.Delete(path, ANY_VERSION), value, found(value, conversation));
         case PRY -> pry(key, path, value, conversation);
-        default -> throw new IllegalArgumentException("no operation on a private node: " + key);
+        default -> throw new IllegalArgumentException("unknown operation on a znode: " + key);
       }
     }
 

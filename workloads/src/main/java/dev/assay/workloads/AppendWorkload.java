@@ -42,14 +42,14 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
     String path = paths.of(TreeWorkload.key(operation, "a list"));
     switch (operation.f()) {
       case APPEND -> {
-        long element = TreeWorkload.value(operation, "an element is a number");
+        long element = TreeWorkload.value(operation, "an element must be a number");
         Function<String, Optional<String>> next = list -> Optional.of(list + " " + element);
-        conversation.update(path, "the append", "the list was read as", "" + element, next);
+        conversation.update(path, "the append", "reading the list returned", "" + element, next);
       }
       case READ ->
           conversation.sync(
               path, () -> conversation.value(path, AppendWorkload::elements, List.of()));
-      default -> throw new IllegalArgumentException("a list cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown list operation: " + operation);
     }
   }
 

@@ -77,7 +77,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
       case OPEN -> open(bank, operation, conversation);
       case TRANSFER -> transfer(bank, operation, conversation);
       case READ -> read(bank, accounts(operation), true, conversation);
-      default -> throw new IllegalArgumentException("a bank cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown bank operation: " + operation);
     }
   }
 
@@ -107,7 +107,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
     conversation.change(
         new Request.Multi(creations),
-        "the opening",
+        "opening the bank",
         Map.of(Refusal.NODE_EXISTS, () -> conversation.fail(EXISTS)));
   }
 
@@ -174,7 +174,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
       next.accept(found);
       return;
     }
-    String error = "an account was read as";
+    String error = "reading an account returned";
     Runnable rest = () -> collect(bank, left.subList(1, left.size()), found, conversation, next);
     conversation.read(
         path(bank, left.getFirst()),
@@ -204,7 +204,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
             Reply.Done.class,
             done -> conversation.ok(balances, done.zxid()),
             moved(conversation),
-            reply -> conversation.fail("the check was answered by " + reply)));
+            reply -> conversation.fail("the check returned " + reply)));
   }
 
   /**

@@ -35,10 +35,10 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String EXIT = "exit";
   static final String PARTY = "party";
   static final String PARTIES = "parties";
-  static final String WAITS = "others are awaited";
+  static final String WAITS = "waiting for other participants";
   private static final String READY = "ready";
 
-  private static final String PARTIES_ERROR = "those who are there were read as";
+  private static final String PARTIES_ERROR = "listing the participants returned";
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -57,7 +57,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
       }
       case LEAVE -> MembershipWorkload.quit(folder, party, conversation);
       case EXIT -> conversation.sync(folder, () -> exit(folder, conversation));
-      default -> throw new IllegalArgumentException("a barrier cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown barrier operation: " + operation);
     }
   }
 

@@ -56,7 +56,7 @@ final class Conversation {
 
   /** Submits a read-only request; only a definite reply reaches {@code next}. */
   void look(Request request, Consumer<Reply> next) {
-    submit(request, this::fail, reason -> fail("nothing was seen: " + reason), next);
+    submit(request, this::fail, reason -> fail("the read has no result: " + reason), next);
   }
 
   /** Submits a change; only a definite reply reaches {@code next}. */
@@ -210,7 +210,7 @@ final class Conversation {
   void value(String path, Function<byte[], Object> shown, Object absent) {
     read(
         path,
-        "the read was answered by",
+        "the read returned",
         data -> ok(shown.apply(data.data()), data.zxid()),
         () -> ok(absent, null));
   }
@@ -229,7 +229,7 @@ final class Conversation {
 
   /** Reads after a change; without a definite reply, the operation's outcome is unknown. */
   void confirm(Request request, Consumer<Reply> next) {
-    Consumer<String> lost = reason -> unknown("it was done, but then: " + reason);
+    Consumer<String> lost = reason -> unknown("applied, but the next read failed: " + reason);
     submit(request, lost, lost, next);
   }
 
@@ -286,7 +286,7 @@ final class Conversation {
     if (reply instanceof Reply.Refused(Refusal refusal)) {
       fail(request + " was refused: " + refusal);
     } else {
-      unknown(request + " was answered by " + reply);
+      unknown(request + " returned " + reply);
     }
   }
 }

@@ -46,9 +46,9 @@ record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
     switch (operation.f()) {
       case INCREASE ->
           conversation.update(
-              path, "the increment", "the count was read as", "1", CounterWorkload::more);
+              path, "the increment", "reading the counter returned", "1", CounterWorkload::more);
       case READ -> conversation.sync(path, () -> conversation.value(path, NumberText::shown, 0L));
-      default -> throw new IllegalArgumentException("a counter cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown counter operation: " + operation);
     }
   }
 

@@ -44,7 +44,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String CANDIDATE = "candidate";
   static final String EPOCH = "epoch";
   static final String ITEM = "item";
-  static final String WAITS = "somebody else is the first";
+  static final String WAITS = "another candidate is first";
   static final String GONE = "the candidate is gone";
   private static final int CLIENTS_PER_ELECTION = 4;
 
@@ -100,7 +100,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
                 + String.format(Locale.ROOT, "%010d", epoch);
         conversation.delete(folder + "/" + name, "the resignation", GONE);
       }
-      default -> throw new IllegalArgumentException("an election does not know " + operation);
+      default -> throw new IllegalArgumentException("unknown election operation: " + operation);
     }
   }
 
@@ -122,7 +122,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static void lead(String folder, long candidate, Conversation conversation) {
     Consumer<List<String>> found = names -> first(names, candidate, conversation);
-    conversation.names(folder, "the candidates were read as", found, () -> conversation.fail(GONE));
+    conversation.names(folder, "listing candidates returned", found, () -> conversation.fail(GONE));
   }
 
   private static void first(List<String> names, long candidate, Conversation conversation) {

@@ -54,7 +54,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   public void carryOut(Operation operation, Conversation conversation) {
     switch (operation.f()) {
       case OWN -> {
-        long number = TreeWorkload.value(operation, "what is owned is named by a number");
+        long number = TreeWorkload.value(operation, "an ephemeral node's name must be a number");
         own(folder(), number, conversation);
       }
       case TOUCH -> touch(conversation);
@@ -62,7 +62,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
       case DIE -> end(false, conversation);
       case MOVE -> move(String.valueOf(operation.value()), conversation);
       case LIST -> list(folder(), conversation);
-      default -> throw new IllegalArgumentException("an owner cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown ephemeral operation: " + operation);
     }
   }
 
@@ -83,7 +83,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
           switch (reply) {
             case Reply.Done _, Reply.Refused _ -> conversation.ok(null, null);
             case Reply.Data _, Reply.Names _, Reply.NotDone _, Reply.Unknown _ ->
-                conversation.unexpected("the sign of life", reply);
+                conversation.unexpected("the keep-alive", reply);
           }
         });
   }
@@ -104,7 +104,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     String session = conversation.session();
     conversation.change(
         new Request.End(clean),
-        "the end",
+        "closing the session",
         _ -> conversation.ok(clean ? null : session, null),
         Map.of());
   }
@@ -116,7 +116,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
     Request list = new Request.GetChildren(folder);
     conversation.sync(
         folder,
-        () -> conversation.look(list, "the list of names", Reply.Names.class, found, absent));
+        () -> conversation.look(list, "listing the children", Reply.Names.class, found, absent));
   }
 
   private static List<Object> numbers(List<String> names) {

@@ -26,17 +26,17 @@ record FencedResource(String path) {
     Map<Refusal, Runnable> overtaken = attempts > 1 ? Conversation.overtaken(again) : Map.of();
     conversation.read(
         path,
-        "the resource was read as",
+        "reading the resource returned",
         data -> {
           if (NumberText.first(data.data()).orElse(Long.MIN_VALUE) > number) {
             conversation.fail(FENCED);
           } else {
             Request set = new Request.SetData(path, mark, data.version());
-            conversation.change(set, "the work", overtaken);
+            conversation.change(set, "the fenced write", overtaken);
           }
         },
         () ->
             conversation.change(
-                new Request.Create(path, mark, Mode.PERSISTENT), "the first work", overtaken));
+                new Request.Create(path, mark, Mode.PERSISTENT), "the first write", overtaken));
   }
 }

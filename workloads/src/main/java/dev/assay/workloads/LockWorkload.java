@@ -76,7 +76,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
         }
       }
       case RELEASE -> release(lock, item, conversation);
-      default -> throw new IllegalArgumentException("a lock cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown lock operation: " + operation);
     }
   }
 
@@ -110,7 +110,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
           if (reply instanceof Reply.Data folder) {
             token(lock, item, _ -> folder.stat().childVersion(), conversation);
           } else {
-            conversation.unknown("it was acquired, but then its folder was " + reply);
+            conversation.unknown("the lock was acquired, but reading its parent returned " + reply);
           }
         });
   }
@@ -125,7 +125,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
             Object value = Maps.fields(TOKEN, token.applyAsLong(data.stat()), ITEM, item);
             conversation.ok(value, Long.toString(data.stat().czxid()));
           } else {
-            conversation.unknown("it was acquired, but then the lock node was " + reply);
+            conversation.unknown("the lock was acquired, but reading its znode returned " + reply);
           }
         });
   }
@@ -137,8 +137,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
                 new Request.Delete(witness(item), ANY_VERSION),
                 new Request.Delete(paths.of(lock), ANY_VERSION))),
         "the release",
-        Map.of(
-            Refusal.NO_NODE, () -> conversation.unknown("the session that acquired it is over")));
+        Map.of(Refusal.NO_NODE, () -> conversation.unknown("the lock holder's session has ended")));
   }
 
   /**

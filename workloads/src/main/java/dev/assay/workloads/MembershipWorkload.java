@@ -52,7 +52,7 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
       case LEAVE -> EphemeralWorkload.end(true, conversation);
       case DIE -> EphemeralWorkload.end(false, conversation);
       case MEMBERS -> EphemeralWorkload.list(group(operation), conversation);
-      default -> throw new IllegalArgumentException("a member cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown membership operation: " + operation);
     }
   }
 
@@ -61,7 +61,7 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
   }
 
   private static long number(Operation operation) {
-    return TreeWorkload.value(operation, "a member is named by a number");
+    return TreeWorkload.value(operation, "a member's name must be a number");
   }
 
   static void quit(String group, long number, Conversation conversation) {

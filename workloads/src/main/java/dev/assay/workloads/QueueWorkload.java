@@ -76,12 +76,13 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     String folder = paths.of(TreeWorkload.key(operation, "a queue"));
     switch (operation.f()) {
       case ENQUEUE -> {
-        byte[] element = NumberText.of(TreeWorkload.value(operation, "an element is a number"));
+        byte[] element =
+            NumberText.of(TreeWorkload.value(operation, "an element must be a number"));
         conversation.create(
             folder + "/" + PREFIX, element, Mode.PERSISTENT_SEQUENTIAL, "the creation");
       }
       case DEQUEUE -> dequeue(folder, MOST_LISTS, conversation);
-      default -> throw new IllegalArgumentException("a queue cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown queue operation: " + operation);
     }
   }
 
@@ -97,7 +98,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
           Stream<String> nodes = names.stream().sorted().map(name -> folder + "/" + name);
           take(nodes.iterator(), names.isEmpty() ? empty : again, conversation);
         };
-    String error = "the list of names was answered by";
+    String error = "listing the children returned";
     conversation.sync(folder, () -> conversation.names(folder, error, found, empty));
   }
 
@@ -110,7 +111,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
     String path = left.next();
     Runnable gone = () -> take(left, none, conversation);
     conversation.read(
-        path, "the element was read as", data -> delete(path, data, gone, conversation), gone);
+        path, "reading the element returned", data -> delete(path, data, gone, conversation), gone);
   }
 
   private static void delete(

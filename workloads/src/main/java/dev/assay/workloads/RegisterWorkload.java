@@ -76,11 +76,11 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
       case "cas" -> {
         List<?> pair = (List<?>) operation.value();
         if (pair == null || pair.size() != 2) {
-          throw new IllegalArgumentException("a cas has two values: " + operation);
+          throw new IllegalArgumentException("a cas needs two values: " + operation);
         }
         compareAndSet(path, number(pair.get(0)), number(pair.get(1)), conversation);
       }
-      default -> throw new IllegalArgumentException("a register cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown register operation: " + operation);
     }
   }
 
@@ -105,7 +105,7 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
             mismatch.run();
           }
         };
-    String error = "the read was answered by";
+    String error = "the read returned";
     conversation.sync(path, () -> conversation.read(path, error, present, mismatch));
   }
 

@@ -64,7 +64,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       case CHANGE -> change(map(operation.value()), conversation);
       case LOOK -> look(text(map(operation.value()), "path"), conversation);
       case INSPECT -> conversation.sync(paths.root(), new Walk(conversation)::go);
-      default -> throw new IllegalArgumentException("a tree cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown tree operation: " + operation);
     }
   }
 
@@ -146,7 +146,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
           } else if (reply instanceof Reply.Refused(Refusal why) && why == Refusal.NO_NODE) {
             conversation.ok(Map.of("path", path), null);
           } else {
-            conversation.fail("the look was answered by " + reply);
+            conversation.fail("the read returned " + reply);
           }
         });
   }
@@ -182,7 +182,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       }
       conversation.read(
           path(path),
-          "a node was read as",
+          "reading a znode returned",
           data -> {
             Map<String, Object> shown = shown(path, data.stat());
             shown.put("data", new String(data.data(), StandardCharsets.UTF_8));
@@ -199,7 +199,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     private void children(String path) {
       conversation.names(
           path(path),
-          "the names were answered by",
+          "listing the children returned",
           names -> {
             String prefix = path.equals("/") ? "/" : path + "/";
             names.stream().sorted().forEach(name -> left.addLast(prefix + name));

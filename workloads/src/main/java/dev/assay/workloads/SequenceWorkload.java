@@ -75,13 +75,13 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
   public void carryOut(Operation operation, Conversation conversation) {
     String key = operation.key();
     if (key == null || !(operation.value() instanceof Long number)) {
-      throw new IllegalArgumentException("a sequence has a key, and a number: " + operation);
+      throw new IllegalArgumentException("a sequence needs a key and a number: " + operation);
     }
     String folder = paths.of(key);
     switch (operation.f()) {
       case NEXT -> next(folder, number, conversation);
       case DROP -> drop(folder, number, conversation);
-      default -> throw new IllegalArgumentException("a sequence cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown sequence operation: " + operation);
     }
   }
 
@@ -99,7 +99,7 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
         && path.substring(prefix.length()).matches("-?\\d{1,18}")) {
       conversation.ok(Long.parseLong(path.substring(prefix.length())), done.zxid());
     } else {
-      conversation.unknown("it was created as " + path);
+      conversation.unknown("the znode was created as " + path);
     }
   }
 

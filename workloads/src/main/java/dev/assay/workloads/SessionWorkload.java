@@ -157,10 +157,10 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
           switch (operation.f()) {
             case INIT -> true;
             case BURST -> false;
-            default -> throw new IllegalArgumentException("a session cannot do " + operation);
+            default -> throw new IllegalArgumentException("unknown operation: " + operation);
           };
       if (!(operation.value() instanceof List<?> steps) || steps.isEmpty()) {
-        throw new IllegalArgumentException("a burst is a list of requests: " + operation);
+        throw new IllegalArgumentException("a burst must be a list of requests: " + operation);
       }
       List<Part> all = steps.stream().map(step -> step(step, first)).toList();
       Run run = new Run(all, first, conversation);
@@ -195,7 +195,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
                   : new Request.SetData(path, data, TreeWorkload.ANY_VERSION));
         }
       }
-      throw new IllegalArgumentException("no request of a burst: " + step);
+      throw new IllegalArgumentException("invalid request in a burst: " + step);
     }
 
     /** A burst in progress. Replies may come from several threads. */
@@ -242,9 +242,9 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
         boolean same = session.isEmpty() || session.equals(conversation.session());
         boolean all = outcomes.stream().allMatch("ok"::equals);
         if (outcomes.stream().allMatch("fail"::equals)) {
-          conversation.fail("nothing was done: " + replies[0]);
+          conversation.fail("every request failed: " + replies[0]);
         } else if (!same || sessionsLost() != lostBefore) {
-          conversation.unknown("the session was lost meanwhile");
+          conversation.unknown("the session was lost during the burst");
         } else if (first && !all) {
           conversation.unknown("not all keys were created: " + value);
         } else {

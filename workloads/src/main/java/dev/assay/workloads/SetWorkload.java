@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 record SetWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
   private static final long BUCKET_SIZE = 10_000;
 
-  private static final String NAMES_ERROR = "the list of names was answered by";
+  private static final String NAMES_ERROR = "listing the children returned";
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -50,7 +50,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
     switch (operation.f()) {
       case "add" -> {
         if (!(operation.value() instanceof Long element) || element < 0) {
-          throw new IllegalArgumentException("an element is a number from 0: " + operation);
+          throw new IllegalArgumentException("an element must be a number >= 0: " + operation);
         }
         add(element, conversation);
       }
@@ -61,7 +61,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
           conversation.sync(paths.root(), () -> read(conversation));
         }
       }
-      default -> throw new IllegalArgumentException("a set cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown set operation: " + operation);
     }
   }
 

@@ -55,7 +55,7 @@ record TransactionWorkload(String name, String change) implements Workload {
 
   @Override
   public Client client(Coordination session) {
-    throw new IllegalArgumentException(name + " needs a client that knows transactions");
+    throw new IllegalArgumentException(name + " needs a client that supports transactions");
   }
 
   private record Transactions(Dice dice, String change, long nextValue)

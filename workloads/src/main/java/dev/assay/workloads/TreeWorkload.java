@@ -37,7 +37,7 @@ interface TreeWorkload extends Workload {
   static String key(Operation operation, String what) {
     String key = operation.key();
     if (key == null) {
-      throw new IllegalArgumentException(what + " has a key: " + operation);
+      throw new IllegalArgumentException(what + " needs a key: " + operation);
     }
     return key;
   }

@@ -57,7 +57,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public void carryOut(Operation operation, Conversation conversation) {
-    String path = paths.of(TreeWorkload.key(operation, "what is watched"));
+    String path = paths.of(TreeWorkload.key(operation, "a watch operation"));
     switch (operation.f()) {
       case WRITE -> {
         long value = number(operation);
@@ -81,12 +81,12 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
               Mode.PERSISTENT,
               "the addition");
       case LIST -> list(path, conversation);
-      default -> throw new IllegalArgumentException("a watched node cannot do " + operation);
+      default -> throw new IllegalArgumentException("unknown watch operation: " + operation);
     }
   }
 
   private static long number(Operation operation) {
-    return TreeWorkload.value(operation, "a number is written or added");
+    return TreeWorkload.value(operation, "the value must be a number");
   }
 
   private void observe(String path, Conversation conversation) {
@@ -105,7 +105,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
         "the observation",
         Reply.Done.class,
         // The node is watched now, but another read could show a later state than the watch has.
-        _ -> conversation.fail("it came to be meanwhile"),
+        _ -> conversation.fail("the znode was created between two reads"),
         () -> shown("value", Nil.NIL, -1, conversation));
   }
 
@@ -123,13 +123,13 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   private void list(String folder, Conversation conversation) {
     conversation.look(
         new Request.GetChildren(folder, true),
-        "the list of names",
+        "listing the children",
         Reply.Names.class,
         reply -> {
           List<String> children = reply.names().stream().sorted().toList();
           shown("children", children, reply.stat().childVersion(), conversation);
         },
-        () -> conversation.fail("there is no such folder yet"));
+        () -> conversation.fail("the parent znode does not exist yet"));
   }
 
   /**

@@ -85,7 +85,7 @@ public final class Workloads {
    */
   public static Workload named(String name, String scope) {
     if (!scope.matches("[A-Za-z0-9-]{1,100}")) {
-      throw new IllegalArgumentException("a scope is of letters, digits and dashes: " + scope);
+      throw new IllegalArgumentException("a scope must be letters, digits and dashes: " + scope);
     }
     return create(kind(name), new NodePaths(scope));
   }

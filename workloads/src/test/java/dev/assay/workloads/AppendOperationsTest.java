@@ -84,9 +84,9 @@ class AppendOperationsTest {
   @Test
   void whatIsNoOperationOfAListIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("append", null, 1L)))
-        .hasMessageContaining("a list has a key");
+        .hasMessageContaining("a list needs a key");
     assertThatThrownBy(() -> outcome(new Operation("append", "a1", null)))
-        .hasMessageContaining("an element is a number");
+        .hasMessageContaining("an element must be a number");
     assertThatThrownBy(() -> outcome(new Operation("remove", "a1", null)))
         .hasMessageContaining("remove");
   }

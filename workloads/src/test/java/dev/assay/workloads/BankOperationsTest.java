@@ -151,7 +151,7 @@ class BankOperationsTest {
   @Test
   void whatIsNoOperationOfABankIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("open", null, OPEN.value())))
-        .hasMessageContaining("a bank has a key");
+        .hasMessageContaining("a bank needs a key");
     assertThatThrownBy(() -> outcome(new Operation("open", "b", null)))
         .hasMessageContaining("there is no balance");
     assertThatThrownBy(() -> outcome(new Operation("rob", "b", null))).hasMessageContaining("rob");

@@ -81,7 +81,7 @@ class BarrierOperationsTest {
   void whatIsNoOperationOfABarrierIsRefused() {
     assertThatThrownBy(() -> outcome("wait")).hasMessageContaining("wait");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", null, null)))
-        .hasMessageContaining("a round has a key");
+        .hasMessageContaining("a round needs a key");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", "b", null)))
         .hasMessageContaining("there is no party");
   }

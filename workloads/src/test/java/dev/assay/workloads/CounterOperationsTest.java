@@ -88,7 +88,7 @@ class CounterOperationsTest {
   @Test
   void whatIsNoOperationOfACounterIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("read", null, null)))
-        .hasMessageContaining("a counter has a key");
+        .hasMessageContaining("a counter needs a key");
     assertThatThrownBy(() -> outcome(new Operation("reset", "c1", null)))
         .hasMessageContaining("reset");
   }

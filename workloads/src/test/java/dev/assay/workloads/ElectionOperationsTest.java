@@ -110,7 +110,7 @@ class ElectionOperationsTest {
   @Test
   void whatIsNoOperationOfAnElectionIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("campaign", null, Map.of("candidate", 1L))))
-        .hasMessageContaining("an election has a key");
+        .hasMessageContaining("an election needs a key");
     assertThatThrownBy(() -> outcome(new Operation("lead", "e0", null), DONE))
         .hasMessageContaining("there is no candidate");
     assertThatThrownBy(() -> outcome(new Operation("vote", "e0", null)))

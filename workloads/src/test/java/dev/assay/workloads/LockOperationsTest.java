@@ -142,7 +142,7 @@ class LockOperationsTest {
   @Test
   void whatIsNoOperationOfALockIsRefused() {
     assertThatThrownBy(() -> plain(new Operation("acquire", null, Map.of("item", 1L))))
-        .hasMessageContaining("a lock has a key");
+        .hasMessageContaining("a lock needs a key");
     assertThatThrownBy(() -> plain(new Operation("acquire", "l0", null)))
         .hasMessageContaining("there is no item");
     assertThatThrownBy(() -> plain(new Operation("steal", "l0", Map.of("item", 1L))))

@@ -67,9 +67,9 @@ class MembershipOperationsTest {
   @Test
   void whatIsNoOperationOfAGroupIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("join", null, 7L)))
-        .hasMessageContaining("a group has a key");
+        .hasMessageContaining("a group needs a key");
     assertThatThrownBy(() -> outcome(new Operation("join", "g0", "seven")))
-        .hasMessageContaining("named by a number");
+        .hasMessageContaining("name must be a number");
     assertThatThrownBy(() -> outcome(new Operation("own", "g0", 7L))).hasMessageContaining("own");
   }
 }

@@ -98,9 +98,9 @@ class QueueOperationsTest {
   @Test
   void whatIsNoOperationOfAQueueIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("dequeue", null, null)))
-        .hasMessageContaining("a queue has a key");
+        .hasMessageContaining("a queue needs a key");
     assertThatThrownBy(() -> outcome(new Operation("enqueue", "q1", null)))
-        .hasMessageContaining("an element is a number");
+        .hasMessageContaining("an element must be a number");
     assertThatThrownBy(() -> outcome(new Operation("peek", "q1", null)))
         .hasMessageContaining("peek");
   }

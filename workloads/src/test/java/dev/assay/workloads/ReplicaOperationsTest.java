@@ -158,6 +158,6 @@ class ReplicaOperationsTest {
     assertThatThrownBy(() -> outcome(new Operation("change", null, null)))
         .hasMessageContaining("not a map");
     assertThatThrownBy(() -> outcome(new Operation("watch", null, null)))
-        .hasMessageContaining("a tree cannot do");
+        .hasMessageContaining("unknown tree operation");
   }
 }

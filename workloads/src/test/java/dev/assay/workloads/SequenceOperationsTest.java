@@ -67,7 +67,7 @@ class SequenceOperationsTest {
   @Test
   void whatIsNoOperationOfASequenceIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("next", "q1", null)))
-        .hasMessageContaining("a sequence has a key, and a number");
+        .hasMessageContaining("a sequence needs a key and a number");
     assertThatThrownBy(() -> outcome(new Operation("skip", "q1", 1L))).hasMessageContaining("skip");
   }
 }

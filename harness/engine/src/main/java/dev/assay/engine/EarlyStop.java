@@ -45,7 +45,7 @@ public final class EarlyStop implements HistorySink {
         checker.violation().ifPresent(violated);
       }
     } catch (HistoryException contradiction) {
-      LOG.warn("the history is not checked while it grows: {}", contradiction.getMessage());
+      LOG.warn("the history is no longer checked during the run: {}", contradiction.getMessage());
       over = true;
     }
   }

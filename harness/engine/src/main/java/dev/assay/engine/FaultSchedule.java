@@ -93,11 +93,11 @@ public final class FaultSchedule {
                 return in.readNBytes(MOST_BYTES + 1);
               }
             });
-    UsageException.refuse(bytes.length > MOST_BYTES, file + ": a schedule has at most 64 KiB");
+    UsageException.refuse(bytes.length > MOST_BYTES, file + ": a schedule must not exceed 64 KiB");
     FaultSchedule schedule = parse(file.toString(), new String(bytes, StandardCharsets.UTF_8));
     UsageException.refuse(
         schedule.keys.isEmpty() && schedule.steps.isEmpty(),
-        file + " holds no schedule (see docs/explore.md)");
+        file + " contains no schedule (see docs/explore.md)");
     return schedule;
   }
 
@@ -130,7 +130,7 @@ public final class FaultSchedule {
     require(
         FaultKind.of(step.kind()).isPresent(),
         KnownNames.unknown("fault", step.kind(), FaultKind.words()));
-    require(step.forMillis() > 0, "a fault lasts at least 1 ms");
+    require(step.forMillis() > 0, "a fault must last at least 1 ms");
     Map<String, Object> all = figures(FaultKind.named(step.kind()), new SplittableRandom(0));
     Map<String, String> forms = new TreeMap<>(PARAMETERS);
     all.forEach((name, usual) ->
@@ -152,13 +152,13 @@ public final class FaultSchedule {
     boolean atCall = all.containsKey(PlanStep.AT);
     require(
         !atCall || step.kind().matches("disk-slow|disk-error"),
-        "at= goes with disk-slow or disk-error");
+        "at= needs disk-slow or disk-error");
     require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
     require(
         !all.containsKey(PlanStep.WHEN) || all.containsKey(PlanStep.ROLES), "when= needs roles=");
     require(
         !(all.get(PlanStep.WAIT_MILLIS) instanceof Long wait && wait > MOST_WAIT_MILLIS),
-        "waitMillis is at most " + MOST_WAIT_MILLIS);
+        "waitMillis must be at most " + MOST_WAIT_MILLIS);
     return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
   }
 
@@ -175,7 +175,7 @@ public final class FaultSchedule {
     for (String value : values) {
       require(
           value.matches(forms.getOrDefault(name, "")),
-          "'%s' is no value of %s (see docs/explore.md)".formatted(value, name));
+          "'%s' is not a valid value for %s (see docs/explore.md)".formatted(value, name));
     }
   }
 
@@ -230,9 +230,9 @@ public final class FaultSchedule {
     boolean named = role.startsWith("n");
     UsageException.refuse(
         !named && isSet(PlanStep.DURING_START),
-        "during the start no node is " + role + " yet: name the nodes n1, n2, ...");
+        "no node has the role " + role + " during startup: name the nodes n1, n2, ...");
     UsageException.refuse(
         !role.equals("leader") && role.charAt(1) - '0' > (named ? nodes : nodes - 1),
-        "the schedule names %s, and there are only %d nodes".formatted(role, nodes));
+        "the schedule names %s, but there are only %d nodes".formatted(role, nodes));
   }
 }

@@ -115,7 +115,7 @@ public final class FollowedCheck {
       }
       if (checker.stuck().isPresent() && entries >= wholeAt) {
         if (wholeAt == 0) {
-          String now = " The whole file is judged now, and again as it grows.";
+          String now = " The whole file is checked now, and again as it grows.";
           source.notices().accept(checker.stuck().get() + now);
         }
         wholeAt = 2 * entries;
@@ -137,8 +137,8 @@ public final class FollowedCheck {
       OpenState state = checker.openState();
       String line =
           "%4d s: %d lines, %d operations".formatted(reportedMillis / 1000, entries, operations)
-              + "; remembered: %d open, %d values,".formatted(state.open(), state.values())
-              + " %d of unknown outcome".formatted(state.adrift());
+              + "; in memory: %d open, %d values,".formatted(state.open(), state.values())
+              + " %d with unknown outcome".formatted(state.adrift());
       source.progress().accept(line);
     }
   }
@@ -162,7 +162,7 @@ public final class FollowedCheck {
           return got;
         }
         if (Files.size(file) < position) {
-          throw new IOException("it was made shorter while it was read");
+          throw new IOException("it was truncated while being read");
         }
         reportProgress();
         long idle = source.idle().toMillis();
@@ -173,7 +173,7 @@ public final class FollowedCheck {
           boolean _ = stopped.await(Math.min(POLL_MILLIS, idle), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
           Thread.currentThread().interrupt();
-          throw new IOException("interrupted while waiting for more", interrupted);
+          throw new IOException("interrupted while waiting for more lines", interrupted);
         }
       }
       return -1;

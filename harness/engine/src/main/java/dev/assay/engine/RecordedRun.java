@@ -30,7 +30,7 @@ public record RecordedRun(
     History history =
         NoInputException.unlessRead(files.history(), () -> History.read(files.history()));
     if (WorkloadCheckers.of(run.spec().workload()).isEmpty()) {
-      String why = "its workload " + run.spec().workload() + " is not known";
+      String why = "its workload " + run.spec().workload() + " is unknown";
       throw NoInputException.of(files.run(), new IllegalArgumentException(why));
     }
     Judgement judged = Run.check(run.spec(), history.entries());

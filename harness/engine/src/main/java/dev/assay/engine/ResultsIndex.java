@@ -18,7 +18,7 @@ public final class ResultsIndex {
       ResultsPage.write(new ResultsScan(results, Reaper::lives).look(), results);
     } catch (IOException failed) {
       warnings.accept(
-          "the list of runs was not written: " + results.resolve("index.html") + ": " + failed);
+          "cannot write the list of runs: " + results.resolve("index.html") + ": " + failed);
     }
   }
 

@@ -33,7 +33,7 @@ public final class RingRuns {
   private static final Map<String, String> UNSERVED =
       Map.of(
           "replicas",
-          "it compares nodes by their positions, which the ensembles of a ring do not share");
+          "it compares nodes by log position, and each ensemble of a ring has its own log");
 
   private RingRuns() {}
 
@@ -42,7 +42,7 @@ public final class RingRuns {
     String text = settings.get(ENSEMBLES);
     if (text != null && (!text.matches("[1-9]\\d?") || Integer.parseInt(text) > MOST_ENSEMBLES)) {
       throw new IllegalArgumentException(
-          "a ring has 1 to " + MOST_ENSEMBLES + " ensembles, not " + text);
+          "a ring must have 1 to " + MOST_ENSEMBLES + " ensembles, not " + text);
     }
     return text == null ? 0 : Integer.parseInt(text);
   }
@@ -73,7 +73,7 @@ public final class RingRuns {
   /** Why a workload cannot run with these settings; empty if it can. */
   public static String refusal(String workload, Map<String, String> settings) {
     String why = unserved(settings).get(workload);
-    return why == null ? "" : "a ring does not serve the workload " + workload + ": " + why;
+    return why == null ? "" : "a ring does not support the workload " + workload + ": " + why;
   }
 
   /** A run's workload; on a ring, its znodes change owner when the ring changes. */

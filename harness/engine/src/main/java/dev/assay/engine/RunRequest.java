@@ -147,7 +147,7 @@ public record RunRequest(
   private static void requireRingPossible(RunSpec spec) {
     refuse(
         spec.settings().containsKey(RingRuns.ENSEMBLES) && !spec.system().equals(DEFAULTS.system()),
-        "only the reference server forms a ring: leave --ensembles out");
+        "only the reference server forms a ring: omit --ensembles");
     String why = RingRuns.refusal(spec.workload(), spec.settings());
     refuse(!why.isEmpty(), why);
   }
@@ -239,7 +239,7 @@ public record RunRequest(
     if (!mine.compose().isEmpty()) {
       refuse(
           cluster != null || nodes != null || bug != null,
-          "--compose says how to start servers: leave out --cluster, --nodes and --bug");
+          "--compose defines the servers: omit --cluster, --nodes and --bug");
       int services = ComposeBackend.read(mine).nodes();
       return UsageException.within("the number of nodes in --compose", services, 1, MOST_NODES);
     }
@@ -263,7 +263,7 @@ public record RunRequest(
       return Backends.ENDPOINTS;
     }
     if (!mine.hosts().isEmpty()) {
-      refuse(cluster != null, "--hosts says where the nodes run: leave out --cluster");
+      refuse(cluster != null, "--hosts sets where the nodes run: omit --cluster");
       return Backends.HOSTS;
     }
     if (own.brought() != null && own.brought().containers() != null) {
@@ -282,13 +282,13 @@ public record RunRequest(
         cluster != null
             ? "--cluster"
             : nodes != null ? "--nodes" : bugs ? "--bug" : set ? "--set" : "";
-    refuse(!wrong.isEmpty(), wrong + " says how to start servers, and with --endpoints they run");
+    refuse(!wrong.isEmpty(), wrong + " does not apply to the running servers of --endpoints");
   }
 
   /** The user-supplied system; null for a built-in one. */
   private @Nullable SystemUnderTest brought(RunSpec base, RunSpec.Own mine) throws IOException {
-    refuse(!mine.client().isEmpty() && system != null, "--client stands in place of --system");
-    refuse(!mine.file().isEmpty() && system != null, "--file stands in place of --system");
+    refuse(!mine.client().isEmpty() && system != null, "give either --client or --system");
+    refuse(!mine.file().isEmpty() && system != null, "give either --file or --system");
     boolean same = mine.plugin().equals(base.own().plugin());
     return own.brought() == null
         ? Systems.brought(mine, system == null && same ? base.system() : system)
@@ -306,8 +306,8 @@ public record RunRequest(
       refuse(!seeded.isEmpty(), subject + " has no seeded bugs: " + seeded);
       boolean runs =
           brought == null || brought instanceof DescribedSystem || where.runs(brought, settings);
-      refuse(!runs, subject + " runs as local processes: --cluster process");
-      refuse(where.simulated(), subject + " cannot be simulated: --cluster process");
+      refuse(!runs, subject + " runs only as local processes: use --cluster process");
+      refuse(where.simulated(), subject + " cannot be simulated: use --cluster process");
     } else if (!where.simulated()) {
       requireKnown(settings);
     }
@@ -320,7 +320,7 @@ public record RunRequest(
     Set<String> bugs = Hunts.all().stream().map(Hunt::name).collect(Collectors.toSet());
     settings.forEach((key, value) -> {
       String name = key.replaceFirst("^" + Pattern.quote(NodeVersions.OLDER), "");
-      String wrong = "--set %s=%s: %s; for a server of your own say --plugin JAR, too";
+      String wrong = "--set %s=%s: %s; for your own server, also give --plugin JAR";
       String unknown = KnownNames.unknown("setting of the reference server", name, keys);
       refuse(
           !keys.contains(name) && !ofClusters.contains(name), wrong.formatted(key, value, unknown));
@@ -348,7 +348,7 @@ public record RunRequest(
   public RunRequest on(UsersContainers containers, String again) throws IOException {
     refuse(
         cluster != null || nodes != null || bug != null,
-        "cluster, nodes and bug say how to start servers, and the containers run");
+        "cluster, nodes and bug do not apply to containers that are already running");
     SystemUnderTest tested =
         own.brought() != null
             ? own.brought().system()

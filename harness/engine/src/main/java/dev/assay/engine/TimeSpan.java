@@ -17,7 +17,7 @@ public final class TimeSpan {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no duration; write 500ms, 30s, 5m or 1h");
+          "'" + text + "' is not a duration; write 500ms, 30s, 5m or 1h");
     }
     long number = Long.parseLong(matcher.group(1));
     Duration duration =
@@ -28,7 +28,7 @@ public final class TimeSpan {
           default -> Duration.ofHours(number);
         };
     if (duration.isZero()) {
-      throw new IllegalArgumentException("a duration of zero is of no use");
+      throw new IllegalArgumentException("a duration must be greater than zero");
     }
     return duration;
   }
@@ -37,7 +37,7 @@ public final class TimeSpan {
   public static TimeRange range(String text) {
     String[] ends = text.split("-", -1);
     if (ends.length > 2 || !Stream.of(ends).allMatch(FORM.asMatchPredicate())) {
-      throw new IllegalArgumentException("'" + text + "' is no time or range; write 5s or 2s-8s");
+      throw new IllegalArgumentException("'" + text + "' is not a time like 5s or 2s-8s");
     }
     return new TimeRange(parse(ends[0]).toMillis(), parse(ends[ends.length - 1]).toMillis());
   }

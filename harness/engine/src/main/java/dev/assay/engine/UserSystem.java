@@ -72,21 +72,19 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     boolean endpoints = !own.endpoints().isEmpty();
     refuse(
         !own.file().isEmpty() && (client || server || endpoints || !own.plugin().isEmpty()),
-        "--file describes the whole system: leave out --server, --client, --plugin and"
-            + " --endpoints");
+        "--file describes the whole system: omit --server, --client, --plugin and --endpoints");
     refuse(
         client && !own.plugin().isEmpty(),
-        "--client and --plugin both say how to speak to the servers");
+        "give either --client or --plugin: each provides the client");
     refuse(
         client && !endpoints && !server && own.compose().isEmpty(),
-        "--client goes with --endpoints or --server, which say whom it speaks to");
-    refuse(
-        server && endpoints, "--server says how to start servers, and with --endpoints they run");
+        "--client needs servers to connect to: give --endpoints or --server");
+    refuse(server && endpoints, "--server does not apply to the running servers of --endpoints");
     refuse(
         !own.compose().isEmpty() && (server || endpoints),
-        "--compose starts the nodes: leave out --server and --endpoints");
-    refuse(server && !client, "--server goes with --client, which speaks to it");
-    refuse(!own.connect().isEmpty() && !endpoints, "--connect goes with --endpoints");
+        "--compose starts the nodes: omit --server and --endpoints");
+    refuse(server && !client, "--server needs --client");
+    refuse(!own.connect().isEmpty() && !endpoints, "--connect needs --endpoints");
   }
 
   /** The nodes' names in fault commands, one for each endpoint. */
@@ -101,8 +99,8 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
         !hosts(own.hosts()).isEmpty()
             && !(own.endpoints().isEmpty()
                 && (own.compose() + own.server() + own.plugin()).isEmpty()),
-        "--hosts runs a built-in system or a description: leave out --endpoints, --compose,"
-            + " --server and --plugin");
+        "--hosts runs a built-in system or a description: omit --endpoints, --compose, --server and"
+            + " --plugin");
   }
 
   /** Parses hosts, and rejects duplicates. */
@@ -115,23 +113,21 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
 
   private static void requireCommands(RunSpec.Own own) {
     if (own.faultCommands().isEmpty()) {
-      refuse(!own.nodeNames().isEmpty(), "--node-names goes with --fault-command or --fault-set");
-      refuse(
-          own.faultTimeoutMillis() != 0,
-          "--fault-timeout goes with --fault-command or --fault-set");
+      refuse(!own.nodeNames().isEmpty(), "--node-names needs --fault-command or --fault-set");
+      refuse(own.faultTimeoutMillis() != 0, "--fault-timeout needs --fault-command or --fault-set");
       return;
     }
-    refuse(own.endpoints().isEmpty(), "--fault-command and --fault-set go with --endpoints");
+    refuse(own.endpoints().isEmpty(), "--fault-command and --fault-set need --endpoints");
     var _ = UsageException.unlessGiven(() -> new FaultCommands(own.faultCommands()));
     List<String> names = names(own);
     refuse(
         names.size() != own.endpoints().size() || Set.copyOf(names).size() < names.size(),
-        "commands must tell the nodes apart: give --node-names, another one for each endpoint");
+        "fault commands need a distinct name for each endpoint: give --node-names");
     // This keeps a name one word and not an option, even inside a command's quotes.
     names.forEach(name ->
         refuse(
             !name.matches("[\\w:/][\\w.:/@-]*"),
-            "a node's name is of letters, digits and .:/@-_, not '" + name + "'"));
+            "a node name may contain only letters, digits and .:/@-_, not '" + name + "'"));
   }
 
   /** The run, with the consistency model that its transactions are checked against, if any. */

@@ -35,7 +35,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
   public WrittenPlan {
     steps = List.copyOf(steps);
     if (periodMillis <= 0 || steps.isEmpty()) {
-      throw new IllegalArgumentException("a drill has a period and faults");
+      throw new IllegalArgumentException("a scripted fault schedule needs a period and faults");
     }
   }
 
@@ -54,13 +54,13 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
   static Step step(String text) {
     String[] words = text.split("\\s+", -1);
     if (words.length < 3) {
-      throw new IllegalArgumentException("a fault is: kind, begin, duration; not " + text);
+      throw new IllegalArgumentException("a fault needs kind, start and duration: " + text);
     }
     Map<String, Object> parameters = new TreeMap<>();
     for (int i = 3; i < words.length; i++) {
       int equals = words[i].indexOf('=');
       if (equals < 1) {
-        throw new IllegalArgumentException("a parameter is name=value, not " + words[i]);
+        throw new IllegalArgumentException("a parameter must be name=value, not " + words[i]);
       }
       parameters.put(words[i].substring(0, equals), value(words[i].substring(equals + 1)));
     }
@@ -79,7 +79,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   private static long number(String text) {
     if (!text.matches("\\d{1,9}")) {
-      throw new IllegalArgumentException("times are whole milliseconds, not " + text);
+      throw new IllegalArgumentException("times must be whole milliseconds, not " + text);
     }
     return Long.parseLong(text);
   }

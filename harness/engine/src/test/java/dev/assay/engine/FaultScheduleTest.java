@@ -34,19 +34,19 @@ class FaultScheduleTest {
       textBlock =
           """
           kil 1 1 | unknown fault
-          kill 1 | kind, begin, duration
+          kill 1 | kind, start and duration
           kill 1 0 | at least 1 ms
           kill -1 1 | whole milliseconds
           kill 1 1 role=f1 | roles
-          kill 1 1 roles=boss | is no value of roles
-          kill 1 1 at=write:x | at= goes with
+          kill 1 1 roles=boss | is not a valid value for roles
+          kill 1 1 at=write:x | at= needs disk-slow
           kill 1 1 when=role:leader | when= needs roles=
           kill 1 1 waitMillis=30000 | at most 20000
           kill 1 1 withNext=true+true | takes one value
-          disk-slow 1 1 at=read:x | is no value of at
+          disk-slow 1 1 at=read:x | is not a valid value for at
           disk-slow 1 1 after=write:x | after= needs at=
-          delay 1 1 delayMillis=long | is no value of delayMillis
-          nodes=0 | is no value of nodes
+          delay 1 1 delayMillis=long | is not a valid value for delayMillis
+          nodes=0 | is not a valid value for nodes
           rate=2 | given twice
           speed=3 | unknown key
           """)

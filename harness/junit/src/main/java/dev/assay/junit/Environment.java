@@ -18,7 +18,7 @@ final class Environment {
     if (context.getConfigurationParameter(REQUIRE).map(Boolean::valueOf).orElse(false)
         || "1".equals(System.getenv("ASSAY_REQUIRE"))
         || (test.cluster().equals("docker") && "1".equals(System.getenv("ASSAY_REQUIRE_DOCKER")))) {
-      throw new AssertionFailedError("this must not be missing: " + lacking.getMessage(), lacking);
+      throw new AssertionFailedError("missing prerequisite: " + lacking.getMessage(), lacking);
     }
     return new TestAbortedException(lacking.getMessage(), lacking);
   }

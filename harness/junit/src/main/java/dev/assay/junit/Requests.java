@@ -79,7 +79,7 @@ record Requests(
     for (String pair : pairs) {
       int equals = pair.indexOf('=');
       if (equals < 1) {
-        throw new UsageException("a setting is key=value, not " + pair);
+        throw new UsageException("a setting must be key=value, not " + pair);
       }
       settings.put(pair.substring(0, equals), pair.substring(equals + 1));
     }
@@ -90,7 +90,7 @@ record Requests(
     try {
       return Stream.of(text.split(",")).map(String::strip).map(Long::valueOf).toList();
     } catch (NumberFormatException malformed) {
-      throw new UsageException("%s is a list of numbers, not %s".formatted(SEEDS, text));
+      throw new UsageException("%s must be a list of numbers, not %s".formatted(SEEDS, text));
     }
   }
 
@@ -114,7 +114,7 @@ record Requests(
     }
     if (!test.system().isEmpty() || !test.file().isEmpty()) {
       String other = test.file().isEmpty() ? "system" : "file";
-      throw new UsageException("server and " + other + " both say what is tested");
+      throw new UsageException("give either server or " + other);
     }
     OwnServer server = made(test.server());
     return new ChosenRun.Brought(UsageException.unlessGiven(() -> new OwnSystem(server)), again);
@@ -130,7 +130,7 @@ record Requests(
           "the constructor of %s failed: %s".formatted(server.getName(), failed.getCause()));
     } catch (ReflectiveOperationException | InaccessibleObjectException none) {
       throw new UsageException(
-          "%s is no class with a constructor without parameters: %s"
+          "%s needs an accessible constructor without parameters: %s"
               .formatted(server.getName(), none));
     }
   }

@@ -57,7 +57,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
       throw new AssertionFailedError(explain("INVALID: ", judged, report));
     }
     if (judgement.verdict() != Verdict.VALID) {
-      String why = explain("unknown, so nothing was decided: ", judged, report);
+      String why = explain("unknown (the check was inconclusive): ", judged, report);
       if (test.unknown() == WhenUnknown.ABORT) {
         throw new TestAbortedException(why);
       }
@@ -87,7 +87,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
     AssayRun run = context.getStore(RUNS).get(AssayRun.class, AssayRun.class);
     if (run == null) {
       throw new ParameterResolutionException(
-          "there is no run yet: it is done after all that stands before the test's method");
+          "the run is not available yet: it starts after the @BeforeEach methods");
     }
     return run;
   }
@@ -98,7 +98,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
     List<String> lines = new ArrayList<>();
     lines.add(head + judgement.reason());
     if (!judged.spec().bug().isEmpty()) {
-      lines.add("  the seeded bug " + judged.spec().bug() + " is on");
+      lines.add("  the seeded bug " + judged.spec().bug() + " is enabled");
     }
     for (Guarantee guarantee : judgement.guarantees()) {
       if (guarantee.verdict() == judgement.verdict()) {

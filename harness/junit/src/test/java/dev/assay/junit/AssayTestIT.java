@@ -139,7 +139,7 @@ final class AssayTestIT {
       assertThat(ran.thrown()).isInstanceOf(TestAbortedException.class);
       Ran required = Ran.method(Examples.class, "isContained", Map.of("assay.require", "true"));
       assertThat(required.status()).isEqualTo(Status.FAILED);
-      assertThat(required.message()).isEqualTo("this must not be missing: " + ran.message());
+      assertThat(required.message()).isEqualTo("missing prerequisite: " + ran.message());
     } finally {
       if (before == null) {
         System.clearProperty(ENGINE);

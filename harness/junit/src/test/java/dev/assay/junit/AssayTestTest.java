@@ -97,7 +97,7 @@ final class AssayTestTest {
     assertThat(Ran.method(Examples.class, "severalSeeds", seeds).names())
         .containsExactly("[1] seed 11", "[2] seed 12");
     assertThat(Ran.method(Examples.class, "severalSeeds", Map.of("assay.seeds", "x")).message())
-        .contains("assay.seeds is a list of numbers, not x");
+        .contains("assay.seeds must be a list of numbers, not x");
   }
 
   @Test
@@ -108,7 +108,7 @@ final class AssayTestTest {
     assertThat(ran.message())
         .startsWith("INVALID: ")
         .contains(
-            "  the seeded bug reply-before-commit is on",
+            "  the seeded bug reply-before-commit is enabled",
             "\n      ",
             "\n  seed:   1",
             "\n  faults: ",
@@ -126,12 +126,12 @@ final class AssayTestTest {
     Ran ran = Ran.method(Examples.class, "tooShort");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message())
-        .startsWith("unknown, so nothing was decided: ")
+        .startsWith("unknown (the check was inconclusive): ")
         .contains("\n  exercised\n", "\n  seed:   7", "\n  report: ");
     Ran skipped = Ran.method(Examples.class, "tooShortAndSkipped");
     assertThat(skipped.status()).isEqualTo(Status.ABORTED);
     assertThat(skipped.thrown()).isInstanceOf(TestAbortedException.class);
-    assertThat(skipped.message()).startsWith("unknown, so nothing was decided: ");
+    assertThat(skipped.message()).startsWith("unknown (the check was inconclusive): ");
   }
 
   /** Not to be carried out. */
@@ -183,15 +183,15 @@ final class AssayTestTest {
   @Test
   void whatIsWrongIsSaidOnceBeforeAnyRun() {
     assertWrong("workload", "unknown workload nonsense; known are access, append");
-    assertWrong("timeLimit", "'soon' is no duration");
+    assertWrong("timeLimit", "'soon' is not a duration");
     assertWrong("runs", "runs must be between 1 and 1000, not 0");
     assertWrong("nodes", "--nodes must be between 1 and 9, not 12");
-    assertWrong("settings", "a setting is key=value, not latencyMicros");
-    assertWrong("simulatedServer", "http-registers runs as local processes");
-    assertWrong("twoSystems", "server and system both say what is tested");
-    assertWrong("notServed", "it serves register, register-local");
-    assertWrong("unmade", "Unmade is no class with a constructor without parameters");
-    assertWrong("noDistribution", "let ASSAY_HOME (or -Dassay.home) name a checkout");
+    assertWrong("settings", "a setting must be key=value, not latencyMicros");
+    assertWrong("simulatedServer", "http-registers runs only as local processes");
+    assertWrong("twoSystems", "give either server or system");
+    assertWrong("notServed", "it supports register, register-local");
+    assertWrong("unmade", "Unmade needs an accessible constructor without parameters");
+    assertWrong("noDistribution", "set ASSAY_HOME (or -Dassay.home) to an unpacked release");
   }
 
   /** Takes the run before there is one. */
@@ -207,6 +207,6 @@ final class AssayTestTest {
 
   @Test
   void beforeTheTestThereIsNoRun() {
-    assertThat(Ran.method(Early.class, "holds").message()).contains("there is no run yet");
+    assertThat(Ran.method(Early.class, "holds").message()).contains("the run is not available yet");
   }
 }

@@ -30,7 +30,7 @@ final class BoundedCalls {
   /** Describes an exception in one line. */
   static String words(@Nullable Throwable thrown) {
     if (thrown == null) {
-      return "no reason is given";
+      return "unknown cause";
     }
     String message = String.valueOf(thrown.getMessage()).replaceAll("\\s*\\R\\s*", " ");
     String name = thrown.getClass().getSimpleName();

@@ -103,7 +103,7 @@ final class OwnCalls implements Client {
       synchronized (this) {
         opening = null;
       }
-      throw new NotDoneException("no client was opened: " + BoundedCalls.words(failed.getCause()));
+      throw new NotDoneException("cannot open a client: " + BoundedCalls.words(failed.getCause()));
     }
     synchronized (this) {
       if (closed) {
@@ -180,7 +180,7 @@ final class OwnCalls implements Client {
         throw new NotDoneException(NotDoneException.MISMATCH);
       }
     } else {
-      throw new NotDoneException("only an OperationClient can " + f);
+      throw new NotDoneException("only an OperationClient supports " + f);
     }
     return null;
   }
@@ -214,7 +214,7 @@ final class OwnCalls implements Client {
     try {
       client.close();
     } catch (Exception e) {
-      LOG.debug("a client was not closed in order", e);
+      LOG.debug("a client did not close cleanly", e);
     }
   }
 }

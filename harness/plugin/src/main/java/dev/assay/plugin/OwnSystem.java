@@ -36,7 +36,7 @@ public final class OwnSystem implements SystemUnderTest {
     this.name = server.name();
     if (!name.matches("[a-z0-9-]{1,40}")) {
       throw new IllegalArgumentException(
-          "a system's name is of lower-case letters, digits and dashes, not " + name);
+          "a system name may contain only lower-case letters, digits and dashes, not " + name);
     }
   }
 
@@ -121,7 +121,7 @@ public final class OwnSystem implements SystemUnderTest {
       throw e;
     } catch (Exception e) {
       throw new IllegalStateException(
-          name + " cannot say its command: " + BoundedCalls.words(e), e);
+          name + " failed to build its command: " + BoundedCalls.words(e), e);
     }
   }
 
@@ -230,7 +230,7 @@ public final class OwnSystem implements SystemUnderTest {
       boolean leads = BoundedCalls.call(() -> asked.leads(address), READY_MILLIS);
       return new NodeStatus(true, leads ? "leader" : "follower", -1, "ready");
     } catch (IOException e) {
-      return new NodeStatus(true, "looking", -1, "does not say who leads: " + e.getMessage());
+      return new NodeStatus(true, "looking", -1, "the leader query failed: " + e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new NodeStatus(false, "", -1, "interrupted");
@@ -255,7 +255,7 @@ public final class OwnSystem implements SystemUnderTest {
     Map<String, String> unsupported = WorkloadCalls.unsupported(server.operations());
     for (String workload : WorkloadCheckers.names()) {
       if (!declared.contains(workload)) {
-        unsupported.putIfAbsent(workload, "it does not promise that");
+        unsupported.putIfAbsent(workload, "it does not declare that guarantee");
       }
     }
     return unsupported;

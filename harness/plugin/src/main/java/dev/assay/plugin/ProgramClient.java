@@ -100,7 +100,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   void awaitReady(long millis) throws IOException, InterruptedException {
     Completion completion = ask("read", READY, null, millis);
     if (completion.type() == Completion.Type.INFO) {
-      throw new IOException("the client says: " + completion.error());
+      throw new IOException("the client reports: " + completion.error());
     }
   }
 
@@ -159,7 +159,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
         }
       }
     } catch (IOException e) {
-      LOG.debug("the errors of a client program are no longer read: {}", e.toString());
+      LOG.debug("stopped reading the stderr of a client program: {}", e.toString());
     }
   }
 
@@ -176,7 +176,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private String ended() {
     try {
       return process.waitFor(1, TimeUnit.SECONDS)
-          ? "the client program ended with exit status " + process.exitValue() + lastError()
+          ? "the client program exited with status " + process.exitValue() + lastError()
           : "the client program closed its output";
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -259,7 +259,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     try {
       process.getOutputStream().close();
       var _ = asked.completion().get(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
-      why = "the client program answered only when its input had ended";
+      why = "the client program answered only after its input was closed";
     } catch (IOException | ExecutionException | TimeoutException _) {
       why += lastError();
     }
@@ -326,9 +326,9 @@ public final class ProgramClient implements OwnClient, OperationClient {
       case OK -> completion;
       case FAIL ->
           throw new NotDoneException(
-              (NotDoneException.REFUSALS.contains(completion.error()) ? "" : "the client says: ")
+              (NotDoneException.REFUSALS.contains(completion.error()) ? "" : "the client reports: ")
                   + completion.error());
-      case INFO -> throw new IOException("the client says: " + completion.error());
+      case INFO -> throw new IOException("the client reports: " + completion.error());
     };
   }
 
@@ -366,7 +366,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       try {
         json = MAPPER.readTree(line);
       } catch (JacksonException _) {
-        throw new IllegalArgumentException("what is no JSON: " + shown(line));
+        throw new IllegalArgumentException("a line that is not JSON: " + shown(line));
       }
       JsonNode id = json.path("id");
       JsonNode value = json.path("value");
@@ -376,7 +376,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
           || !id.canConvertToLong()
           || value.isObject()
           || (value.isNumber() && !number)) {
-        throw new IllegalArgumentException("what is no completion: " + shown(line));
+        throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
       }
       return new Completion(
           id.longValue(),
@@ -392,7 +392,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
           return type;
         }
       }
-      throw new IllegalArgumentException("what is no completion: " + shown(line));
+      throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
     }
 
     private static String shown(String text) {

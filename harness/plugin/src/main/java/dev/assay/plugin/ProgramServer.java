@@ -68,7 +68,7 @@ final class ProgramServer implements OwnServer, OwnServer.Leadership, OwnServer.
   @Override
   public List<String> command(Node node) throws IOException {
     if (server.isEmpty()) {
-      throw new UnsupportedOperationException("it is not known how a node is started");
+      throw new UnsupportedOperationException("no command to start a node is given");
     }
     List<String> peers = new ArrayList<>();
     node.peers()

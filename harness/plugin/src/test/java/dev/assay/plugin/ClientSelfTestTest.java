@@ -65,7 +65,7 @@ class ClientSelfTestTest {
   @Test
   void outputThatIsNotFlushedIsToldFromSilence() throws Exception {
     String kept = "said=$(" + answering("ok") + "); echo \"$said\"";
-    assertThat(tried(kept, 1_500)).contains("only when its input had ended", "flush its output");
+    assertThat(tried(kept, 1_500)).contains("only after its input was closed", "flush its output");
   }
 
   @Test

@@ -190,7 +190,7 @@ class OwnCallsTest {
   void workloadsThatThreeMethodsCannotServeAreNamedWithTheReason() {
     OwnSystem system = new OwnSystem(new Fake());
     assertThat(system.unsupportedWorkloads())
-        .containsEntry("register", "it does not promise that")
+        .containsEntry("register", "it does not declare that guarantee")
         .containsKeys("set", "lock", "watch")
         .doesNotContainKey("register-local");
     assertThat(OwnSystem.ofClient("cat").unsupportedWorkloads())

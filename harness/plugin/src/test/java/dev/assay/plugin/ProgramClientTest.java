@@ -55,7 +55,7 @@ class ProgramClientTest {
     try (ProgramClient client = saying(echo)) {
       assertThatThrownBy(() -> client.cas("run-r0", 5, 6))
           .hasMessage(
-              "the client says: 127.0.0.1:1 {_id_:1,_f_:_cas_,_key_:_run-r0_,_value_:[5,6],"
+              "the client reports: 127.0.0.1:1 {_id_:1,_f_:_cas_,_key_:_run-r0_,_value_:[5,6],"
                   + "_timeoutMillis_:10000}");
     }
   }
@@ -80,15 +80,15 @@ class ProgramClientTest {
       quoteCharacter = '\0',
       textBlock =
           """
-          rubbish                               | what is no JSON: rubbish
+          rubbish                               | a line that is not JSON: rubbish
           {"id":99,"type":"ok","value":1}       | the operation 99, which is not open
-          {"id":$id,"type":"done"}              | what is no completion
-          {"id":"$id","type":"ok","value":1}    | what is no completion
-          {"id":$id,"type":"ok","value":{}}     | what is no completion
-          {"id":$id,"type":"ok","value":1.5}    | what is no completion
-          {"id":$id,"type":"ok","value":1} x    | what is no JSON
+          {"id":$id,"type":"done"}              | a line that is not a completion
+          {"id":"$id","type":"ok","value":1}    | a line that is not a completion
+          {"id":$id,"type":"ok","value":{}}     | a line that is not a completion
+          {"id":$id,"type":"ok","value":1.5}    | a line that is not a completion
+          {"id":$id,"type":"ok","value":1} x    | a line that is not JSON
           {"id":$id,"type":"ok"}                | completed a read without a value
-          [1]                                   | what is no completion
+          [1]                                   | a line that is not a completion
           """)
   void ofAProgramThatSaysWhatIsNoCompletionNobodyKnowsWhatItDid(String said, String why)
       throws Exception {
@@ -104,8 +104,7 @@ class ProgramClientTest {
   @Test
   void aProgramThatEndsIsLateOrNeverStopsIsSaidToBe() throws Exception {
     try (ProgramClient client = client("echo no disk >&2; exit 3", MILLIS)) {
-      assertThatThrownBy(() -> client.write("k", 1))
-          .hasMessageContaining("ended with exit status 3");
+      assertThatThrownBy(() -> client.write("k", 1)).hasMessageContaining("exited with status 3");
     }
     try (ProgramClient client = client("sleep 60", 300)) {
       assertThatThrownBy(() -> client.write("k", 1)).hasMessageContaining("within 300 ms");
@@ -141,7 +140,7 @@ class ProgramClientTest {
     assertThat(ProgramClient.operations(words)).containsExactly("dequeue", "enqueue");
     assertThat(OwnSystem.ofClient(script).unsupportedWorkloads())
         .doesNotContainKey("queue")
-        .containsEntry("set", "its client does not say that it knows elements, add");
+        .containsEntry("set", "its client does not declare the operations elements, add");
     try (ProgramClient client = ProgramClient.start("127.0.0.1:0", words)) {
       assertThat(client.call("enqueue", "q", 5L)).isEqualTo("5");
     }

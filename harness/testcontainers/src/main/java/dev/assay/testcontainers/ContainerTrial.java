@@ -117,7 +117,7 @@ public final class ContainerTrial {
   /** Injects faults while clients run, and checks the history. */
   public Outcome run() throws IOException, InterruptedException {
     if (system != null && server != null) {
-      throw new IllegalArgumentException("server and system both say what is tested");
+      throw new IllegalArgumentException("give either server or system");
     }
     UserSystem own =
         new UserSystem(server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));

@@ -74,7 +74,7 @@ public final class ReferenceServerContainer extends GenericContainer<ReferenceSe
             .getBindings()
             .get(ExposedPort.tcp(CLIENT_PORT));
     if (bound == null) {
-      throw new IllegalStateException("the container does not run");
+      throw new IllegalStateException("the container is not running");
     }
     return getHost() + ":" + bound[0].getHostPortSpec();
   }

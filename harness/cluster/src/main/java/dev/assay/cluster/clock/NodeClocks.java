@@ -174,7 +174,7 @@ public final class NodeClocks implements AutoCloseable {
       try {
         return Double.parseDouble(said) * MILLIS_PER_SECOND;
       } catch (NumberFormatException malformed) {
-        throw new IOException("date says " + said, malformed);
+        throw new IOException("unexpected output of date: " + said, malformed);
       }
     }
   }
@@ -226,7 +226,7 @@ public final class NodeClocks implements AutoCloseable {
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
       List<String> down = processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return new Evidence(false, "without a process: " + String.join(", ", down), Map.of());
+        return new Evidence(false, "not running: " + String.join(", ", down), Map.of());
       }
       if (action.kind() == ActionKind.CLOCK_DRIFT) {
         return drift(action);
@@ -271,7 +271,7 @@ public final class NodeClocks implements AutoCloseable {
       Evidence seen = read(action, true);
       return new Evidence(
           seen.proven(),
-          String.format(Locale.ROOT, "at %.3f of the usual rate, ", 1 + rate) + seen.proof(),
+          String.format(Locale.ROOT, "at %.3f times the normal rate, ", 1 + rate) + seen.proof(),
           seen.details());
     }
 
@@ -279,7 +279,7 @@ public final class NodeClocks implements AutoCloseable {
       try {
         clock(name).change(fault, offset);
       } catch (IOException e) {
-        LOG.warn("the clock of {} is not set: {}", name, e.toString());
+        LOG.warn("cannot set the clock of {}: {}", name, e.toString());
       }
     }
 
@@ -305,7 +305,7 @@ public final class NodeClocks implements AutoCloseable {
         seen.add(
             "the clock that %s %s is %s"
                 .formatted(
-                    name, sees ? "sees" : wrong ? "does not see" : "will see", reading.words()));
+                    name, sees ? "reads" : wrong ? "does not read" : "will read", reading.words()));
       }
       return new Evidence(proven, String.join(", ", seen), details);
     }
@@ -355,7 +355,7 @@ public final class NodeClocks implements AutoCloseable {
       String words() {
         return String.format(
             Locale.ROOT,
-            "%.0f to %.0f ms ahead of this machine's (%.0f wanted)",
+            "%.0f to %.0f ms ahead of this machine's (target: %.0f)",
             least,
             most,
             wanted);

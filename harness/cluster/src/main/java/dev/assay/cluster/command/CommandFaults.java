@@ -110,7 +110,7 @@ public final class CommandFaults implements FaultFamily {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
         return unproven(
-            "nothing was done: %s before the fault, and must end with 1".formatted(before.text()));
+            "not injected: %s before the fault, but must exit with 1".formatted(before.text()));
       }
     }
     String id = id(node, deadline);
@@ -150,7 +150,7 @@ public final class CommandFaults implements FaultFamily {
       Map<String, Object> blame = seen.proven() ? Map.of() : Map.of(Events.HARNESS_FAILED, true);
       return new Evidence(seen.proven(), done + seen.proof(), blame);
     } catch (IOException e) {
-      return failed(node, "a command cannot be run: " + e.getMessage());
+      return failed(node, "cannot run a command: " + e.getMessage());
     }
   }
 
@@ -251,7 +251,7 @@ public final class CommandFaults implements FaultFamily {
         details.putAll(each.get().details());
       }
     } catch (ExecutionException failed) {
-      throw new IOException("a command cannot be run: " + failed.getCause(), failed);
+      throw new IOException("cannot run a command: " + failed.getCause(), failed);
     }
     return new Evidence(proven, String.join("; ", seen), details);
   }

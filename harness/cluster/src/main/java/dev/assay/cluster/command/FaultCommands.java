@@ -113,7 +113,7 @@ public record FaultCommands(Map<String, String> commands) {
               SSH.replace("NAME", ssh.substring("ssh:".length()));
           default ->
               throw new IllegalArgumentException(
-                  "--fault-set is docker, kubectl or ssh:PROGRAM (as ps names it), not " + name);
+                  "--fault-set takes docker, kubectl or ssh:PROGRAM (as ps names it), not " + name);
         };
     Map<String, String> commands = new TreeMap<>();
     lines.lines().map(line -> line.split("=", 2)).forEach(pair -> commands.put(pair[0], pair[1]));
@@ -126,7 +126,7 @@ public record FaultCommands(Map<String, String> commands) {
     Map<ActionKind, String> lacking = new TreeMap<>();
     POSSIBLE.stream()
         .filter(kind -> !commands.containsKey(kind.word()))
-        .forEach(kind -> lacking.put(kind, "no --fault-command does that to this cluster"));
+        .forEach(kind -> lacking.put(kind, "no --fault-command is given for this fault"));
     if (deletesPods()) {
       lacking.replace(
           ActionKind.KILL,

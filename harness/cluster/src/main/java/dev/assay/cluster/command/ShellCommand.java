@@ -56,7 +56,7 @@ record ShellCommand(String line, int status, String said) {
   }
 
   String outcome() {
-    return (status < 0 ? "did not end in time" : "ended with " + status)
+    return (status < 0 ? "timed out" : "exited with " + status)
         + (said.isEmpty() ? "" : " (" + said + ")");
   }
 }

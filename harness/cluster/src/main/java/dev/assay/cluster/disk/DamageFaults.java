@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class DamageFaults implements FaultFamily {
   static final Set<ActionKind> KINDS = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
 
-  private static final String NOTHING = " has no file that can be damaged so that it must notice";
+  private static final String NOTHING = " has no file in which it is required to detect damage";
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
@@ -59,7 +59,7 @@ final class DamageFaults implements FaultFamily {
       Set<Integer> holders = processes.holders(name, action.id());
       NodeDisk disk = Objects.requireNonNull(disks.get(name), name);
       if (!holders.isEmpty()) {
-        return new Evidence(false, name + " is held down by fault " + holders, Map.of());
+        return new Evidence(false, name + " is kept down by fault " + holders, Map.of());
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
       if (Damage.places(disk, system.durableFiles(disk.files()), flip).isEmpty()) {
@@ -99,9 +99,9 @@ final class DamageFaults implements FaultFamily {
     seen.add(
         name
             + switch (tried) {
-              case ANSWERS -> " runs with it";
-              case DOES_NOT_ANSWER -> " does not run with it";
-              case HELD -> " is held down by another fault and did not meet it";
+              case ANSWERS -> " runs with the damage";
+              case DOES_NOT_ANSWER -> " does not run with the damage";
+              case HELD -> " is kept down by another fault and has not read the file";
             });
     return there && tried != NodeFaults.Tried.HELD;
   }
@@ -120,9 +120,9 @@ final class DamageFaults implements FaultFamily {
       seen.add(
           switch (became) {
             case SHOWN -> "the file of " + each.getKey() + " is restored";
-            case REPLACED -> each.getKey() + " has replaced what was damaged itself";
+            case REPLACED -> each.getKey() + " has replaced the damaged data itself";
             case CONTINUED ->
-                each.getKey() + " has gone on with the damaged file, which cannot be restored";
+                each.getKey() + " has written to the damaged file, so it cannot be restored";
           });
     }
     for (String name : action.nodes()) {
@@ -218,7 +218,7 @@ final class DamageFaults implements FaultFamily {
       return new Damage(
           disk,
           action.id(),
-          "%s ends at byte %d and not at %d".formatted(name, end, before),
+          "%s is truncated to %d bytes (from %d)".formatted(name, end, before),
           Map.of(),
           () -> disk.access().size(name) == end && end < before);
     }

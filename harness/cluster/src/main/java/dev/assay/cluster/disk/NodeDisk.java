@@ -73,14 +73,14 @@ public final class NodeDisk implements AutoCloseable {
    */
   public static String lack(boolean others) {
     if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-      return "it needs " + DEVICE + ", which is not there or not allowed";
+      return "it needs " + DEVICE + ", which is missing or to which access is not allowed";
     }
     if (library().isEmpty()) {
       return "it needs the library libfuse 3 (package fuse3)";
     }
     boolean root = "root".equals(System.getProperty("user.name"));
     if (!root && others) {
-      return "it needs root, for a file system that the containers see";
+      return "it needs root to mount a file system that containers can see";
     }
     return root || Privileges.admin() || Files.isExecutable(Path.of("/usr/bin/fusermount3"))
         ? ""
@@ -115,7 +115,7 @@ public final class NodeDisk implements AutoCloseable {
           try {
             fuse.mount("assay", mount, "-o" + options + (others ? ",allow_other" : ""));
           } catch (FuseMountFailedException e) {
-            throw new IOException("no disk of its own for " + folder + ": " + e.getMessage(), e);
+            throw new IOException("FUSE cannot mount " + folder + ": " + e.getMessage(), e);
           }
           return new MountedAccess(mount, fuse);
         });
@@ -189,7 +189,7 @@ public final class NodeDisk implements AutoCloseable {
       access.close();
       putBack(mount);
     } catch (IOException | TimeoutException e) {
-      LOG.warn("the data of {} stay in {} beside it: {}", mount, BACKING, e.toString());
+      LOG.warn("the data of {} stays in sibling folder {}: {}", mount, BACKING, e.toString());
     }
   }
 

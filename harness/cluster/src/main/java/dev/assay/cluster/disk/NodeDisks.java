@@ -157,7 +157,7 @@ public final class NodeDisks implements AutoCloseable {
       List<String> down =
           action.kind() == ActionKind.POWER_LOSS ? List.of() : processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return new Evidence(false, "without a process: " + String.join(", ", down), Map.of());
+        return new Evidence(false, "not running: " + String.join(", ", down), Map.of());
       }
       for (String name : action.nodes()) {
         if (!disk(name).calls().used()) {
@@ -232,14 +232,14 @@ public final class NodeDisks implements AutoCloseable {
       Map<String, Object> details = new TreeMap<>(killed.details());
       for (String name : action.nodes()) {
         if (processes.node(name).running().isPresent()) {
-          return new Evidence(false, killed.proof() + "; so its disk was left alone", details);
+          return new Evidence(false, killed.proof() + "; so its disk was not changed", details);
         }
         FileNames.Loss loss = disk(name).calls().lose(dice);
         details.put(name + " bytes lost", loss.bytes());
         seen.add(
             loss.bytes() + loss.names() == 0
-                ? "all on the disk of " + name + " had been synced"
-                : "%d bytes in %d files and %d changes of names on the disk of %s are gone"
+                ? "all data on the disk of " + name + " had been synced"
+                : "lost unsynced: %d bytes in %d files and %d directory changes on the disk of %s"
                     .formatted(loss.bytes(), loss.files(), loss.names(), name));
       }
       return new Evidence(
@@ -258,7 +258,7 @@ public final class NodeDisks implements AutoCloseable {
         proven &= now >= nanos && usual < nanos;
         details.put(name, now / NANOS_PER_MILLI);
         seen.add(
-            "a sync on the disk of %s took %s before, and takes %s"
+            "a sync on the disk of %s took %s before the fault, and takes %s"
                 .formatted(name, millis(usual), millis(now)));
       }
       return new Evidence(proven, String.join(", ", seen), details);
@@ -285,7 +285,7 @@ public final class NodeDisks implements AutoCloseable {
         proven &= !said.isEmpty();
         seen.add(
             said.isEmpty()
-                ? "the disk of " + name + " still takes a write"
+                ? "the disk of " + name + " still accepts writes"
                 : "a write to the disk of " + name + " fails: " + said);
       }
       return new Evidence(proven, String.join(", ", seen), Map.of());
@@ -324,7 +324,7 @@ public final class NodeDisks implements AutoCloseable {
       action
           .nodes()
           .forEach(name -> disk(name).troubles().named().await(action.id(), calls, holds));
-      return met(action, "call " + at, holds ? "is held" : "failed with an I/O error");
+      return met(action, "call " + at, holds ? "is blocked" : "failed with an I/O error");
     }
 
     /** Waits until the fault has hit a call on each of its nodes. */
@@ -340,8 +340,8 @@ public final class NodeDisks implements AutoCloseable {
       return new Evidence(
           hit && !action.nodes().isEmpty(),
           hit
-              ? "a " + call + " of " + where + " " + fate
-              : "no " + call + " of " + where + " came within " + TimeRange.text(millis),
+              ? "a " + call + " by " + where + " " + fate
+              : "no " + call + " by " + where + " occurred within " + TimeRange.text(millis),
           Map.of());
     }
 
@@ -367,8 +367,8 @@ public final class NodeDisks implements AutoCloseable {
           boolean other = disk(name).troubles().refusing(Call.WRITE) != 0;
           proven &= other;
           seen.add(
-              "the disk of %s says %s%s"
-                  .formatted(name, e.getMessage(), other ? ", of another fault" : ""));
+              "the disk of %s returns %s%s"
+                  .formatted(name, e.getMessage(), other ? ", due to another fault" : ""));
         }
       }
       return new Evidence(proven, String.join(", ", seen), Map.of());

@@ -239,7 +239,7 @@ final class BorrowedContainers implements NodeContainers {
       try {
         undo.pop().run();
       } catch (IOException failed) {
-        LOG.warn("a container is not as it was before the run: {}", failed.toString());
+        LOG.warn("cannot restore a container to its state before the run: {}", failed.toString());
       } catch (InterruptedException _) {
         interrupted = true;
       }

@@ -125,7 +125,7 @@ public final class ComposeFile {
             if (each.path("external").asBoolean(false)) {
               throw new IllegalArgumentException(
                   name
-                      + " is external, and a run must not change what others use: let the file"
+                      + " is external, and a run must not change shared resources: let the file"
                       + " create it");
             }
             labels.forEach(((ObjectNode) each).withObjectProperty("labels")::put);
@@ -139,7 +139,7 @@ public final class ComposeFile {
   private void makePrivate(String name, JsonNode each, Map<String, String> labels) {
     if (each.path("network_mode").asString("").equals("host")) {
       throw new IllegalArgumentException(
-          name + " uses the host's network, whose links a run cannot cut: remove its network_mode");
+          name + " uses the host's network, which a run cannot partition: remove its network_mode");
     }
     ObjectNode service = (ObjectNode) each;
     JsonNode alias = service.remove("container_name");

@@ -30,7 +30,7 @@ public final class ContainerEngine implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
 
   /** The likely reason why an engine lacks a feature. */
-  private static final String HINT = " (it runs without control groups of its own)";
+  private static final String HINT = " (it runs without its own cgroups)";
 
   private final DockerClient client;
 
@@ -62,10 +62,10 @@ public final class ContainerEngine implements AutoCloseable {
       }
     }
     throw new EnvironmentException(
-        "no container engine answers at "
+        "no container engine responds at "
             + silent.stream().map(URI::toString).collect(Collectors.joining(" or "))
-            + ": install Docker (the package is called docker.io), start its daemon (dockerd),"
-            + " and see that docker info works for this user",
+            + ": install Docker (package docker.io), start its daemon (dockerd), and check that"
+            + " docker info works for this user",
         last);
   }
 
@@ -87,7 +87,7 @@ public final class ContainerEngine implements AutoCloseable {
     Info info = ask(client -> client.infoCmd().exec());
     Map<ActionKind, String> ruledOut = new TreeMap<>();
     if (Boolean.FALSE.equals(info.getCpuCfsQuota())) {
-      ruledOut.put(ActionKind.CPU, "the container engine cannot limit processor time" + HINT);
+      ruledOut.put(ActionKind.CPU, "the container engine cannot limit CPU time" + HINT);
     }
     if (Boolean.FALSE.equals(info.getMemoryLimit())) {
       ruledOut.put(ActionKind.MEMORY, "the container engine cannot limit memory" + HINT);

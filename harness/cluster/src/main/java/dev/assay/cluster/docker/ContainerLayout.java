@@ -159,7 +159,7 @@ record ContainerLayout(
       ContainerReaper.removeNetwork(engine, addresses.network());
       run.close();
     } catch (IOException e) {
-      LOG.warn("containers are left behind: {}", e.toString());
+      LOG.warn("cannot remove containers: {}", e.toString());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -173,7 +173,7 @@ record ContainerLayout(
     try {
       ports.close();
     } catch (IOException e) {
-      LOG.warn("ports not freed: {}", e.toString());
+      LOG.warn("cannot release ports: {}", e.toString());
     }
   }
 
@@ -199,7 +199,7 @@ record ContainerLayout(
           }
         }
       }
-      throw new IOException("every range of addresses is taken by another network");
+      throw new IOException("every address range is in use by another network");
     }
 
     private static String create(

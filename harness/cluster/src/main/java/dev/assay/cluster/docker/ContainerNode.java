@@ -158,7 +158,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   @Override
   public synchronized void renew() throws IOException {
     if (running().isPresent()) {
-      throw new IllegalStateException(name() + " still runs");
+      throw new IllegalStateException(name() + " is still running");
     }
     String old = container;
     if (old != null) {
@@ -173,7 +173,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
       throw new IOException("the cluster is being closed");
     }
     if (running().isPresent()) {
-      throw new IllegalStateException(name() + " runs already");
+      throw new IllegalStateException(name() + " is already running");
     }
     String id = container == null ? recipe.make(version, published) : container;
     container = id;

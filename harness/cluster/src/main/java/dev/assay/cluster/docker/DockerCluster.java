@@ -189,7 +189,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     String missing = system.missing(settings);
     return new EnvironmentException(
         missing.isEmpty()
-            ? system.name() + " has no image, and runs as local processes alone (--cluster process)"
+            ? system.name() + " has no container image: use --cluster process"
             : missing);
   }
 
@@ -200,7 +200,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       try {
         network.apply(event.node());
       } catch (IOException e) {
-        LOG.warn("{} has not got the rules of its links: {}", event.node(), e.toString());
+        LOG.warn("cannot apply the packet rules of {}: {}", event.node(), e.toString());
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
@@ -293,7 +293,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
         var _ = Deadline.in(DYING.multipliedBy(2)).poll(() -> updated(id, limits, deadline));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while " + node + " was limited");
+        throw new InterruptedIOException("interrupted while setting the limits of " + node);
       }
     }
 
@@ -366,7 +366,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       boolean frozen = Cgroup.frozen(life.pid());
       boolean paused = paused(life);
       String how =
-          "frozen (the kernel says %s, the engine says %s)"
+          "frozen (kernel: %s, engine: %s)"
               .formatted(frozen ? "frozen" : "thawed", paused ? "paused" : "not paused");
       return new Held(frozen && paused ? threads : 0, threads, how);
     }

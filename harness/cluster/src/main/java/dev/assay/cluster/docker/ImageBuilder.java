@@ -64,7 +64,7 @@ public final class ImageBuilder {
     }
     if (image.empty()) {
       throw new IOException(
-          "an image of " + image.name() + " needs jars or a program, and none were named");
+          "an image of " + image.name() + " needs jars or a program, but none is given");
     }
     String tag = tag(image, System.getProperty("java.runtime.version", ""));
     String name = image.name() + ":" + tag;
@@ -96,7 +96,7 @@ public final class ImageBuilder {
                   .awaitImageId());
     } catch (IOException e) {
       throw new IOException(
-          e.getMessage() + "; it said: " + output.end.strip().replaceAll("\\s+", " "), e);
+          e.getMessage() + "; build output: " + output.end.strip().replaceAll("\\s+", " "), e);
     }
   }
 
@@ -124,7 +124,7 @@ public final class ImageBuilder {
       try {
         engine.run(client -> client.removeImageCmd(each.getId()));
       } catch (IOException inUse) {
-        LOG.debug("the image {} stays: {}", each.getId(), inUse.toString());
+        LOG.debug("cannot remove the image {}: {}", each.getId(), inUse.toString());
       }
     }
   }
@@ -163,7 +163,7 @@ public final class ImageBuilder {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has it", e);
+      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 
@@ -330,8 +330,7 @@ public final class ImageBuilder {
         }
         if (file.remaining() < 64 || file.getInt(0) != MAGIC) {
           throw new IOException(
-              program
-                  + " is no program that runs by itself, and an image has no shell for a script");
+              program + " is not an ELF executable, and the image has no shell to run a script");
         }
         boolean wide = file.get(4) == 2;
         file.order(file.get(5) == 2 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
@@ -341,7 +340,8 @@ public final class ImageBuilder {
         for (int i = 0; i < count; i++) {
           long header = first + (long) i * size;
           if (header < 0 || header > file.limit() - Integer.BYTES) {
-            throw new IOException(program + ": its headers are not at its beginning");
+            throw new IOException(
+                program + ": the ELF program headers are not at the start of the file");
           }
           if (file.getInt((int) header) == LOADER) {
             return true;

@@ -27,7 +27,7 @@ public record UsersContainers(List<String> ids, int clientPort) {
             NodeClocks.actions(),
             Set.of(ActionKind.UPGRADE, ActionKind.MEMBERSHIP))
         .flatMap(Set::stream)
-        .forEach(kind -> why.put(kind, "it needs containers that Assay makes: cluster docker"));
+        .forEach(kind -> why.put(kind, "it needs containers made by Assay (--cluster docker)"));
     return DockerCluster.capabilities().without(why);
   }
 }

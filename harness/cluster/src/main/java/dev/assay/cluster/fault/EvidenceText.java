@@ -49,23 +49,23 @@ public final class EvidenceText {
   /** Describes the control probes over the links that were not cut. */
   static String control(List<LinkProbes.Result> control) {
     if (control.isEmpty()) {
-      return "; every link is cut, so there is none to compare with";
+      return "; every link is cut, so there is no control link";
     }
     List<Link> dead = control.stream().filter(r -> !r.arrived()).map(Timed::link).toList();
     return dead.isEmpty()
         ? ", while %s took %s"
             .formatted(control.getFirst().words(), millis(control.getFirst().nanos()))
-        : ", but neither from " + links(dead) + ", which are not cut";
+        : ", but probes also failed from " + links(dead) + ", which are not cut";
   }
 
   /** Describes the outcome for a server that should have exited. */
   static String end(FaultyNode.Life life, boolean gone) {
     if (!gone) {
-      return "still runs";
+      return "is still running";
     }
     return life.exit().isPresent()
-        ? "ended with exit status " + life.exit().getAsInt()
-        : "ended, and no process of it is left";
+        ? "exited with status " + life.exit().getAsInt()
+        : "exited, and none of its processes remains";
   }
 
   /** Formats the highest latency as {@code (at most 0.4 ms)}; empty if nothing arrived. */
@@ -81,7 +81,7 @@ public final class EvidenceText {
   static String times(
       List<Link> links, List<LinkProbes.Result> before, List<LinkProbes.Result> after, String now) {
     if (links.isEmpty()) {
-      return "every one of these links is cut by another fault: nothing to measure";
+      return "all these links are cut by another fault, so nothing was measured";
     }
     return "%s took at most %s before, and at least %s %s"
         .formatted(
@@ -101,6 +101,6 @@ public final class EvidenceText {
 
   /** Formats a latency in milliseconds; a negative one as "for ever". */
   public static String millis(long nanos) {
-    return nanos < 0 ? "for ever" : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
+    return nanos < 0 ? "forever" : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
   }
 }

@@ -28,7 +28,7 @@ public final class FaultDispatcher implements AutoCloseable {
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
   private static final Evidence HALTED =
-      new Evidence(false, "nothing was done, because an earlier heal failed", Map.of());
+      new Evidence(false, "skipped, because an earlier heal failed", Map.of());
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -98,7 +98,7 @@ public final class FaultDispatcher implements AutoCloseable {
         .filter(f -> f.kinds().contains(action.kind()))
         .findFirst()
         .orElseThrow(
-            () -> new IllegalArgumentException("no such kind of action: " + action.kind()));
+            () -> new IllegalArgumentException("unknown kind of action: " + action.kind()));
   }
 
   private static Evidence evidence(FaultAction action, Deed deed) {

@@ -77,7 +77,7 @@ public final class LinkFaults implements FaultFamily {
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     if (action.links().isEmpty()) {
-      return new Evidence(false, "no link was named", Map.of());
+      return new Evidence(false, "the fault names no link", Map.of());
     }
     Evidence evidence =
         switch (action.kind()) {
@@ -141,9 +141,9 @@ public final class LinkFaults implements FaultFamily {
       boolean silent = dead.stream().noneMatch(LinkProbes.Result::arrived);
       boolean alive = control.stream().allMatch(LinkProbes.Result::arrived);
       String proof =
-          "%s from %s for %d ms (%d connections tried, %d of the servers' own held)%s"
+          "%s from %s for %d ms (%d probe connections, %d server connections blocked)%s"
               .formatted(
-                  silent && moved == 0 ? "no byte" : "bytes flowed (" + moved + ")",
+                  silent && moved == 0 ? "no bytes passed" : "bytes passed (" + moved + ")",
                   EvidenceText.links(action.links()),
                   SILENCE.toMillis(),
                   dead.size(),
@@ -168,11 +168,11 @@ public final class LinkFaults implements FaultFamily {
     boolean alive = results.stream().allMatch(LinkProbes.Result::arrived);
     String proof =
         open.isEmpty()
-            ? "every one of these links is still cut by another fault"
+            ? "all these links are still cut by another fault"
             : "%s %s%s"
                 .formatted(
                     EvidenceText.links(open),
-                    alive ? "answers again" : "does not answer",
+                    alive ? "is reachable again" : "is still unreachable",
                     EvidenceText.slowest(results));
     return new Evidence(alive, proof, EvidenceText.matrix(results));
   }
@@ -201,7 +201,8 @@ public final class LinkFaults implements FaultFamily {
     ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
     List<LinkProbes.Result> results =
         trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, LIMIT);
-    String proof = EvidenceText.links(open) + " is no longer late" + EvidenceText.slowest(results);
+    String proof =
+        EvidenceText.links(open) + " is no longer delayed" + EvidenceText.slowest(results);
     return new Evidence(
         LinkProbes.below(results, bound),
         open.isEmpty() ? "cut" : proof,
@@ -220,7 +221,7 @@ public final class LinkFaults implements FaultFamily {
       boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
       return new Evidence(
           gone && !ends.isEmpty() && seen == probes.size(),
-          "%d connections of %s reset: this kernel holds %d of their ends; %d of %d probes saw it"
+          "%d connections from %s reset: %d of their sockets remain; %d of %d probes were reset"
               .formatted(
                   ends.size(),
                   EvidenceText.links(action.links()),
@@ -291,7 +292,7 @@ public final class LinkFaults implements FaultFamily {
       long stalls = seen.stream().filter(LinkProbes.Watch::late).count();
       boolean calm = LinkProbes.below(before, _ -> late);
       String proof =
-          "%s at %d %%: of %d tokens %d came more than 200 ms late, %d connections were reset%s; %s"
+          "%s at %d %% loss: of %d probes, %d were over 200 ms late; %d connections reset%s; %s"
               .formatted(
                   EvidenceText.links(open),
                   loss.percent(),
@@ -299,7 +300,7 @@ public final class LinkFaults implements FaultFamily {
                   stalls,
                   seen.stream().filter(LinkProbes.Watch::reset).count(),
                   each ? "" : ", and some links lost nothing",
-                  "before, each came in time" + EvidenceText.slowest(before));
+                  "before the fault, all arrived in time" + EvidenceText.slowest(before));
       return new Evidence(each && calm, proof, details(proxy.lost(action.id())));
     }
 
@@ -317,11 +318,11 @@ public final class LinkFaults implements FaultFamily {
         calm = seen.stream().allMatch(watch -> !watch.lost() && watch.tokens() == CALM);
       } while (!calm && !deadline.passed());
       String proof =
-          "%s; the fault has cost %d segments and %d connections"
+          "%s; the fault dropped %d segments and reset %d connections"
               .formatted(
                   sound.isEmpty()
-                      ? "every one of these links is still cut or lossy for another fault"
-                      : "%s %s of %d tokens"
+                      ? "all these links are still cut or lossy due to another fault"
+                      : "%s %s of %d probes"
                           .formatted(
                               EvidenceText.links(sound),
                               calm ? "lost none" : "still lost some",
@@ -374,7 +375,7 @@ public final class LinkFaults implements FaultFamily {
       List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
       long fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min().orElse(-1);
       String proof =
-          "%d bytes at %d a second: %s"
+          "%d bytes at %d bytes/s: %s"
               .formatted(
                   size(action), rate(action), EvidenceText.times(open, before, after, "now"));
       long delayed =
@@ -393,11 +394,11 @@ public final class LinkFaults implements FaultFamily {
       boolean fast = LinkProbes.below(results, bound);
       String proof =
           wide.isEmpty()
-              ? "every one of these links is still cut or narrow for another fault"
+              ? "all these links are still cut or throttled by another fault"
               : "%s %s %d bytes%s"
                   .formatted(
                       EvidenceText.links(wide),
-                      fast ? "carries" : "does not carry",
+                      fast ? "carries" : "is still slow for",
                       size(action),
                       EvidenceText.slowest(results));
       return new Evidence(fast, proof, EvidenceText.matrix(results));

@@ -35,7 +35,8 @@ public final class LinkUse {
     if (all.stream().filter(link -> betweenNodes(link) == peers).anyMatch(used)) {
       return with(probes, false, "these links never carried a byte", Events.IDLE, Events.IDLE_CUT);
     }
-    String why = "no link %s ever carried a byte".formatted(peers ? "between nodes" : "of clients");
+    String why =
+        "no link %s ever carried a byte".formatted(peers ? "between nodes" : "of a client");
     return with(probes, false, why, Events.IDLE, Events.IDLE_ALL);
   }
 
@@ -43,6 +44,6 @@ public final class LinkUse {
       Evidence probes, boolean proven, String why, String field, String value) {
     Map<String, Object> details = new TreeMap<>(probes.details());
     details.put(field, value);
-    return new Evidence(proven, why + "; the probes: " + probes.proof(), details);
+    return new Evidence(proven, why + "; probes: " + probes.proof(), details);
   }
 }

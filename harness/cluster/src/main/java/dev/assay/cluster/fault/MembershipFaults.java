@@ -83,13 +83,13 @@ public final class MembershipFaults implements FaultFamily {
               return membership.members(other);
             });
     if (left == null || left.contains(name)) {
-      return new Evidence(false, name + " could not be taken out of the cluster", Map.of());
+      return new Evidence(false, name + " could not be removed from the cluster", Map.of());
     }
     Evidence stopped = processes.kill(action);
     forget(name);
     return new Evidence(
         stopped.proven() || processes.node(name).running().isEmpty(),
-        "the members are %s; %s, and its data are gone"
+        "the members are %s; %s, and its data is deleted"
             .formatted(String.join(", ", left), stopped.proof()),
         stopped.details());
   }
@@ -121,7 +121,7 @@ public final class MembershipFaults implements FaultFamily {
     List<String> now = askOthers(name, LIST_LIMIT, other -> complete(other, name));
     processes.node(name).endExcuse(action.id());
     String list =
-        now == null ? "no member list shows it" : "the members are " + String.join(", ", now);
+        now == null ? "not in any member list" : "the members are " + String.join(", ", now);
     return new Evidence(
         now != null && started.proven() && processes.node(name).running().isPresent(),
         started.proof().isEmpty() ? list : started.proof() + "; " + list,
@@ -133,7 +133,7 @@ public final class MembershipFaults implements FaultFamily {
       throws IOException, InterruptedException {
     List<String> members = membership.members(other);
     if (!members.contains(name)) {
-      throw new IOException(name + " is no member: " + members);
+      throw new IOException(name + " is not a member: " + members);
     }
     return members;
   }

@@ -168,7 +168,7 @@ public final class NodeFaults implements FaultFamily {
     for (Map.Entry<FaultyNode, Boolean> node : down.entrySet()) {
       proven &= node.getValue();
       seen.add(
-          node.getKey().name() + " was down already" + (node.getValue() ? "" : ", unprovoked"));
+          node.getKey().name() + " was already down" + (node.getValue() ? "" : " unexpectedly"));
     }
     return new Evidence(proven, String.join(", ", seen), details);
   }
@@ -282,7 +282,7 @@ public final class NodeFaults implements FaultFamily {
         if (node.running().isPresent() || deadline.passed()) {
           throw e;
         }
-        LOG.warn("{} is started again: {}", node.name(), e.getMessage());
+        LOG.warn("retrying the start of {}: {}", node.name(), e.getMessage());
       }
       var _ = Deadline.in(BETWEEN_STARTS).poll(() -> false);
     }
@@ -300,14 +300,14 @@ public final class NodeFaults implements FaultFamily {
       FaultyNode.Life life = start.getValue();
       NodeHealth.Started came = health.started(node, life, majority, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
-      String what = node.name() + " was started again as pid " + life.pid();
+      String what = node.name() + " was restarted as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);
       seen.add(
           what
               + switch (came) {
-                case ANSWERS -> " and answered after " + millis + " ms";
-                case ALONE -> " and cannot answer before a majority runs";
-                case STALLED -> " and is held at a disk call";
+                case ANSWERS -> " and responded after " + millis + " ms";
+                case ALONE -> " and cannot respond until a majority is running";
+                case STALLED -> " and is blocked in a disk call";
                 case NOT -> fate(node, life);
               });
       details.put(node.name(), came == NodeHealth.Started.ANSWERS ? millis : -1L);
@@ -324,11 +324,11 @@ public final class NodeFaults implements FaultFamily {
       if (!faults(killed, node.name()).remove(action.id())) {
         seen.add(node.name() + " was not killed by this fault");
       } else if (!others.isEmpty()) {
-        seen.add(node.name() + " stays down for fault " + others);
+        seen.add(node.name() + " stays down due to fault " + others);
       } else {
         try {
           if (!ended(node)) {
-            throw new IOException("its last process does not end");
+            throw new IOException("its previous process has not exited");
           }
           if (node.running().isEmpty()) {
             faults(paused, node.name()).clear();
@@ -359,8 +359,8 @@ public final class NodeFaults implements FaultFamily {
       return " and killed again";
     }
     return endedAgain(node, life)
-        ? " and ended under fault " + node.excuses()
-        : " and does not answer";
+        ? " and exited during fault " + node.excuses()
+        : " and does not respond";
   }
 
   /** Waits first for nodes that another fault holds down. */
@@ -475,7 +475,7 @@ public final class NodeFaults implements FaultFamily {
         if (!lives.containsKey(node)) {
           boolean down = node.running().isEmpty();
           proven &= !stopped;
-          seen.add(node.name() + (down ? " is down" : " stays stopped for another fault"));
+          seen.add(node.name() + (down ? " is down" : " stays paused due to another fault"));
         }
       }
       return new Evidence(proven, String.join(", ", seen), details);

@@ -19,9 +19,9 @@ public final class NodeHealth {
   private static final int LOG_LINES = 3;
   private static final int LOG_BYTES = 1_000;
 
-  private static final String FOREGROUND = ": let it run in the foreground";
+  private static final String FOREGROUND = ": run the server in the foreground";
   private static final String LEFT =
-      "; it has left the process that it was started as" + FOREGROUND;
+      "; the server has detached from its original process" + FOREGROUND;
 
   private final SystemUnderTest system;
 
@@ -59,7 +59,7 @@ public final class NodeHealth {
       }
       FaultyNode.Life life = node.latest().orElseThrow();
       if (!over) {
-        return "%s does not serve after %d ms (%s)%s%s"
+        return "%s is not serving after %d ms (%s)%s%s"
             .formatted(
                 node.name(),
                 system.recoveryMillis(),
@@ -88,7 +88,7 @@ public final class NodeHealth {
     if (exit.isEmpty()) {
       return "ended" + LEFT;
     }
-    return "ended with exit status " + exit.getAsInt() + (exit.getAsInt() == 0 ? FOREGROUND : "");
+    return "exited with status " + exit.getAsInt() + (exit.getAsInt() == 0 ? FOREGROUND : "");
   }
 
   /** The outcome of a node's start. */

@@ -26,7 +26,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     Map<String, String> named = new TreeMap<>();
     settings.forEach((name, value) -> {
       if (name.equals(OLDER)) {
-        throw new IllegalArgumentException("the setting " + OLDER + " lacks a name behind its dot");
+        throw new IllegalArgumentException("the setting " + OLDER + " needs a key after the dot");
       }
       if (name.startsWith(OLDER)) {
         named.put(name.substring(OLDER.length()), value);
@@ -48,7 +48,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     for (String made : older.keySet()) {
       if (present.containsKey(made)) {
         throw new IllegalArgumentException(
-            "the setting %s makes a version, and the fault upgrade sets it".formatted(made));
+            "do not set %s: the upgrade fault sets it to select the older version".formatted(made));
       }
     }
   }

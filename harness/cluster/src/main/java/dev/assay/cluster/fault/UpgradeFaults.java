@@ -66,7 +66,7 @@ public final class UpgradeFaults implements FaultFamily {
 
   private static String said(String version) {
     if (version.isEmpty()) {
-      return "no version told";
+      return "unknown version";
     }
     return version.length() <= MOST ? version : version.substring(0, MOST) + "…";
   }

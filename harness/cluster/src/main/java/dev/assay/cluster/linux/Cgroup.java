@@ -100,7 +100,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
   public static String lack() {
     return isUnified() || (hierarchy(CPU).isPresent() && hierarchy(MEMORY).isPresent())
         ? ""
-        : "it needs the kernel's control groups for cpu and memory in " + ROOT;
+        : "it needs the cpu and memory cgroup controllers in " + ROOT;
   }
 
   /** Why cgroups cannot be created here, or the empty string. */
@@ -118,7 +118,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
     return parents().stream().allMatch(Files::isWritable)
         ? ""
-        : "it needs root, to make a control group in " + ROOT;
+        : "it needs root to create a cgroup in " + ROOT;
   }
 
   /** Creates an empty cgroup. */
@@ -134,7 +134,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
 
   private static Path mounted(String controller) throws IOException {
     return hierarchy(controller)
-        .orElseThrow(() -> new IOException("there are no control groups for " + controller));
+        .orElseThrow(() -> new IOException("no cgroup hierarchy is mounted for " + controller));
   }
 
   /**

@@ -50,7 +50,7 @@ public final class NetworkNamespace {
     } catch (TimeoutException late) {
       answer.cancel(false);
       throw new IOException(
-          "no answer from the network of process %d in time".formatted(pid), late);
+          "timed out in the network namespace of process %d".formatted(pid), late);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failed) {
         throw failed;
@@ -64,11 +64,11 @@ public final class NetworkNamespace {
       long path = arena.allocateFrom("/proc/" + pid + "/ns/net").address();
       int file = Libc.call("open", path, READ_ONLY_CLOSED_ON_EXEC);
       if (file < 0) {
-        throw new IOException("no process " + pid + ", or its network may not be entered");
+        throw new IOException("process " + pid + " is gone, or its network is not accessible");
       }
       int entered = Libc.call("setns", file, CLONE_NEWNET);
       if (Libc.call("close", file) != 0 || entered != 0) {
-        throw new IOException("the network of process " + pid + " may not be entered");
+        throw new IOException("cannot enter the network namespace of process " + pid);
       }
     }
   }

@@ -53,7 +53,7 @@ public final class PacketQueue implements AutoCloseable {
     write(QueueMessages.bind(queue, LENGTH));
     List<Integer> errors = await(ANSWER_MILLIS) ? read().errors() : List.of();
     if (errors.isEmpty() || errors.getFirst() != 0) {
-      throw new IOException("the kernel gives no packet queue %d: %s".formatted(queue, errors));
+      throw new IOException("cannot bind packet queue %d: %s".formatted(queue, errors));
     }
   }
 
@@ -87,7 +87,7 @@ public final class PacketQueue implements AutoCloseable {
 
   private void write(byte[] message) throws IOException {
     if (!socket.send(ByteBuffer.wrap(message))) {
-      throw new IOException("the kernel takes no word about its packet queues");
+      throw new IOException("cannot send a message to the kernel's packet queues");
     }
   }
 

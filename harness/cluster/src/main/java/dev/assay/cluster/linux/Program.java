@@ -50,7 +50,7 @@ public final class Program {
       throws IOException, InterruptedException {
     if (!process.waitFor(limit)) {
       process.destroyForcibly();
-      throw new IOException(String.join(" ", words) + " did not end");
+      throw new IOException(String.join(" ", words) + " timed out");
     }
     return process.exitValue() == 0;
   }

@@ -31,7 +31,7 @@ public enum Signal {
         new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", name(), "--"));
     for (long target : targets) {
       if (Math.abs(target) <= 1) {
-        throw new IllegalArgumentException("not a process of ours: " + target);
+        throw new IllegalArgumentException("refusing to signal pid " + target);
       }
       words.add(Long.toString(target));
     }

@@ -24,7 +24,7 @@ public record Endpoint(String host, int port) {
 
   private static IllegalArgumentException malformed(String text) {
     return new IllegalArgumentException(
-        "an endpoint is host:port or [IPv6 address]:port, with a port of 1 to "
+        "an endpoint must be host:port or [IPv6 address]:port, with a port from 1 to "
             + MOST
             + ", not "
             + (text.isEmpty() ? "nothing" : text));

@@ -109,7 +109,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
       Thread.currentThread().interrupt();
       return "interrupted";
     } catch (RuntimeException e) {
-      LOG.error("the system under test cannot be started", e);
+      LOG.error("cannot start the system under test", e);
       return String.valueOf(e.getMessage());
     }
   }

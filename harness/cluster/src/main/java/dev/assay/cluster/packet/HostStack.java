@@ -65,7 +65,7 @@ public final class HostStack extends LocalStack {
       var _ = Program.run(text(rules, Set.of(22)), List.of(Program.path("nft"), "-c", "-f", "-"));
       return "";
     } catch (IOException e) {
-      return "nft refuses its rules: "
+      return "nft rejects the packet rules: "
           + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }
   }

@@ -133,10 +133,10 @@ public final class NetworkFaults implements FaultFamily {
           boolean silent = !dead.isEmpty() && dead.stream().noneMatch(LinkProbe::arrived);
           boolean alive = control.stream().allMatch(LinkProbe::arrived);
           String proof =
-              ("%s from %s for %d ms (%d connections tried, "
-                      + "%d packets dropped, %d of them sent by the servers)%s")
+              ("%s from %s for %d ms (%d probe connections, %d packets dropped, %d of them sent by"
+                      + " the servers)%s")
                   .formatted(
-                      silent ? "nothing" : "not surely nothing",
+                      silent ? "nothing passed" : "could not confirm that nothing passed",
                       EvidenceText.links(links),
                       SILENCE.toMillis(),
                       dead.size(),
@@ -155,12 +155,12 @@ public final class NetworkFaults implements FaultFamily {
   /** Describes the control probes over the links that were not cut. */
   private static String control(List<LinkProbe> control) {
     if (control.isEmpty()) {
-      return "; there is no link between running nodes to compare with";
+      return "; no control link between running nodes is available";
     }
     return control.stream()
         .filter(probe -> !probe.arrived())
         .findFirst()
-        .map(dead -> ", but neither from " + dead.words() + ", which is not cut")
+        .map(dead -> ", but the probe also failed from " + dead.words() + ", which is not cut")
         .orElseGet(() ->
             ", while %s took %s"
                 .formatted(
@@ -182,11 +182,11 @@ public final class NetworkFaults implements FaultFamily {
           boolean alive = seen.stream().allMatch(LinkProbe::arrived);
           String proof =
               seen.isEmpty()
-                  ? "the rules are gone; no two ends of these links run, or another fault cuts them"
+                  ? "rules removed; not probed: each link has a node down or another cut"
                   : "%s %s%s"
                       .formatted(
                           EvidenceText.links(seen.stream().map(LinkProbe::link).toList()),
-                          alive ? "answers again" : "does not answer",
+                          alive ? "is reachable again" : "is still unreachable",
                           EvidenceText.slowest(seen));
           Map<String, Object> details = EvidenceText.matrix(seen);
           details.put(OF_SERVERS, dropped);
@@ -215,7 +215,7 @@ public final class NetworkFaults implements FaultFamily {
     int gone = count - left(before, links);
     return new Evidence(
         gone > 0 && (gone == count || refused > 0),
-        "%d of %d ends of connections of %s are gone; %d packets refused"
+        "%d of %d sockets on the links from %s are closed; %d packets rejected"
             .formatted(gone, count, EvidenceText.links(links), refused),
         Map.of("resetEnds", (long) gone, "refused", refused));
   }
@@ -354,7 +354,7 @@ public final class NetworkFaults implements FaultFamily {
       boolean each = !seen.isEmpty() && seen.stream().allMatch(v -> v.arrived() > 0 && !v.whole());
       int arrived = seen.stream().mapToInt(DatagramLossProbe::arrived).sum();
       String proof =
-          "%s at %d %%: of %d datagrams %d were lost, %d before; %d packets dropped"
+          "%s at %d %% loss: of %d datagrams, %d were lost (%d before); %d packets dropped"
               .formatted(
                   EvidenceText.links(seen.stream().map(DatagramLossProbe::link).toList()),
                   percent(action),
@@ -383,7 +383,7 @@ public final class NetworkFaults implements FaultFamily {
       long held = network.held(action.links());
       boolean slow = !seen.isEmpty() && seen.stream().allMatch(probe -> probe.nanos() >= least);
       String proof =
-          "%s took at least %s%s (less than %s is not possible)%s; %d packets held"
+          "%s took at least %s%s (the fault's minimum is %s)%s; %d packets delayed"
               .formatted(
                   EvidenceText.links(seen.stream().map(LinkProbe::link).toList()),
                   EvidenceText.millis(seen.stream().mapToLong(LinkProbe::nanos).min().orElse(-1)),
@@ -391,7 +391,7 @@ public final class NetworkFaults implements FaultFamily {
                   EvidenceText.millis(least),
                   before.probes().isEmpty()
                       ? ""
-                      : ", and before" + EvidenceText.slowest(before.probes()),
+                      : ", compared with the baseline" + EvidenceText.slowest(before.probes()),
                   held);
       Map<String, Object> details = EvidenceText.matrix(seen);
       details.put("held", held);
@@ -425,13 +425,13 @@ public final class NetworkFaults implements FaultFamily {
       seen.forEach(probe -> looked.add(probe.link()));
       String proof =
           looked.isEmpty()
-              ? "the rules are gone; no two ends of these links run, or another fault is there"
+              ? "rules removed; not probed: each link has a node down or another fault"
               : "%s %s%s%s"
                   .formatted(
                       EvidenceText.links(looked),
-                      sound ? "carries as before" : "does not carry as before",
+                      sound ? "is back to normal" : "is not back to normal",
                       EvidenceText.slowest(seen),
-                      lossy ? ", each of " + DatagramLossProbe.SENT + " datagrams" : "");
+                      lossy ? ", probed with " + DatagramLossProbe.SENT + " datagrams each" : "");
       Map<String, Object> details = lossy ? arrivals(volleys) : EvidenceText.matrix(seen);
       return new Evidence(sound, proof, details);
     }

@@ -113,7 +113,7 @@ public final class NodeNetworks implements AutoCloseable {
       try {
         stack.release();
       } catch (IOException e) {
-        LOG.warn("packets are not released: {}", e.toString());
+        LOG.warn("cannot release delayed packets: {}", e.toString());
       }
     }
   }

@@ -38,7 +38,7 @@ public final class PacketRules {
    * network namespace; {@code lack} is why no rule can be set, or empty.
    */
   public static Capabilities capabilities(List<String> unshare, String lack) {
-    String statistic = "iptables' match statistic (CONFIG_NETFILTER_XT_MATCH_STATISTIC)";
+    String statistic = "the iptables statistic match (CONFIG_NETFILTER_XT_MATCH_STATISTIC)";
     String cuts =
         lack.isEmpty() ? lacking(unshare, deaf(TRIED), "a packet filter for iptables") : lack;
     String losses = cuts.isEmpty() ? lacking(unshare, losing(TRIED, 50), statistic) : cuts;
@@ -102,7 +102,7 @@ public final class PacketRules {
   /** Drops each packet from that address independently with the given probability. */
   static List<String> losing(String address, int percent) {
     if (percent < 1 || percent > 99) {
-      throw new IllegalArgumentException("no loss: " + percent + " %");
+      throw new IllegalArgumentException("packet loss must be 1 to 99 %, not " + percent + " %");
     }
     return List.of(
         "-s %s -m statistic --mode random --probability 0.%02d -j DROP"
@@ -128,11 +128,11 @@ public final class PacketRules {
       var _ = Program.run(text(rules, true), words, UNLOCKED);
       return "";
     } catch (IOException e) {
-      LOG.debug("no rules {}: {}", rules, e.toString());
+      LOG.debug("cannot set the rules {}: {}", rules, e.toString());
       return "it needs " + what + " in the kernel";
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "it was interrupted before it could be seen whether the kernel has " + what;
+      return "interrupted while checking whether the kernel has " + what;
     }
   }
 
@@ -158,7 +158,7 @@ public final class PacketRules {
     try {
       var _ = Program.run("", enter(pid, "ss", "-K", filter));
     } catch (IOException e) {
-      LOG.debug("sockets with {} are not destroyed: {}", filter, e.toString());
+      LOG.debug("cannot destroy the sockets with {}: {}", filter, e.toString());
     }
   }
 

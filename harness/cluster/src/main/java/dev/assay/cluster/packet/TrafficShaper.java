@@ -74,7 +74,7 @@ final class TrafficShaper implements AutoCloseable {
       }
       step();
     } catch (RuntimeException e) {
-      LOG.error("packets to process {} are not held any more", pid, e);
+      LOG.error("packets to process {} are no longer delayed", pid, e);
     } finally {
       release();
     }
@@ -102,7 +102,7 @@ final class TrafficShaper implements AutoCloseable {
     lines.values().forEach(line -> line.release(packet -> decide(packet, true)));
     queue.close();
     if (dropped > 0) {
-      LOG.debug("{} packets to process {} found no room", dropped, pid);
+      LOG.debug("{} packets to process {} were dropped: the queue was full", dropped, pid);
     }
   }
 
@@ -112,7 +112,7 @@ final class TrafficShaper implements AutoCloseable {
     try {
       queue.decide(packet, passes);
     } catch (IOException e) {
-      LOG.debug("no word about {}: {}", packet, e.toString());
+      LOG.debug("cannot send the verdict for {}: {}", packet, e.toString());
     }
   }
 
@@ -122,7 +122,7 @@ final class TrafficShaper implements AutoCloseable {
     ended = true;
     try {
       if (!thread.join(CLOSE_LIMIT)) {
-        LOG.warn("{} does not end", thread.getName());
+        LOG.warn("{} did not stop", thread.getName());
       }
     } catch (InterruptedException _) {
       // The thread exits by itself.

@@ -65,7 +65,7 @@ public final class DirectCluster implements AutoCloseable {
   /** Sends SIGKILL, and returns when the process is gone. */
   public void kill(String node) throws IOException, InterruptedException {
     if (!process(node).destroyForcibly().waitFor(KILL_SECONDS, TimeUnit.SECONDS)) {
-      throw new IOException(node + " outlives SIGKILL");
+      throw new IOException(node + " is still running after SIGKILL");
     }
   }
 
@@ -83,7 +83,7 @@ public final class DirectCluster implements AutoCloseable {
         return 1024 * Long.parseLong(line.replaceAll("\\D", ""));
       }
     }
-    throw new IOException(node + " has ended");
+    throw new IOException(node + " has exited");
   }
 
   private NodeProcess node(String name) {
@@ -91,7 +91,7 @@ public final class DirectCluster implements AutoCloseable {
   }
 
   private Process process(String node) throws IOException {
-    return node(node).running().orElseThrow(() -> new IOException(node + " has ended")).started();
+    return node(node).running().orElseThrow(() -> new IOException(node + " has exited")).started();
   }
 
   private List<Process> running() {

@@ -138,7 +138,7 @@ final class NodeProcess implements FaultyNode {
       throw new IOException("the cluster is being closed");
     }
     if (life != null && life.running()) {
-      throw new IllegalStateException(name() + " runs already");
+      throw new IllegalStateException(name() + " is already running");
     }
     SystemUnderTest.Command command = disks.configuring(name(), () -> system.command(version));
     Process process = launch(command);
@@ -195,7 +195,7 @@ final class NodeProcess implements FaultyNode {
       run.child(name(), state.get());
     }
     if (!own) {
-      throw new IOException(name() + " (pid " + pid + ") got no session of its own");
+      throw new IOException(name() + " (pid " + pid + ") did not get its own session");
     }
   }
 
@@ -209,7 +209,7 @@ final class NodeProcess implements FaultyNode {
     try {
       run.child(name(), process);
     } catch (IOException e) {
-      LOG.warn("process {} of {} is not written down: {}", process.pid(), name(), e.toString());
+      LOG.warn("cannot record process {} of {}: {}", process.pid(), name(), e.toString());
     }
   }
 
@@ -234,7 +234,7 @@ final class NodeProcess implements FaultyNode {
             name(),
             "died",
             provoked(ended),
-            (exit.isPresent() ? "exit status " + exit.getAsInt() : "it had left its process")
+            (exit.isPresent() ? "exit status " + exit.getAsInt() : "the server had detached")
                 + ", pid "
                 + ended.pid()));
   }

@@ -219,7 +219,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while the cluster was laid out");
+      throw new InterruptedIOException("interrupted while the cluster was being set up");
     }
   }
 
@@ -248,7 +248,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     try {
       return Cgroup.lackToCreate();
     } catch (IOException e) {
-      return "the control groups cannot be looked at: " + e.getMessage();
+      return "cannot read the cgroups: " + e.getMessage();
     }
   }
 
@@ -270,7 +270,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     try {
       stopAll();
     } catch (IOException e) {
-      LOG.warn("nodes not stopped in order: {}", e.toString());
+      LOG.warn("cannot stop the nodes cleanly: {}", e.toString());
     } catch (InterruptedException _) {
       // An interrupt speeds the shutdown up but does not skip it.
       processes()

@@ -82,7 +82,7 @@ record ProxyWiring(Ports ports, LinkProxy proxy, List<NodePlan> plans) implement
     try {
       ports.close();
     } catch (IOException e) {
-      LOG.warn("ports not freed: {}", e.toString());
+      LOG.warn("cannot release ports: {}", e.toString());
     }
   }
 }

@@ -88,13 +88,13 @@ public final class Sandbox {
               .replace('\n', ' ');
       return new Sandbox(
           unshare,
-          "this machine forbids user namespaces with a network of their own ("
+          "this machine forbids user namespaces with their own network ("
               + said
               + ")"
               + ALTERNATIVES);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return new Sandbox(unshare, "it was interrupted before namespaces could be tried");
+      return new Sandbox(unshare, "interrupted while checking for namespace support");
     }
   }
 

@@ -113,7 +113,7 @@ final class ServerLifetime implements FaultyNode.Life {
     try {
       return processes.listener(namespace, port);
     } catch (IOException e) {
-      LOG.warn("who listens on port {} cannot be seen: {}", port, e.toString());
+      LOG.warn("cannot find the process that listens on port {}: {}", port, e.toString());
       return Optional.empty();
     }
   }

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 public record LinkDelay(long nanos, long jitterNanos) {
   public LinkDelay {
     if (nanos < 0 || jitterNanos < 0) {
-      throw new IllegalArgumentException("a delay is not negative: " + nanos + ", " + jitterNanos);
+      throw new IllegalArgumentException("negative delay: " + nanos + ", " + jitterNanos);
     }
   }
 

@@ -147,7 +147,7 @@ public final class LinkProxy implements AutoCloseable {
           RouteListener entrance = bySource.get(socket.getInetAddress().getHostAddress());
           if (entrance == null) {
             socket.close();
-            throw new IOException(socket.getInetAddress() + " is no node's address");
+            throw new IOException(socket.getInetAddress() + " is not the address of a node");
           }
           entrance.serve(socket);
         };

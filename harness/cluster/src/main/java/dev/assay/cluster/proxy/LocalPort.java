@@ -41,7 +41,7 @@ final class LocalPort implements AutoCloseable {
         service.serve(listener.accept());
       } catch (IOException e) {
         if (!listener.isClosed()) {
-          LOG.warn("no connection accepted for {}: {}", name, e.toString());
+          LOG.warn("cannot accept a connection for {}: {}", name, e.toString());
         }
       }
     }
@@ -52,7 +52,7 @@ final class LocalPort implements AutoCloseable {
     try {
       listener.close();
     } catch (IOException e) {
-      LOG.warn("port {} of {} not closed: {}", number(), name, e.toString());
+      LOG.warn("cannot close port {} of {}: {}", number(), name, e.toString());
     }
   }
 }

@@ -22,7 +22,7 @@ public record PacketLoss(int percent, long lifeNanos) {
 
   public PacketLoss {
     if (percent < 1 || percent > 99 || lifeNanos <= 0) {
-      throw new IllegalArgumentException("no loss: " + percent + " %, " + lifeNanos + " ns");
+      throw new IllegalArgumentException("invalid loss: " + percent + " %, " + lifeNanos + " ns");
     }
   }
 

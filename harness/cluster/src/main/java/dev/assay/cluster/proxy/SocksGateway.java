@@ -58,16 +58,16 @@ final class SocksGateway implements AutoCloseable {
   private @Nullable RouteListener shakeHands(Socket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     OutputStream out = socket.getOutputStream();
-    require(in.readUnsignedByte() == VERSION, "no SOCKS5");
+    require(in.readUnsignedByte() == VERSION, "not SOCKS5");
     in.skipNBytes(in.readUnsignedByte());
     out.write(new byte[] {VERSION, 0});
-    require(in.readUnsignedByte() == VERSION, "no SOCKS5");
+    require(in.readUnsignedByte() == VERSION, "not SOCKS5");
     boolean connects = in.readUnsignedByte() == CONNECT;
     in.skipNBytes(1);
     String address = host(in) + ":" + in.readUnsignedShort();
     RouteListener entrance = connects ? byAddress.get(address) : null;
     if (entrance == null) {
-      LOG.warn("a node asked for {}, which is no address of another one", address);
+      LOG.warn("a node tried to connect to {}, which is not the address of another node", address);
     }
     int answer = entrance == null ? UNREACHABLE : 0;
     out.write(new byte[] {VERSION, (byte) answer, 0, 1, 0, 0, 0, 0, 0, 0});
@@ -81,7 +81,7 @@ final class SocksGateway implements AutoCloseable {
           case 1 -> 4;
           case 3 -> in.readUnsignedByte();
           case 4 -> 16;
-          default -> throw new IOException("no kind of address: " + kind);
+          default -> throw new IOException("unknown address type: " + kind);
         };
     byte[] bytes = in.readNBytes(length);
     return kind == 3

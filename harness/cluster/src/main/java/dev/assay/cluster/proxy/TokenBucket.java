@@ -17,7 +17,7 @@ public final class TokenBucket {
   public TokenBucket(long bytesPerSecond, long burstBytes, long nowNanos) {
     if (bytesPerSecond <= 0 || burstBytes < 0) {
       throw new IllegalArgumentException(
-          "no bandwidth: %d a second, %d at once".formatted(bytesPerSecond, burstBytes));
+          "invalid bandwidth: %d bytes/s, burst %d".formatted(bytesPerSecond, burstBytes));
     }
     this.bytesPerSecond = bytesPerSecond;
     this.burstNanos = nanos(burstBytes, bytesPerSecond);

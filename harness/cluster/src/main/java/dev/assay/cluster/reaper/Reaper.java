@@ -114,7 +114,7 @@ public final class Reaper {
     boolean clean = killAll(lines, file, done);
     for (Path mount : Mounts.of(NodeDisk.source(harness.mark()))) {
       boolean gone = Mounts.detach(mount);
-      done.add(mount + (gone ? " was mounted, and is not any more" : " cannot be unmounted"));
+      done.add(mount + (gone ? " was unmounted" : " cannot be unmounted"));
       clean &= gone;
       if (gone) {
         NodeDisk.putBack(mount);
@@ -122,8 +122,8 @@ public final class Reaper {
     }
     for (Map.Entry<Path, Boolean> group :
         Cgroup.removeAll(NodeCgroups.prefix(harness.mark())).entrySet()) {
-      String what = group.getKey() + ", a control group of a dead run, ";
-      done.add(what + (group.getValue() ? "is gone" : "cannot be removed"));
+      String what = group.getKey() + ", a cgroup of a dead run, ";
+      done.add(what + (group.getValue() ? "was removed" : "cannot be removed"));
       clean &= group.getValue();
     }
     if (clean) {
@@ -175,7 +175,7 @@ public final class Reaper {
         .filter(line -> line.pid() == process.pid() && line.startTicks() == process.startTicks())
         .map(Line::name)
         .findFirst()
-        .orElse("not written down");
+        .orElse("not recorded");
   }
 
   private static boolean kill(ProcessState process, String name, Path file, List<String> done)

@@ -77,7 +77,7 @@ public final class RunRecord implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      LOG.warn("{} not removed: {}", file, e.toString());
+      LOG.warn("cannot remove {}: {}", file, e.toString());
     }
   }
 }

@@ -97,11 +97,11 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
       Cgroup.removeAll(prefix)
           .forEach((group, gone) -> {
             if (!gone) {
-              LOG.warn("the control group {} is left behind", group);
+              LOG.warn("cannot remove the cgroup {}", group);
             }
           });
     } catch (IOException e) {
-      LOG.warn("control groups are left behind: {}", e.toString());
+      LOG.warn("cannot remove cgroups: {}", e.toString());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -162,7 +162,7 @@ public final class ResourceFaults implements FaultFamily {
               }
             });
     return felt.evidence((name, times) ->
-        "%s has %d %% of one core, and wanted more in %d periods of 100 ms"
+        "%s is limited to %d %% of one core, and was throttled in %d periods of 100 ms"
             .formatted(name, percents.get(name), times));
   }
 
@@ -184,11 +184,11 @@ public final class ResourceFaults implements FaultFamily {
                 limits.computeIfPresent(
                     name, (_, limit) -> tighter(action.id(), name, group, limit)));
     return felt.evidence((name, times) ->
-        "%s has %s of memory, and was refused more %s"
+        "%s is limited to %s of memory, and hit the limit %s"
             .formatted(
                 name,
                 limits.get(name),
-                times == Felt.ENDED ? "until the kernel ended it" : times + " times"));
+                times == Felt.ENDED ? "until the kernel killed it" : times + " times"));
   }
 
   /** A node's memory limit, its use when limited, and the headroom for the next poll. */
@@ -318,13 +318,13 @@ public final class ResourceFaults implements FaultFamily {
         processes.replace(
             new FaultAction(action.id(), action.kind(), ended, List.of(), action.parameters()));
     List<String> seen = new ArrayList<>();
-    String what = ofCpu ? "processor time" : "memory";
+    String what = ofCpu ? "CPU time" : "memory";
     free.forEach((name, isFree) -> {
       processes.node(name).endExcuse(action.id());
       String now =
           limits.hold(name)
-              ? " stays limited for another fault"
-              : isFree ? " is no longer limited" : " is limited";
+              ? " stays limited due to another fault"
+              : isFree ? " is no longer limited" : " is still limited";
       seen.add("the " + what + " of " + name + now);
     });
     boolean proven = again.proven() && !free.containsValue(false);

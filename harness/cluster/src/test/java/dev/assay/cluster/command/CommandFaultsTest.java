@@ -61,12 +61,12 @@ class CommandFaultsTest {
       delimiter = '|',
       textBlock =
           """
-          touch {node}        | true     | ended with 0 before the fault
-          touch {node}        | exit 255 | ended with 255 before the fault
+          touch {node}        | true     | exited with 0 before the fault
+          touch {node}        | exit 255 | exited with 255 before the fault
           touch {node}        | ''       | there is no command kill.proof
-          true                | false    | then `false` ended with 1
-          echo denied; exit 3 | false    | ended with 3
-          sleep 60            | false    | did not end in time
+          true                | false    | then `false` exited with 1
+          echo denied; exit 3 | false    | exited with 3
+          sleep 60            | false    | timed out
           """)
   void nothingElseIsAProof(String kill, String proof, String why) throws Exception {
     CommandFaults faults = faults(kill, "rm -f {node}", proof, "echo 7; echo warning $$ >&2");
@@ -92,7 +92,7 @@ class CommandFaultsTest {
     assertThat(faults.heal(KILL).details()).containsKeys(Events.HARNESS_FAILED, Events.HEAL_FAILED);
     assertThat(faults.healRemaining())
         .containsExactly(
-            new StillBroken("n1", node().toString(), "kill", "`exit 5` ended with 5", "exit 5"));
+            new StillBroken("n1", node().toString(), "kill", "`exit 5` exited with 5", "exit 5"));
   }
 
   @Test

@@ -92,7 +92,7 @@ final class ContainerEngineTest {
     assertChosen(silent);
     assertThatThrownBy(ContainerEngine::open)
         .isInstanceOf(EnvironmentException.class)
-        .hasMessageStartingWith("no container engine answers at " + silent + ": install Docker");
+        .hasMessageStartingWith("no container engine responds at " + silent + ": install Docker");
   }
 
   @Test
@@ -106,8 +106,7 @@ final class ContainerEngineTest {
             .containsOnlyKeys(ActionKind.CPU, ActionKind.MEMORY, ActionKind.PAUSE)
             .containsEntry(
                 ActionKind.PAUSE,
-                "the container engine cannot freeze containers (it runs without control groups of"
-                    + " its own)");
+                "the container engine cannot freeze containers (it runs without its own cgroups)");
       }
     }
   }

@@ -65,9 +65,9 @@ class NodeFaultsTest {
     impatient.forbid("n1", 7);
     Evidence evidence = impatient.inject(on(1, ActionKind.KILL, "n1"));
     assertThat(evidence.proven()).as(evidence.proof()).isFalse();
-    assertThat(evidence.proof()).contains("n1 was down already");
+    assertThat(evidence.proof()).contains("n1 was already down");
     assertThat(impatient.heal(on(1, ActionKind.KILL, "n1")).proof())
-        .contains("stays down for fault");
+        .contains("stays down due to fault");
     assertThat(runs("n1")).isFalse();
   }
 
@@ -82,7 +82,7 @@ class NodeFaultsTest {
   @Test
   void aStopIsNoKill() throws Exception {
     FaultAction stop = on(1, ActionKind.STOP, "n1");
-    assertThat(faults.inject(stop).proof()).contains("n1 (pid").contains("exit status 143");
+    assertThat(faults.inject(stop).proof()).contains("n1 (pid").contains("exited with status 143");
     assertThat(faults.heal(stop).proven()).isTrue();
     assertThat(runs("n1")).isTrue();
   }

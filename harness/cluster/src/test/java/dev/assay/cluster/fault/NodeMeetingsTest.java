@@ -77,7 +77,7 @@ class NodeMeetingsTest {
     try (Meeting meeting = new Meeting(folder, dice, ServingNode.Manner.REFUSES)) {
       Evidence healed = meeting.goesOnBehindACut();
       assertThat(healed.proven()).isFalse();
-      assertThat(healed.proof()).contains("n1 has gone on with the damaged file");
+      assertThat(healed.proof()).contains("n1 has written to the damaged file");
       assertThat(healed.details()).containsEntry(Events.HARNESS_FAILED, true);
       assertThat(meeting.unprovoked()).isEmpty();
     }

@@ -46,10 +46,10 @@ final class NodeVersionsTest {
   void whatMakesTheSystemsOlderVersionIsNotSetForAll() {
     assertThatThrownBy(() -> of(Map.of("level", "2"), Map.of("level", "1")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("the setting level makes a version");
+        .hasMessageContaining("do not set level: the upgrade fault sets it");
     assertThatThrownBy(() -> of(Map.of("older.", "2"), Map.of()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("lacks a name");
+        .hasMessageContaining("needs a key");
   }
 
   @Test

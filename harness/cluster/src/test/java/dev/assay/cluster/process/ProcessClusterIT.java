@@ -226,7 +226,7 @@ final class ProcessClusterIT {
     Evidence evidence = inject(cut);
     assertThat(evidence.proven()).as(evidence.proof()).isTrue();
     assertThat(evidence.proof())
-        .startsWith("no byte from n1 to n2, n3; n2 to n1; n3 to n1 for 300 ms");
+        .startsWith("no bytes passed from n1 to n2, n3; n2 to n1; n3 to n1 for 300 ms");
     assertThat(evidence.details()).containsEntry("n1->n2 peer", "nothing");
     assertThat(evidence.details().get("n2->n3 peer")).isInstanceOf(Double.class);
     Evidence healed = heal(cut);
@@ -348,7 +348,7 @@ final class ProcessClusterIT {
     try (ProcessCluster dead =
         ProcessCluster.open(broken, 1, other, Map.of(), Set.of(), OptionalInt.empty())) {
       assertThat(ProcessClusterIT.<String>await(dead::start))
-          .startsWith("n1 ended with exit status 7")
+          .startsWith("n1 exited with status 7")
           .endsWith("no disk");
     }
   }

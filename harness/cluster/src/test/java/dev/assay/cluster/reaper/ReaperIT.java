@@ -123,7 +123,7 @@ final class ReaperIT {
     List<String> lines = Files.readAllLines(run.resolve("run.pid"));
     killHarness();
     Files.writeString(run.resolve("run.pid"), lines.getFirst() + "\nn1 12");
-    assertThat(Reaper.clean(results)).hasSize(2).allMatch(line -> line.contains("not written"));
+    assertThat(Reaper.clean(results)).hasSize(2).allMatch(line -> line.contains("not recorded"));
     assertThat(children).noneMatch(ReaperIT::lives);
   }
 

@@ -37,7 +37,7 @@ public final class Generators {
   /** Spaces operations {@code meanNanos} apart on average, across all processes. */
   public static Generator stagger(Seed seed, long meanNanos, Generator inner) {
     if (meanNanos < 0) {
-      throw new IllegalArgumentException("a distance is not negative: " + meanNanos);
+      throw new IllegalArgumentException("an interval must not be negative: " + meanNanos);
     }
     return new Stagger(new Dice(seed), meanNanos, inner, -1);
   }
@@ -45,7 +45,7 @@ public final class Generators {
   /** Emits {@code perSecond} operations a second on average, across all processes. */
   public static Generator rate(Seed seed, double perSecond, Generator inner) {
     if (!(perSecond > 0)) {
-      throw new IllegalArgumentException("a rate is positive: " + perSecond);
+      throw new IllegalArgumentException("a rate must be positive: " + perSecond);
     }
     return stagger(seed, Math.round(NANOS_PER_SECOND / perSecond), inner);
   }
@@ -86,7 +86,7 @@ public final class Generators {
   /** Works on several keys at once, forever; a fresh key replaces each exhausted one. */
   public static Generator perKey(Seed seed, int activeKeys, KeyGenerators keys) {
     if (activeKeys <= 0) {
-      throw new IllegalArgumentException("at least one key is active: " + activeKeys);
+      throw new IllegalArgumentException("at least one key must be active: " + activeKeys);
     }
     return PerKey.of(new Dice(seed), activeKeys, keys);
   }

@@ -43,7 +43,7 @@ public final class OutputException extends RuntimeException {
             : "";
     return switch (cause) {
       case AccessDeniedException _ -> "permission denied" + where;
-      case FileAlreadyExistsException _ -> "it exists already, or is not a folder" + where;
+      case FileAlreadyExistsException _ -> "it already exists, or is not a folder" + where;
       case NoSuchFileException _ -> "its folder does not exist" + where;
       case FileSystemException failure when failure.getReason() != null ->
           failure.getReason() + where;

@@ -218,7 +218,7 @@ public record RunSpec(
       return type.getDeclaredConstructor(types.toArray(Class<?>[]::new))
           .newInstance(values.toArray());
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("no run with other " + name, e);
+      throw new IllegalStateException("cannot copy a run with a different " + name, e);
     }
   }
 

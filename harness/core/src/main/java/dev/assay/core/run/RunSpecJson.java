@@ -210,7 +210,7 @@ public final class RunSpecJson {
         value = step.getIndex() < 0 ? value.path(name) : value.path(step.getIndex());
       }
       boolean missing = value.isMissingNode() || value.isNull();
-      String wrong = missing ? "is missing" : "is no " + expected(e) + ": " + value;
+      String wrong = missing ? "is missing" : "is not " + expected(e) + ": " + value;
       throw new IllegalArgumentException("the field " + name + " " + wrong, e);
     }
   }
@@ -218,9 +218,9 @@ public final class RunSpecJson {
   private static String expected(JacksonException e) {
     Class<?> type = e instanceof MismatchedInputException wrong ? wrong.getTargetType() : null;
     if (type == int.class || type == long.class) {
-      return "integer";
+      return "an integer";
     }
-    return type == String.class ? "text" : "value of the right type and range";
+    return type == String.class ? "a string" : "a value of the right type and range";
   }
 
   private static void requirePlain(@Nullable Object value) {

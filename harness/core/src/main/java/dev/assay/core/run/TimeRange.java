@@ -16,7 +16,7 @@ public record TimeRange(long leastMillis, long mostMillis) {
             || leastMillis > mostMillis
             || mostMillis > LONGEST_MILLIS)) {
       throw new IllegalArgumentException(
-          "the times of faults are between 100ms and 24h, and a range begins with the shorter one");
+          "fault times must be between 100ms and 24h, with the shorter time first");
     }
   }
 

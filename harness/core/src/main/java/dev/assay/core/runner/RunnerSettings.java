@@ -36,7 +36,7 @@ public record RunnerSettings(
         || recoveryNanos <= 0
         || finalNanos <= 0
         || interruptNanos <= 0) {
-      throw new IllegalArgumentException("a duration is not positive");
+      throw new IllegalArgumentException("all durations must be positive");
     }
   }
 

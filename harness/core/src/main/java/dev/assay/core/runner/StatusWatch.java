@@ -115,7 +115,7 @@ final class StatusWatch {
       return answer == null ? "no answer" : "down";
     }
     return (answer.mode().isEmpty() ? "not ready" : answer.mode())
-        + (answer.epoch() < 0 ? "" : " of epoch " + answer.epoch());
+        + (answer.epoch() < 0 ? "" : " in epoch " + answer.epoch());
   }
 
   private void tick() {

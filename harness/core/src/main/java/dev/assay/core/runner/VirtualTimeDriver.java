@@ -97,7 +97,7 @@ public class VirtualTimeDriver implements Driver {
     Runnable remove() {
       Runnable first = tasks[0];
       if (first == null) {
-        throw new IllegalStateException("nothing is to be done");
+        throw new IllegalStateException("no task is queued");
       }
       size--;
       Runnable last = tasks[size];

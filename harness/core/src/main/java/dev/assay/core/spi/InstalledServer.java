@@ -38,7 +38,7 @@ public record InstalledServer(String name, String from) {
     }
     Path program = Path.of(named).toAbsolutePath().normalize();
     if (!runs(program)) {
-      throw new IllegalArgumentException("--set %s=%s names no program".formatted(PROGRAM, named));
+      throw new IllegalArgumentException("--set %s=%s is not executable".formatted(PROGRAM, named));
     }
     return Optional.of(program);
   }
@@ -60,7 +60,7 @@ public record InstalledServer(String name, String from) {
             + name
             + " is not on the PATH (install the package "
             + from
-            + ", or name one by --set program=PATH)";
+            + ", or give --set program=PATH)";
   }
 
   /** The named image, or else one built from the program and the helpers in {@code beside}. */
@@ -127,7 +127,7 @@ public record InstalledServer(String name, String from) {
     own.forEach((key, value) -> {
       if (reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*")) {
         throw new IllegalArgumentException(
-            "%s's setting %s cannot be set: it is the cluster's, or no single line"
+            "cannot set %s's setting %s: Assay sets it, or it is malformed or not one line"
                 .formatted(name, key));
       }
     });
@@ -137,7 +137,7 @@ public record InstalledServer(String name, String from) {
   /** Throws {@link IllegalArgumentException} if an image is named. */
   public static void requireNoImage(Map<String, String> settings) {
     if (settings.containsKey(IMAGE)) {
-      throw new IllegalArgumentException("the setting image is for containers");
+      throw new IllegalArgumentException("--set image is only for containers");
     }
   }
 }

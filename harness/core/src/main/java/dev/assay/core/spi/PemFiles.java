@@ -91,7 +91,7 @@ final class PemFiles {
     byte[] signed = signature.sign();
     signature.initVerify(certified);
     if (!signature.verify(signed)) {
-      throw new IllegalArgumentException("--connect key is not the key of --connect cert");
+      throw new IllegalArgumentException("--connect key does not match --connect cert");
     }
   }
 

@@ -49,7 +49,7 @@ public interface SystemUnderTest {
   default SystemUnderTest attached(RunningCluster cluster) throws IOException {
     if (!cluster.security().none()) {
       throw new IllegalArgumentException(
-          "the system %s has no TLS or credentials: leave --connect out".formatted(name()));
+          "the system %s supports no TLS or credentials: omit --connect".formatted(name()));
     }
     return this;
   }
@@ -146,7 +146,7 @@ public interface SystemUnderTest {
    * affects no verdict. Returns "not reachable" if the node does not answer.
    */
   default Cluster.NodeStatus statusOf(String host, int port) {
-    return new Cluster.NodeStatus(false, "", -1, name() + " is not asked for its state");
+    return new Cluster.NodeStatus(false, "", -1, name() + " has no status query");
   }
 
   /**
@@ -189,18 +189,18 @@ public interface SystemUnderTest {
 
   /** The fault actions that this system supports on no cluster, each with the reason. */
   default Map<String, String> unsupportedActions() {
-    String files = "it is not known in which of its files " + name() + " must notice a damage";
+    String files = "Assay does not know in which files " + name() + " must detect damage";
     return Map.of(
         ActionKind.BIT_FLIP.word(),
         files,
         ActionKind.TRUNCATE.word(),
         files,
         ActionKind.UPGRADE.word(),
-        "there is one version of "
+        "only one version of "
             + name()
-            + " here; --set older.KEY=VALUE says what makes another",
+            + " is available; select an older one with --set older.KEY=VALUE",
         ActionKind.MEMBERSHIP.word(),
-        "it is not known how a member of " + name() + " leaves and joins");
+        "Assay does not know how to remove and add a member of " + name());
   }
 
   /**

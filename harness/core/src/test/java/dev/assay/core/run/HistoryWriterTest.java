@@ -52,7 +52,7 @@ class HistoryWriterTest {
     HistoryWriter.create(file).close();
     assertThatThrownBy(() -> HistoryWriter.create(file))
         .isInstanceOf(OutputException.class)
-        .hasMessageContaining("exists already");
+        .hasMessageContaining("already exists");
   }
 
   @Test

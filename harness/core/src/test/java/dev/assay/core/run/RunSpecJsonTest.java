@@ -83,7 +83,7 @@ class RunSpecJsonTest {
         .hasMessage("the field seed is missing");
     assertThatThrownBy(
             () -> RunSpecJson.parse(text.replaceFirst("\"nodes\" : 5", "\"nodes\":\"5\"")))
-        .hasMessageContaining("nodes is no integer");
+        .hasMessageContaining("nodes is not an integer");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.io.IOException;
 /** Containers that a user's test has started. */
 final class BorrowedBackend extends RealBackend {
   BorrowedBackend() {
-    super("testcontainers", "only a test can hand its containers over: run that test");
+    super("testcontainers", "this run used the containers of a test: run that test");
   }
 
   @Override

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComposeBackend extends RealBackend {
   /** Bind mounts may keep data from run to run, and the images' versions are unknown. */
   ComposeBackend() {
-    super("compose", "which Compose file? Give --compose FILE");
+    super("compose", "no Compose file: give --compose FILE");
   }
 
   /** Throws {@link UsageException} for a file that Compose refuses. */

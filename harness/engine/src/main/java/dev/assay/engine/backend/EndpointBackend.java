@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** A cluster that is already running; the user's commands inject its faults. */
 final class EndpointBackend extends RealBackend {
   EndpointBackend() {
-    super("endpoints", "which endpoints? Give --endpoints HOST:PORT,...");
+    super("endpoints", "no endpoints: give --endpoints HOST:PORT,...");
   }
 
   @Override
@@ -48,7 +48,7 @@ final class EndpointBackend extends RealBackend {
 
   @Override
   String notStarted(RunSpec spec, String reason, RunFiles files) {
-    return "the cluster does not serve as " + spec.system() + ": " + reason;
+    return "the cluster does not respond as " + spec.system() + ": " + reason;
   }
 
   /** Checks the endpoints, the client, the credentials and the fault commands. */

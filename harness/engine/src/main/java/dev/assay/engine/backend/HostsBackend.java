@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 /** One node on each of the user's hosts, reached over SSH. */
 final class HostsBackend extends RealBackend {
   HostsBackend() {
-    super("ssh", "which hosts? Give --hosts HOST,...");
+    super("ssh", "no hosts: give --hosts HOST,...");
   }
 
   /** The first {@code count} hosts; throws {@link UsageException} if there are fewer. */
   private static List<Host> hosts(RunSpec.Own own, int count) {
     UsageException.refuse(
         own.hosts().size() < count,
-        "%d nodes need as many --hosts, not %d".formatted(count, own.hosts().size()));
+        "%d nodes need one host each, but --hosts names %d".formatted(count, own.hosts().size()));
     return UserSystem.hosts(own.hosts().subList(0, count));
   }
 

@@ -62,7 +62,7 @@ final class NamespaceBackend extends RealBackend {
       throws IOException, InterruptedException {
     UsageException.refuse(
         recording.chosen().brought() != null,
-        "a server class cannot run on the cluster namespace: use a description file");
+        "a server class cannot run with --cluster namespace: use a description file");
     if (!unavailable().isEmpty()) {
       throw new EnvironmentException(unavailable());
     }

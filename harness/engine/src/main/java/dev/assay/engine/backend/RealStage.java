@@ -96,9 +96,9 @@ final class RealStage implements Stage {
     }
     String name = files.folder().getFileName() + "-" + UUID.randomUUID().toString().substring(0, 8);
     listener.tell(
-        "the data of this run are named "
+        "this run stores its data under the name "
             + name
-            + (spec.own().compose().isEmpty() ? ", and stay in the cluster" : ""));
+            + (spec.own().compose().isEmpty() ? "; the data stays in the cluster" : ""));
     return name;
   }
 
@@ -139,7 +139,7 @@ final class RealStage implements Stage {
   }
 
   private void stopEarly(Guarantee guarantee) {
-    listener.tell("a promise is broken, clients stop: " + guarantee.reason());
+    listener.tell("a guarantee is violated, so the clients stop: " + guarantee.reason());
     violated.complete(guarantee);
   }
 
@@ -155,14 +155,14 @@ final class RealStage implements Stage {
     if (end instanceof RunCompletion.Interrupted) {
       // Printed before closing, because the process exits as soon as the stage is closed.
       listener.tell(
-          "interrupted; what was recorded can be judged: "
+          "interrupted; to check the history so far: "
               + PastedCommand.of(
                   "check", files.history().toString(), "--workload", spec.workload()));
       throw new InterruptedRunException();
     }
     if (listener.keep() && end instanceof RunCompletion.Completed) {
       cluster.nodes().forEach(node -> listener.tell(node + " at " + cluster.address(node)));
-      listener.tell("the cluster stays up; Ctrl-C ends it");
+      listener.tell("the cluster stays up; press Ctrl-C to stop it");
       interruption.await();
     }
   }
@@ -183,7 +183,7 @@ final class RealStage implements Stage {
       }
       throw new IllegalStateException("the run failed: " + failed.getCause(), failed.getCause());
     } catch (TimeoutException hung) {
-      throw new IllegalStateException("the run did not end; what there is can be checked", hung);
+      throw new IllegalStateException("the run did not finish; its history can be checked", hung);
     }
   }
 

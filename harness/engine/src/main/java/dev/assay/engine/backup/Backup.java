@@ -45,7 +45,7 @@ public final class Backup {
     try {
       LogBytes.check(new ReadOnlyDisk(copy));
     } catch (CorruptionException | IllegalArgumentException damaged) {
-      String what = "the data in " + data + " are damaged: " + damaged.getMessage();
+      String what = "the data in " + data + " is damaged: " + damaged.getMessage();
       throw new NoInputException(what + "; back up another server", damaged);
     }
     Files.writeString(copy.resolve(MANIFEST), NodeFiles.in(copy).manifest());

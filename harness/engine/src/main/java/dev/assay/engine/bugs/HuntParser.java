@@ -77,7 +77,7 @@ final class HuntParser {
     if (head.get(3).equals("none")) {
       return Hunt.equivalent(SeededBug.of(name), seeds, scene, take(fields, "equivalent"));
     }
-    require(head.get(3).matches("([a-z-]+:[a-z-]+(,|$))+"), "classes are guarantee:anomaly");
+    require(head.get(3).matches("([a-z-]+:[a-z-]+(,|$))+"), "classes must be guarantee:anomaly");
     Set<String> classes = Set.of(head.get(3).replace(":", ": ").split(","));
     String real = fields.containsKey("real") ? take(fields, "real") : "";
     HuntScenario on = scenario(List.of((scene.workload() + " " + real).split(" ")), fields);

@@ -25,7 +25,7 @@ public final class Hunts {
   public static Hunt of(SeededBug bug) {
     Hunt hunt = TABLE.hunts.get(bug);
     if (hunt == null) {
-      throw new IllegalArgumentException("no hunt is declared for the bug " + bug.word());
+      throw new IllegalArgumentException("no search is declared for the bug " + bug.word());
     }
     return hunt;
   }
@@ -76,7 +76,7 @@ public final class Hunts {
       String word = name.toLowerCase(Locale.ROOT).replace('_', '-');
       if (!known.contains(word)) {
         throw new IllegalArgumentException(
-            KnownNames.unknown("seeded bug or benign twin", name, known));
+            KnownNames.unknown("seeded bug or negative control", name, known));
       }
       chosen.add(all.get(known.indexOf(word)));
     }

@@ -147,7 +147,7 @@ public final class Simulation implements Stage {
     again.play(_ -> {});
     if (again.world.traceHash() != traceHash) {
       throw new IllegalStateException(
-          "seed %d does not do the same again: trace hash %016x, and then %016x"
+          "seed %d is not deterministic: trace hash %016x, then %016x"
               .formatted(spec.seed(), traceHash, again.world.traceHash()));
     }
     return traffic.transfers();
@@ -178,7 +178,7 @@ public final class Simulation implements Stage {
   public void execute(Runner runner) {
     CompletableFuture<RunCompletion> end = runner.start();
     if (!world.runUntil(END_NANOS, end::isDone)) {
-      throw new IllegalStateException("seed " + spec.seed() + ": the run has no end");
+      throw new IllegalStateException("seed " + spec.seed() + ": the run does not terminate");
     }
     end.join();
     ensembles.forEach((ensemble, invariants) -> invariants.end(ensemble));

@@ -45,7 +45,7 @@ public final class KnownHoles {
       List<Entry> history,
       Function<Violation, String> knownCause) {
     RunSpec spec = run.spec();
-    String known = "Known of " + SystemLabel.of(spec.system(), run.versions()).name() + ": ";
+    String known = "Known issue in " + SystemLabel.of(spec.system(), run.versions()).name() + ": ";
     List<Guarantee> guarantees = new ArrayList<>();
     for (Guarantee each : judgement.guarantees()) {
       String cause =

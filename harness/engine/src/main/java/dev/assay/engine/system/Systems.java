@@ -47,7 +47,7 @@ public final class Systems {
     List<String> server = jars(server(name)).stream().map(Path::toString).toList();
     System.setProperty(SERVER_CLASS_PATH, String.join(File.pathSeparator, server));
     return find(name, loader(jars(folder), new SharedClasses()))
-        .orElseThrow(() -> new IOException(folder + " holds no system of the name " + name));
+        .orElseThrow(() -> new IOException(folder + " contains no system named " + name));
   }
 
   private static Optional<SystemUnderTest> find(String name, ClassLoader loader) {
@@ -119,7 +119,7 @@ public final class Systems {
     served.removeAll(unsupported.keySet());
     refuse(
         why != null,
-        "the system %s does not serve the workload %s: %s; it serves %s"
+        "the system %s does not support the workload %s: %s; it supports %s"
             .formatted(system.name(), workload, why, String.join(", ", served)));
   }
 
@@ -136,7 +136,7 @@ public final class Systems {
     }
     if (system == null || system.consistency().isEmpty()) {
       Workloads.transactional()
-          .forEach(name -> unserved.put(name, "its clients know no transactions that read"));
+          .forEach(name -> unserved.put(name, "its client has no transactions with reads"));
     }
     return unserved;
   }
@@ -213,27 +213,27 @@ public final class Systems {
     }
     String home = properties.getProperty("assay.home", environment.get("ASSAY_HOME"));
     if (home == null || home.isEmpty()) {
-      throw missing("and its place is not known");
+      throw missing("but its location is unknown");
     }
     return Stream.of(Path.of(home, "target", "dist"), Path.of(home))
         .filter(folder -> Files.isDirectory(folder.resolve("systems")))
         .findFirst()
-        .orElseThrow(() -> missing("and " + home + " holds no build of Assay"))
+        .orElseThrow(() -> missing("but " + home + " contains no build of Assay"))
         .toAbsolutePath();
   }
 
   private static UsageException missing(String why) {
     return new UsageException(
-        "Assay's own systems need its distribution, "
+        "the built-in systems need Assay's distribution, "
             + why
-            + ": let ASSAY_HOME (or -Dassay.home) name a checkout of Assay in which ./assay was"
-            + " run once, or an unpacked release");
+            + ": set ASSAY_HOME (or -Dassay.home) to an unpacked release, or to a checkout in which"
+            + " ./assay has been run once");
   }
 
   /** The system of a user's jar; {@code name} picks one of several. */
   private static SystemUnderTest plugin(Path jar, @Nullable String name) throws IOException {
     if (!Files.isRegularFile(jar)) {
-      String why = Files.exists(jar) ? "it is no file" : "it does not exist";
+      String why = Files.exists(jar) ? "it is not a file" : "it does not exist";
       throw NoInputException.of(jar, new IOException(why));
     }
     NoInputException.unlessRead(jar, () -> new JarFile(jar.toFile())).close();
@@ -253,10 +253,10 @@ public final class Systems {
     refuse(names.isEmpty(), "the plugin " + jar + " names no system in " + services);
     refuse(
         name == null && names.size() > 1,
-        "the plugin holds several systems; --system says which: " + all);
+        "the plugin has several systems; choose one with --system: " + all);
     refuse(
         name != null && !names.contains(name),
-        "the plugin holds no system " + name + ", but " + all);
+        "the plugin has no system " + name + "; it has " + all);
     return found.get(name == null ? 0 : names.indexOf(name));
   }
 }

@@ -41,9 +41,9 @@ class DistributionTest {
   void whenThereIsNoneItSaysHowToGetIt() {
     assertThatThrownBy(() -> folder(Map.of(), Map.of()))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("let ASSAY_HOME (or -Dassay.home) name a checkout");
+        .hasMessageContaining("set ASSAY_HOME (or -Dassay.home) to an unpacked release");
     assertThatThrownBy(() -> folder(Map.of(), Map.of("ASSAY_HOME", home.toString())))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining(home + " holds no build of Assay");
+        .hasMessageContaining(home + " contains no build of Assay");
   }
 }

@@ -57,7 +57,8 @@ final class KnownHolesTest {
     Guarantee stale = Guarantee.invalid("linearizable", "stale", "", List.of(), List.of(read));
     Judgement explained =
         KnownHoles.explained(judgement(stale), RUN, history, each -> each.faults().toString());
-    assertThat(explained.guarantees().getFirst().story()).endsWith("Known of zookeeper: [kill]");
+    assertThat(explained.guarantees().getFirst().story())
+        .endsWith("Known issue in zookeeper: [kill]");
   }
 
   @Test
@@ -66,7 +67,7 @@ final class KnownHolesTest {
     assertThat(told.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(told.guarantees().getFirst().verdict()).isEqualTo(Verdict.INVALID);
     assertThat(told.guarantees().getFirst().story())
-        .containsExactly("A write.", "Known of zookeeper: sync asks no quorum.");
+        .containsExactly("A write.", "Known issue in zookeeper: sync asks no quorum.");
   }
 
   @Test
@@ -74,7 +75,7 @@ final class KnownHolesTest {
     Guarantee bare =
         Guarantee.invalid("linearizable", "stale", "r0 has no order.", List.of(), List.of());
     assertThat(explained(judgement(bare)).guarantees().getFirst().story())
-        .containsExactly("r0 has no order.", "Known of zookeeper: sync asks no quorum.");
+        .containsExactly("r0 has no order.", "Known issue in zookeeper: sync asks no quorum.");
   }
 
   @Test

@@ -16,8 +16,8 @@ final class ReferenceSettingsTest {
     assertThatThrownBy(() -> RunRequest.requireKnown(Map.of("bug", "stale")))
         .isInstanceOf(UsageException.class)
         .hasMessage(
-            "--set bug=stale: the reference server has no seeded bug of that name; for a server of"
-                + " your own say --plugin JAR, too");
+            "--set bug=stale: the reference server has no seeded bug of that name; for your own"
+                + " server, also give --plugin JAR");
     assertThatThrownBy(() -> RunRequest.requireKnown(Map.of("older.tickTme", "5")))
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("--set older.tickTme=5: unknown setting of the reference server")

@@ -67,7 +67,7 @@ record ClientProgram(
           trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
-            "the client program, started without a server, did not greet and " + end.outcome());
+            "the client program, started without a server, wrote no greeting and " + end.outcome());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -237,7 +237,7 @@ public final class DescribedSystem implements SystemUnderTest {
       } catch (IOException e) {
         String error = String.valueOf(e.getMessage());
         if (deadline - MonotonicClock.nanos() <= INIT_PAUSE.toNanos() || !allRun.getAsBoolean()) {
-          String earlier = before.isEmpty() || before.equals(error) ? "" : "; before: " + before;
+          String earlier = before.isEmpty() || before.equals(error) ? "" : "; earlier: " + before;
           throw new IOException(
               "%s (tried for up to %d ms%s)".formatted(error, limit.toMillis(), earlier), e);
         }

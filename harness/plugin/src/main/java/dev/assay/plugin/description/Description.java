@@ -122,7 +122,7 @@ public final class Description {
       }
     }
     long ofMembers = Stream.of("leave", "join", "members").filter(hooks::containsKey).count();
-    all.require(ofMembers == 0 || ofMembers == 3, "leave, join and members go together");
+    all.require(ofMembers == 0 || ofMembers == 3, "leave, join and members must be given together");
   }
 
   private static Claims claims(YamlValue claims) {

@@ -23,7 +23,7 @@ final class StatusCache {
   private long changes;
 
   private static final class Probes {
-    NodeStatus last = new NodeStatus(false, "", -1, "its first status probe has not ended");
+    NodeStatus last = new NodeStatus(false, "", -1, "its first status probe has not finished");
     @Nullable Thread running;
     long began;
     long due;

@@ -169,7 +169,7 @@ final class DescribedSystemTest {
     SystemUnderTest system = system("command: a\nclient: {program: echo no module; exit 2}");
     assertThatExceptionOfType(UncheckedIOException.class)
         .isThrownBy(system::unsupportedWorkloads)
-        .withMessageContaining("did not greet")
+        .withMessageContaining("wrote no greeting")
         .withMessageContaining("exited with 2: no module");
   }
 

@@ -80,9 +80,9 @@ final class DescriptionTest {
           files: {../a: b} | :5: files.../a: the key must be a path inside
           hooks: {ready: 'echo {{set.mode}}'} | :5: hooks.ready: unknown placeholder set.mode
           hooks: {ready: 'echo {{member.name}}'} | unknown placeholder member.name
-          hooks: {ready: 'echo $(({{name}}))'} | {{name}} may not stand in $((...))
+          hooks: {ready: 'echo $(({{name}}))'} | {{name}} is not allowed in $((...))
           hooks: {ready: 'cat <<E {{name}}'} | write ${ASSAY_NAME} instead
-          hooks: {join: a} | :5: hooks: leave, join and members go together
+          hooks: {join: a} | :5: hooks: leave, join and members must be given together
           version: echo {{host}} | :5: version: unknown placeholder host
           image: {{set.a}}:1 | :5: not YAML
           defaults: {workloads: [regster]} | (did you mean register?)

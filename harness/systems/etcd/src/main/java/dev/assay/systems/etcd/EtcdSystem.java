@@ -82,8 +82,7 @@ public final class EtcdSystem implements SystemUnderTest {
     unsupported.remove(ActionKind.MEMBERSHIP.word());
     for (ActionKind clock :
         List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)) {
-      unsupported.put(
-          clock.word(), "etcd, written in Go, asks the kernel for the time, past every library");
+      unsupported.put(clock.word(), "etcd is written in Go, whose clock reads bypass libfaketime");
     }
     return unsupported;
   }
@@ -140,8 +139,8 @@ public final class EtcdSystem implements SystemUnderTest {
   @Override
   public Map<String, String> unsupportedWorkloads() {
     return Map.of(
-        "replicas", "it compares what ZooKeeper's servers say of a node, and etcd keeps less",
-        "access", "etcd has other users, and no nodes that belong to one");
+        "replicas", "it compares ZooKeeper's znode metadata, which etcd does not keep in full",
+        "access", "it needs ZooKeeper's per-znode ACLs, which etcd does not have");
   }
 
   @Override
@@ -197,7 +196,7 @@ public final class EtcdSystem implements SystemUnderTest {
 
       if (flags.containsKey(name) || !FLAG.matcher(name).matches()) {
         throw new IllegalArgumentException(
-            "etcd's flag " + name + " cannot be set: it is the cluster's, or there is none such");
+            "cannot set etcd's flag " + name + ": Assay sets it, or the name is malformed");
       }
     }
     USUAL.forEach(flags::put);
@@ -322,7 +321,7 @@ public final class EtcdSystem implements SystemUnderTest {
 
     private static final String KNOWN =
         "etcd 3.4.20 to 3.4.41, 3.5.0 to 3.5.27 and 3.6.0 to 3.6.8 may answer a linearizable read"
-            + " from what they have when a leader is paused (issue 20418)";
+            + " with stale data when a leader is paused (issue 20418)";
 
     private StaleReads() {}
 
@@ -337,7 +336,7 @@ public final class EtcdSystem implements SystemUnderTest {
           return KNOWN + ".";
         }
       }
-      return unread ? KNOWN + "; which version ran here is not known." : "";
+      return unread ? KNOWN + "; the version in this run is unknown." : "";
     }
 
     /** A pre-release of the fixed version counts as affected. */

@@ -71,8 +71,7 @@ final class Members implements Membership {
 
   @Override
   public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
-    Files.writeString(
-        member.folder().resolve(JOINS), "This node joins a cluster that is there already.\n");
+    Files.writeString(member.folder().resolve(JOINS), "This node joins an existing cluster.\n");
     String url = EtcdSystem.peerUrl(asked, member.name());
     if (!ids(asked).containsKey(url)) {
       var _ = post(asked, "cluster/member/add", "{\"peerURLs\":[\"" + url + "\"]}");

@@ -33,7 +33,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     return switch (request) {
       case Request.Create(String path, byte[] data, Mode mode, boolean _) ->
           switch (mode) {
-            case CONTAINER, TTL -> new Reply.NotDone("etcd has no such nodes");
+            case CONTAINER, TTL -> new Reply.NotDone("etcd has no container or TTL nodes");
             case PERSISTENT -> create(path, data, 0);
             case EPHEMERAL -> create(path, data, lease);
             case PERSISTENT_SEQUENTIAL -> createNext(path, data, 0);
@@ -48,9 +48,9 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
       case Request.Exists(String path, boolean watch) -> exists(path, watch);
       case Request.GetChildren(String path, boolean watch) -> children(path, watch);
       case Request.Sync(String path) -> new Reply.Done(path, null, null);
-      case Request.Listen _, Request.Prove _ -> new Reply.NotDone("not offered: " + request);
+      case Request.Listen _, Request.Prove _ -> new Reply.NotDone("not supported: " + request);
       case Request.Move _, Request.End _ ->
-          throw new IllegalStateException("about the session itself: " + request);
+          throw new IllegalStateException("unexpected session request: " + request);
     };
   }
 
@@ -145,7 +145,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
         return TreeKeys.refused(Refusal.NO_NODE);
       }
     }
-    return new Reply.NotDone("others took the next number " + TRIES + " times");
+    return new Reply.NotDone("other clients took the next sequence number " + TRIES + " times");
   }
 
   /** On failure, the first part whose condition is false determines the error. */

@@ -211,7 +211,7 @@ final class EtcdSystemIT {
     inject(one);
     inject(others);
     Evidence alone = await(done -> cluster().heal(one, done));
-    assertThat(alone.proof()).contains("cannot answer before a majority runs");
+    assertThat(alone.proof()).contains("cannot respond until a majority is running");
     assertThat(alone.proven()).isTrue();
     heal(others);
     allServe();

@@ -75,7 +75,7 @@ final class EtcdSystemTest {
     EtcdSystem etcd = new EtcdSystem();
     assertThatThrownBy(() -> etcd.version(settings))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("names no program");
+        .hasMessageContaining("is not executable");
     assertThat(program.toFile().setExecutable(true)).isTrue();
     assertThat(etcd.version(settings)).isEqualTo("9.9");
     assertThat(etcd.missing(settings)).isEmpty();
@@ -149,7 +149,7 @@ final class EtcdSystemTest {
         "3.3.27, upgraded to 3.4.41"
       })
   void staleReadsAreKnownOfTheVersionsThatHaveThem(String version) {
-    assertThat(cause(version, "pause")).contains("issue 20418").doesNotContain("not known");
+    assertThat(cause(version, "pause")).contains("issue 20418").doesNotContain("unknown");
   }
 
   @ParameterizedTest
@@ -185,7 +185,7 @@ final class EtcdSystemTest {
   void whereNobodyKnowsTheVersionThatIsSaid(String version) {
     assertThat(cause(version, "pause"))
         .contains("3.5.0 to 3.5.27")
-        .contains("which version ran here is not known");
+        .contains("the version in this run is unknown");
   }
 
   @Test

@@ -104,7 +104,7 @@ final class BucketCalls {
     try {
       return bucket.get(key);
     } catch (IOException | JetStreamApiException e) {
-      throw new NotDoneException("nothing was read: " + e.getMessage());
+      throw new NotDoneException("the read failed: " + e.getMessage());
     }
   }
 }

@@ -33,14 +33,14 @@ public final class NatsSystem extends InstalledSystem {
   private static final String SYNC_INTERVAL = JETSTREAM + "sync_interval";
 
   private static final String UNSYNCED =
-      "JetStream acknowledges a write before it is on the disk, and by default syncs every minute"
-          + " (from 2.10, every two): a power loss can take acknowledged writes, or the whole"
-          + " stream. From 2.10 on there is --set jetstream.sync_interval=always.";
+      "JetStream acknowledges a write before it is on disk, and by default syncs every minute (from"
+          + " 2.10, every two), so a power loss can lose acknowledged writes or the whole stream."
+          + " From 2.10 on, use --set jetstream.sync_interval=always.";
 
   private static final String SAME_REVISION =
-      "Up to 2.9.20 a cluster checks the expected revision before it replicates a write and not"
-          + " again, so that several updates of one revision all succeed, without any fault"
-          + " (nats-server issue 4320).";
+      "Up to 2.9.20, a cluster checks the expected revision only before it replicates a write, so"
+          + " several updates of one revision can all succeed, even without faults (nats-server"
+          + " issue 4320).";
 
   private static final Pattern UP_TO_2_9_20 =
       Pattern.compile("(?<![\\d.])2\\.([0-8]\\.\\d+|9\\.(1?\\d|20))\\b");
@@ -90,11 +90,11 @@ public final class NatsSystem extends InstalledSystem {
   @Override
   public Map<String, String> unsupportedActions() {
     Map<String, String> unsupported =
-        withoutClocks("NATS, written in Go, asks the kernel for the time, past every library");
+        withoutClocks("NATS is written in Go, whose clock reads bypass libfaketime");
     if (!syncsAlways) {
       unsupported.put(
           ActionKind.DISK_ERROR.word(),
-          "it may wait for a sync, and JetStream syncs rarely without --set "
+          "the fault may wait for a sync, and JetStream rarely syncs without --set "
               + SYNC_INTERVAL
               + "=always");
     }

@@ -90,7 +90,7 @@ final class StreamCalls {
     while (true) {
       MessageInfo next = stream.getNextMessage(STREAM, queue.sequence + 1, subject);
       if (next.getSeq() <= queue.sequence || next.getSeq() > mark) {
-        throw new IOException("the acknowledged message " + mark + " is not in its place");
+        throw new IOException("the acknowledged message " + mark + " is misplaced");
       }
       queue.sequence = next.getSeq();
       if (queue.sequence == mark) {
@@ -117,7 +117,7 @@ final class StreamCalls {
       while (true) {
         Message next = consumer.nextMessage(NatsClient.LIMIT);
         if (next == null) {
-          throw new IOException("the consumer did not get to the message " + mark);
+          throw new IOException("the consumer did not reach message " + mark);
         }
         String text = new String(next.getData(), StandardCharsets.UTF_8);
         if (!text.equals(MARK)) {

@@ -96,7 +96,7 @@ record RedisClient(Jedis master, int awaited) implements OperationClient {
   public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {
     Object answer = master.eval(SCRIPT, 1, key, f, JsonMapper.shared().writeValueAsString(value));
     if (awaited > 0 && master.waitReplicas(awaited, WAIT_MILLIS) < awaited) {
-      throw new IOException("WAIT: fewer than " + awaited + " replicas have it");
+      throw new IOException("WAIT: fewer than " + awaited + " replicas acknowledged the write");
     }
     if (answer instanceof String word && word.startsWith("!")) {
       throw new NotDoneException(word.substring(1));

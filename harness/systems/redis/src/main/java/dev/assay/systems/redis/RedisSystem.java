@@ -92,7 +92,7 @@ public final class RedisSystem extends InstalledSystem {
 
   @Override
   public Map<String, String> unsupportedActions() {
-    return withoutClocks("redis-server hangs at its start when libfaketime is loaded");
+    return withoutClocks("redis-server hangs at startup when libfaketime is loaded");
   }
 
   @Override
@@ -151,7 +151,7 @@ public final class RedisSystem extends InstalledSystem {
     String wait = Objects.requireNonNullElse(settings.remove(WAIT), Integer.toString(majority - 1));
     if (!wait.matches("[0-8]") || Integer.parseInt(wait) > plan.peers().size()) {
       throw new IllegalArgumentException(
-          "--set wait is from 0 to the number of replicas, not " + wait);
+          "--set wait must be from 0 to the number of replicas, not " + wait);
     }
     awaited = Integer.parseInt(wait);
     plan.hosts().forEach((node, announced) -> nodes.put(announced, node));
@@ -236,7 +236,7 @@ public final class RedisSystem extends InstalledSystem {
     }
     String master = role.getFirst().equals("master") ? node : nodes.get(role.get(1).toString());
     if (master == null) {
-      throw new IOException(node + " is a replica of a master that is not known");
+      throw new IOException(node + " is a replica of an unknown master");
     }
     return new RedisClient(RedisClient.connect(address.apply(master)), awaited);
   }

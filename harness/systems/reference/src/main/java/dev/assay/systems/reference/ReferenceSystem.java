@@ -112,7 +112,7 @@ public final class ReferenceSystem implements SystemUnderTest {
 
   @Override
   public Map<String, String> unsupportedActions() {
-    return Map.of(ActionKind.MEMBERSHIP.word(), "the members of the reference server are fixed");
+    return Map.of(ActionKind.MEMBERSHIP.word(), "the reference server has a fixed membership");
   }
 
   /** A server limited to feature level 1. */
@@ -276,7 +276,7 @@ public final class ReferenceSystem implements SystemUnderTest {
   static String host(NodePlan plan, String node) {
     String host = plan.hosts().get(node);
     if (host == null) {
-      throw new IllegalArgumentException("no address of " + node + " among " + plan.hosts());
+      throw new IllegalArgumentException("no address for " + node + " among " + plan.hosts());
     }
     return host;
   }

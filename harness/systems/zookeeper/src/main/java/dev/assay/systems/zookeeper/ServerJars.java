@@ -60,7 +60,7 @@ record ServerJars(List<Path> all) {
     ServerJars jars = new ServerJars(inside(folder));
     if (jars.version().isEmpty()) {
       throw new IllegalArgumentException(
-          "no zookeeper-VERSION.jar lies in the folder of --set %s=%s".formatted(SETTING, folder));
+          "no zookeeper-VERSION.jar is in the folder of --set %s=%s".formatted(SETTING, folder));
     }
     return jars;
   }

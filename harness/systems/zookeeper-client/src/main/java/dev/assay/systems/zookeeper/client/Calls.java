@@ -51,7 +51,7 @@ record Calls(ZooKeeper client, boolean plainCreate) {
           client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, bare(completion), null);
       case Request.Prove prove -> prove(prove, completion);
       case Request.Move _, Request.End _ ->
-          throw new IllegalStateException("no call of the client: " + request);
+          throw new IllegalStateException("unexpected session request: " + request);
     }
   }
 

@@ -82,7 +82,7 @@ final class Handle extends ZooKeeper {
             answer.accept(
                 code == KeeperException.Code.OK.intValue()
                     ? new Reply.Done(null, null, null)
-                    : new Reply.Unknown("the end was answered by code " + code));
+                    : new Reply.Unknown("closing the session returned code " + code));
     cnxn.queuePacket(header, new ReplyHeader(), null, null, callback, null, null, null, null);
   }
 

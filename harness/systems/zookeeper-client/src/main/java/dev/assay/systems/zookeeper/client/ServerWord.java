@@ -37,7 +37,7 @@ public final class ServerWord {
       while (length < answer.length) {
         long leftMillis = Math.ceilDiv(deadline - System.nanoTime(), 1_000_000L);
         if (leftMillis <= 0) {
-          throw new SocketTimeoutException("no whole answer to " + word);
+          throw new SocketTimeoutException("incomplete response to " + word);
         }
         socket.setSoTimeout((int) leftMillis);
         int count = in.read(answer, length, answer.length - length);

@@ -38,7 +38,7 @@ public final class ZooCfgWriter {
       Map<String, String> decided, Map<String, String> usual, Map<String, String> settings) {
     for (String key : settings.keySet()) {
       if (decided.containsKey(key)) {
-        throw new IllegalArgumentException(key + " is not free: the cluster decides it");
+        throw new IllegalArgumentException(key + " cannot be set: Assay sets it for the cluster");
       }
     }
     Map<String, String> keys = new LinkedHashMap<>(decided);

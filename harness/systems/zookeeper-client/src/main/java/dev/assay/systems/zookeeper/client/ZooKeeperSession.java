@@ -265,7 +265,7 @@ public final class ZooKeeperSession implements Coordination {
 
   private void move(String target, Open open, List<Runnable> news) {
     node = target;
-    abort("the session moves on", "the session moves", news);
+    abort("the session is moving to another node", "the session is moving", news);
     move = open;
     Life current = life;
     if (state == State.ENDING && current != null) {
@@ -295,7 +295,7 @@ public final class ZooKeeperSession implements Coordination {
       refuse(open, "there is no session", news);
       return;
     }
-    abort("the session was left", "the session was left", news);
+    abort("the session was abandoned", "the session was abandoned", news);
     life = null;
     state = State.OVER;
     left.whenStopped = () -> open.answer(new Reply.Done(null, null, null));
