@@ -25,9 +25,9 @@ public final class BalancePlot {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"", 2 * WIDTH, HEIGHT);
     svg.format(" font-family=\"sans-serif\" font-size=\"11\" fill=\"#333\">%n");
     svg.format("<rect width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>%n");
-    String shares = "Share of the ensemble furthest from even, 1 = even";
+    String shares = "Share of the least balanced ensemble (1 = even)";
     new Panel(shares, LEFT, Trial::worstShare, 0.9, 1.1).draw(columns, svg);
-    String moved = "Paths that move when one joins, 1 = its even share";
+    String moved = "Paths moved when an ensemble joins (1 = even share)";
     new Panel(moved, WIDTH + LEFT, Trial::moved, 0, 1.15).draw(columns, svg);
     return svg + "</svg>\n";
   }
@@ -68,7 +68,7 @@ public final class BalancePlot {
             from + width / 2, TOP + PLOT_HEIGHT + 20, columns.get(column).virtualNodes());
       }
       svg.format(
-          "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\">virtual nodes of each ensemble</text>%n",
+          "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\">virtual nodes per ensemble</text>%n",
           left + PLOT_WIDTH / 2, TOP + PLOT_HEIGHT + 40);
     }
   }

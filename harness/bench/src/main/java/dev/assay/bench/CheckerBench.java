@@ -62,7 +62,7 @@ public record CheckerBench(
   public CheckerBench {
     if (scale < 1 || rounds < 1) {
       throw new UsageException(
-          "no benchmark of %d rounds at a scale of 1/%d".formatted(rounds, scale));
+          "rounds (%d) and scale (%d) must be at least 1".formatted(rounds, scale));
     }
     if (recorded != null) {
       var _ = files(recorded.resolve("etcd-logs"));
@@ -147,11 +147,11 @@ public record CheckerBench(
     try (var listed = Files.list(folder)) {
       List<Path> files = listed.filter(Files::isRegularFile).sorted().toList();
       if (files.isEmpty()) {
-        throw new NoInputException("no recorded histories: there is no file in " + folder, null);
+        throw new NoInputException("no recorded histories: no files in " + folder, null);
       }
       return files;
     } catch (IOException unreadable) {
-      throw new NoInputException("no recorded histories: no folder " + folder, unreadable);
+      throw new NoInputException("no recorded histories: cannot read " + folder, unreadable);
     }
   }
 
@@ -172,7 +172,7 @@ public record CheckerBench(
           long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
           Stopwatch watch = new Stopwatch();
           if (!check.getAsBoolean()) {
-            throw new IllegalStateException(name + ": the checker came to the wrong verdict");
+            throw new IllegalStateException(name + ": the checker returned the wrong verdict");
           }
           long wall = watch.nanos();
           cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu;

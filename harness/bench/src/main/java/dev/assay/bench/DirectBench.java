@@ -97,7 +97,8 @@ final class DirectBench implements AutoCloseable {
     cluster.kill(node);
     Reading restart = new Reading("large.restart", "ms", startAll());
     try (Coordination session = sessions.open(node)) {
-      Load.until(() -> done(session, new Request.Exists(last)), last + " is gone after a restart");
+      Load.until(
+          () -> done(session, new Request.Exists(last)), last + " is missing after a restart");
     }
     return List.of(memory, restart);
   }
@@ -116,7 +117,7 @@ final class DirectBench implements AutoCloseable {
     List<Coordination> open = others.stream().map(sessions::open).toList();
     try {
       for (Coordination session : open) {
-        Load.until(() -> done(session, WRITE), "a follower serves no session");
+        Load.until(() -> done(session, WRITE), "a follower is not serving");
       }
       Stopwatch watch = new Stopwatch();
       cluster.kill(leader);
@@ -132,11 +133,11 @@ final class DirectBench implements AutoCloseable {
   private String leader() throws IOException, InterruptedException {
     Load.until(
         () -> cluster.nodes().stream().allMatch(node -> cluster.status(node).serves()),
-        "not all nodes serve");
+        "not all nodes are serving");
     return cluster.nodes().stream()
         .filter(node -> !cluster.status(node).mode().equals("follower"))
         .findFirst()
-        .orElseThrow(() -> new IOException("no node leads"));
+        .orElseThrow(() -> new IOException("the cluster has no leader"));
   }
 
   /**
@@ -188,7 +189,7 @@ final class DirectBench implements AutoCloseable {
         open.add(Load.send(session, create));
         while (open.size() > (i == znodes - 1 ? 0 : OPEN_CREATES - 1)) {
           if (!(Load.await(open.remove(), Load.PATIENCE_MILLIS) instanceof Reply.Done)) {
-            throw new IOException("not all znodes up to " + path + " were made: lower --znodes");
+            throw new IOException("not all znodes up to " + path + " were created: lower --znodes");
           }
         }
       }

@@ -67,19 +67,19 @@ final class Load implements AutoCloseable {
   /** Waits until each session has its znode, then works for {@code millis}. */
   Measured measure(Work work, int inFlight, long millis) throws IOException, InterruptedException {
     for (Lane lane : lanes) {
-      until(lane::prepare, "no session was served for " + lane.path);
+      until(lane::prepare, "no session could prepare " + lane.path);
     }
     Round round =
         new Round(
             work, new Stopwatch(), millis * 1_000_000, new CountDownLatch(lanes.size() * inFlight));
     lanes.forEach(lane -> lane.begin(inFlight, round));
     if (!round.open().await(millis + 2 * SESSION_MILLIS, TimeUnit.MILLISECONDS)) {
-      throw new IOException("requests were not answered");
+      throw new IOException("requests timed out");
     }
     double seconds = round.watch().seconds();
     long[] all = lanes.stream().flatMapToLong(lane -> Arrays.stream(lane.kept())).toArray();
     if (all.length == 0) {
-      throw new IOException("no request was carried out");
+      throw new IOException("no request succeeded");
     }
     Arrays.sort(all);
     long done = lanes.stream().mapToLong(lane -> lane.done.get()).sum();
@@ -95,7 +95,7 @@ final class Load implements AutoCloseable {
     try {
       return answer.get(millis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("no answer: " + e, e);
+      throw new IOException("no response: " + e, e);
     }
   }
 

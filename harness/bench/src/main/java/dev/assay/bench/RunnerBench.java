@@ -88,7 +88,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
     if (number > 0) {
       all.add(verdict);
       listener.report(
-          "%d operations, %.0f a second, %s", ends.getCount(), perSecond, verdict.word());
+          "%d operations, %.0f per second, %s", ends.getCount(), perSecond, verdict.word());
     }
     return List.of(
         new Reading("operations-per-second", "ops/s", perSecond),
@@ -128,7 +128,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
       var ended = runner.start().applyToEither(crashed, same -> same);
       RunCompletion end = Load.await(ended, spec.timeLimitMillis() + GRACE_MILLIS);
       if (!(end instanceof RunCompletion.Completed)) {
-        throw new IllegalStateException("the run ended by " + end);
+        throw new IllegalStateException("the run did not complete: " + end);
       }
     }
 
@@ -163,12 +163,12 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
 
     @Override
     public void inject(FaultAction action, Consumer<Evidence> done) {
-      throw new UnsupportedOperationException("it has no faults");
+      throw new UnsupportedOperationException("this cluster has no faults");
     }
 
     @Override
     public void heal(FaultAction action, Consumer<Evidence> done) {
-      throw new UnsupportedOperationException("it has no faults");
+      throw new UnsupportedOperationException("this cluster has no faults");
     }
 
     @Override

@@ -56,7 +56,7 @@ public record ServerBench(
       List<String> parts, int rounds, @Nullable Integer ensembles, Figure.Listener listener)
       throws IOException, InterruptedException {
     if (rounds < 1 || peer.equals(OWN)) {
-      throw new UsageException("--rounds must be at least 1, and the peer another system");
+      throw new UsageException("--rounds must be at least 1, and the peer must be another system");
     }
     var _ = Systems.named(peer);
     var known = peer.equals("zookeeper") ? List.of(PROXY, DIRECT, "large") : List.of(PROXY);

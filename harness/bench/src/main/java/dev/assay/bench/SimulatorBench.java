@@ -28,7 +28,7 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
   public SimulatorBench {
     if (runs < 1 || rounds < 1 || warmUp < 0) {
       throw new IllegalArgumentException(
-          "no benchmark of %d rounds of %d runs".formatted(rounds, runs));
+          "rounds and runs must be at least 1, but are %d and %d".formatted(rounds, runs));
     }
   }
 
@@ -78,7 +78,7 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
     }
     if (number > 0) {
       listener.report(
-          "%d runs, of which %d count: %.1f of them per CPU second",
+          "%d runs, %d with enough acknowledged writes: %.1f of those per CPU second",
           all.seeds(), counted, counted / cpu);
     }
     return List.of(

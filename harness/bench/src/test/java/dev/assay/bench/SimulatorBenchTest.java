@@ -24,7 +24,9 @@ class SimulatorBenchTest {
 
     assertThat(new SimulatorBench("register", 3, 2, 0).run(heard)).isTrue();
 
-    assertThat(heard.lines).hasSize(2).allMatch(line -> line.startsWith("3 runs, of which "));
+    assertThat(heard.lines)
+        .hasSize(2)
+        .allMatch(line -> line.matches("3 runs, \\d+ with enough .*"));
     long counted = Long.parseLong(heard.lines.getFirst().split(" ", -1)[4]);
     assertThat(heard.value("simulator.runs-that-count")).isEqualTo(100.0 * counted / 3);
     assertThat(heard.value("simulator.acknowledged-operations-median") >= 3_000)

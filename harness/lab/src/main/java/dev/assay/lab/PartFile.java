@@ -57,7 +57,7 @@ public final class PartFile {
       Path results, @Nullable Shard shard, String command, String plan, long size, String unit) {
     if (shard != null && shard.parts() > size) {
       throw new UsageException(
-          "--shard: %s cannot be split into %d parts: take fewer"
+          "--shard: %s cannot be split into %d parts: use fewer parts"
               .formatted(Wording.count(size, unit), shard.parts()));
     }
     this.sharded = shard != null;
@@ -121,7 +121,7 @@ public final class PartFile {
     }
     if (found.isEmpty()) {
       throw new NoInputException(
-          "no " + Part.FILE + " lies in " + folders + ": name the folders that --shard wrote",
+          "no " + Part.FILE + " found in " + folders + ": pass the folders that --shard wrote",
           null);
     }
     return found;
@@ -146,27 +146,27 @@ public final class PartFile {
 
   private static String conflict(Part one, Part other) {
     if (one.whole().equals(other.whole())) {
-      return one.index() == other.index() ? "are the same part: leave one out" : "";
+      return one.index() == other.index() ? "are the same part: pass only one" : "";
     }
     return one.whole().command().equals(other.whole().command())
             && one.whole().parts() == other.whole().parts()
-        ? "planned different work: use one version of Assay, on machines that allow the same faults"
-        : "are parts of different commands: give each command an --out of its own";
+        ? "planned different work: use one Assay version, on machines that support the same faults"
+        : "are parts of different commands: give each command its own --out";
   }
 
   private static Part read(Path file) {
     try {
       if (Files.size(file) > MOST_BYTES) {
-        throw new IOException("it has more than 64 MiB");
+        throw new IOException("the file is larger than 64 MiB");
       }
       JsonNode tree = JSON.readTree(Files.readAllBytes(file));
       if (tree.path("format").asInt(0) != Part.FORMAT) {
-        throw new IOException("it is no part of the format " + Part.FORMAT);
+        throw new IOException("not a part file in format " + Part.FORMAT);
       }
       return JSON.treeToValue(tree, Part.class);
     } catch (JacksonException damaged) {
       throw new NoInputException(
-          "cannot read " + file + ": it is damaged; run that part again", damaged);
+          "cannot read " + file + ": the file is corrupt; rerun that part", damaged);
     } catch (IOException unreadable) {
       throw NoInputException.of(file, unreadable);
     }

@@ -19,7 +19,7 @@ public record Shard(int index, int parts) {
   public Shard {
     if (index < 1 || index > parts || parts > Part.MOST) {
       throw new IllegalArgumentException(
-          "there is no part %d of %d: they count from 1, to %d at most"
+          "there is no part %d of %d: parts are numbered from 1, and the limit is %d"
               .formatted(index, parts, Part.MOST));
     }
   }
@@ -34,7 +34,7 @@ public record Shard(int index, int parts) {
     if (text.equals("auto")) {
       if (kubernetes) {
         throw new IllegalArgumentException(
-            "Kubernetes does not tell how many parts there are: say auto/N");
+            "Kubernetes does not provide the number of parts: use auto/N");
       }
       return slurm
           ? ofArray(environment)
@@ -42,7 +42,7 @@ public record Shard(int index, int parts) {
     }
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
-      throw new IllegalArgumentException("'" + text + "' is none of I/N, auto and auto/N");
+      throw new IllegalArgumentException("'" + text + "' is not I/N, auto or auto/N");
     }
     int parts = Integer.parseInt(form.group(2));
     if (!form.group(1).equals("auto")) {
@@ -60,7 +60,7 @@ public record Shard(int index, int parts) {
     int count = number(environment, SLURM + "COUNT");
     if (first > 1 || number(environment, SLURM + "MAX") - first + 1 != count) {
       throw new IllegalArgumentException(
-          "this array of Slurm has only some of the parts: say auto/N");
+          "this Slurm array covers only some of the parts: use auto/N");
     }
     return new Shard(number(environment, SLURM + "ID") - first + 1, count);
   }
@@ -69,7 +69,7 @@ public record Shard(int index, int parts) {
     String text = environment.getOrDefault(name, "");
     if (!text.matches("\\d{1,9}")) {
       throw new IllegalArgumentException(
-          "this is no parallel job of GitLab, Slurm or Kubernetes (%s holds no number): say I/N"
+          "not a parallel GitLab, Slurm or Kubernetes job (%s is not a number): use I/N"
               .formatted(name));
     }
     return Integer.parseInt(text);
@@ -79,7 +79,7 @@ public record Shard(int index, int parts) {
   public static void requireSeed(@Nullable Shard shard, @Nullable Long seed) {
     UsageException.refuse(
         shard != null && seed == null,
-        "--shard needs --seed, the same for all parts: the number of the pipeline will do");
+        "--shard needs the same --seed for all parts, such as the pipeline number");
   }
 
   /** How many of {@code size} items belong to this part. */

@@ -125,7 +125,7 @@ public final class Trials {
           Future<R> one = finished.poll(patience, TimeUnit.SECONDS);
           if (one == null) {
             patience = 0;
-            throw new IllegalStateException("a run does not end: " + running.values());
+            throw new IllegalStateException("a run did not terminate: " + running.values());
           }
           done.accept(Objects.requireNonNull(running.remove(one)), result(one));
         }

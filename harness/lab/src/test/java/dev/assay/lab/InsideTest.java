@@ -19,8 +19,8 @@ class InsideTest {
 
   @ParameterizedTest
   @CsvSource({
-    "QUORUM_SHORT, nodes only when",
-    "REPLY_BEFORE_COMMIT, was applied anywhere",
+    "QUORUM_SHORT, is durable on only",
+    "REPLY_BEFORE_COMMIT, no node has applied anything above",
   })
   void aSeededBugBreaksDurability(SeededBug bug, String what) {
     assertThat(firstBroken(bug)).anyMatch(broken -> broken.contains(what));

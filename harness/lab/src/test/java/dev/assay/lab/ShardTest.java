@@ -60,10 +60,11 @@ class ShardTest {
 
   @Test
   void whatNamesNoPartIsRefused() {
-    assertThatThrownBy(() -> Shard.of("0/8", Map.of())).hasMessageContaining("count from 1");
+    assertThatThrownBy(() -> Shard.of("0/8", Map.of())).hasMessageContaining("numbered from 1");
     assertThatThrownBy(() -> Shard.of("9/8", Map.of())).hasMessageContaining("no part 9 of 8");
-    assertThatThrownBy(() -> Shard.of("3", Map.of())).hasMessageContaining("none of I/N");
-    assertThatThrownBy(() -> Shard.of("auto", Map.of())).hasMessageContaining("no parallel job");
+    assertThatThrownBy(() -> Shard.of("3", Map.of())).hasMessageContaining("is not I/N");
+    assertThatThrownBy(() -> Shard.of("auto", Map.of()))
+        .hasMessageContaining("not a parallel GitLab");
     assertThatThrownBy(() -> Shard.of("auto", array(3, 1, 5, 3))).hasMessageContaining("auto/N");
     assertThatThrownBy(() -> Shard.of("auto", Map.of("JOB_COMPLETION_INDEX", "2")))
         .hasMessageContaining("auto/N");

@@ -57,9 +57,9 @@ public final class RecordedInput {
         judgement.guarantees().stream().map(told -> moved(told, moved)).toList();
     Map<String, String> said = new TreeMap<>(remarks);
     if (!timed) {
-      said.put(TIMES, "none: a line of the history stands for a millisecond");
+      said.put(TIMES, "not recorded; each history line counts as one millisecond");
     } else if (first > 0) {
-      said.put(TIMES, "counted from " + Wording.at(first) + " of the recorder's clock");
+      said.put(TIMES, "relative to " + Wording.at(first) + " on the recorder's clock");
     }
     RunSpec spec =
         new RunSpec(name, CLUSTER, 0, judgedAs, List.of(), rows(history), 0, 0, 0, "", said);

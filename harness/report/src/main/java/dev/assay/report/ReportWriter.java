@@ -113,7 +113,7 @@ public final class ReportWriter {
     String nodes = spec.nodes() > 0 ? ", " + Wording.count(spec.nodes(), "node") : "";
     html.masthead(
         input.recorded()
-            ? spec.system() + ", judged as " + spec.workload()
+            ? spec.system() + ", checked as " + spec.workload()
             : spec.workload() + " on " + input.system().name() + nodes);
     for (Section section : sections) {
       if (!section.title().isEmpty()) {

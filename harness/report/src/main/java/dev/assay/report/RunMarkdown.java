@@ -42,8 +42,10 @@ public final class RunMarkdown {
     out.paragraph(Markdown.text(input.reason()));
     input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
     out.paragraph(
-        Markdown.text(about(input.spec())) + ". Again: " + Markdown.code(input.repeatCommand()));
-    out.line("| | promise | what was found |");
+        Markdown.text(about(input.spec()))
+            + ". To repeat: "
+            + Markdown.code(input.repeatCommand()));
+    out.line("| | guarantee | result |");
     out.line("|---|---|---|");
     input.guarantees().forEach(this::row);
     out.line("");
@@ -55,7 +57,7 @@ public final class RunMarkdown {
 
   private String about(RunSpec spec) {
     String faults = spec.faults().isEmpty() ? "no faults" : String.join(", ", spec.faults());
-    String bug = spec.bug().isEmpty() ? "" : "; the seeded bug " + spec.bug() + " was switched on";
+    String bug = spec.bug().isEmpty() ? "" : "; the seeded bug " + spec.bug() + " was enabled";
     return "%s on %s (%s, %s) under %s; seed %d%s"
         .formatted(
             spec.workload(),
@@ -85,7 +87,7 @@ public final class RunMarkdown {
   private void known(Guarantee guarantee) {
     Map<Long, Entry> lines =
         guarantee.evidence().stream().collect(Collectors.toMap(Entry::index, Function.identity()));
-    out.line("| line | who | what | known then |");
+    out.line("| line | process | operation | known state |");
     out.line("|---|---|---|---|");
     for (KnownThen each : guarantee.known()) {
       Entry entry = lines.get(each.line());
@@ -101,7 +103,7 @@ public final class RunMarkdown {
   private void unavailable() {
     if (!input.unavailable().isEmpty()) {
       out.line("");
-      out.paragraph("Faults that were asked for and left out:");
+      out.paragraph("Requested faults that were left out:");
       input.unavailable().forEach((kind, why) -> out.line("- " + Markdown.text(kind + ": " + why)));
     }
   }
@@ -113,7 +115,7 @@ public final class RunMarkdown {
             .map(OperationTally::total)
             .reduce(Outcomes.NONE, Outcomes::plus);
     long proven = history.faults().stream().filter(FaultEpisode::proven).count();
-    return "Operations: %s ok, %s failed, %s unknown. Faults: %d asked for, %d proven."
+    return "Operations: %s ok, %s failed, %s unknown. Faults: %d requested, %d proven."
         .formatted(
             Wording.count(all.ok()),
             Wording.count(all.fail()),

@@ -159,7 +159,7 @@ public final class TraceWriter {
         span(rows, row, name, reign.from(), reign.to(), Map.of());
       }
       for (NodeStory.Down down : node.downs()) {
-        String name = down.provoked() ? "down" : "down, unprovoked";
+        String name = down.provoked() ? "down" : "down, unexpectedly";
         int row = rows.row(node.name(), down.from(), down.to());
         span(rows, row, name, down.from(), down.to(), Map.of("detail", down.detail()));
       }

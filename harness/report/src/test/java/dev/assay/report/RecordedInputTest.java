@@ -23,11 +23,11 @@ final class RecordedInputTest {
     String page = page("list-append", RecordedHistories.WRITE_SKEW);
     assertThat(page)
         .contains(
-            "recorded.edn, judged as list-append", "“strict-serializable” is broken (G2-item)")
+            "recorded.edn, checked as list-append", "“strict-serializable” is violated (G2-item)")
         .contains("class=\"config\"", "T1 of process 0 from line 1 to 3", ">rw on ")
-        .contains("none: a line of the history stands for a millisecond")
+        .contains("not recorded; each history line counts as one millisecond")
         .contains("Assumed", "as &lt;img&gt; takes it")
-        .doesNotContain("<img>", "Faults proven", "No fault was asked for", "junit.xml", ">Seed<");
+        .doesNotContain("<img>", "Faults proven", "No fault was requested", "junit.xml", ">Seed<");
   }
 
   @Test
@@ -36,7 +36,7 @@ final class RecordedInputTest {
     assertThat(page)
         .contains(">state 2<", ">✕ w1, w2<", "r3 (read of 1) is not possible in this state")
         .contains("Recorded over")
-        .doesNotContain("stands for a millisecond");
+        .doesNotContain("counts as one millisecond");
   }
 
   @Test
@@ -49,7 +49,7 @@ final class RecordedInputTest {
         {:type :ok, :process 1, :f :read, :value 7, :time 1700000000250000000}
         """;
     assertThat(page("register", edn))
-        .contains("counted from 1700000000.000 s", ">0.002 s<", ">0.250 s<", "\"end\":250000");
+        .contains("relative to 1700000000.000 s", ">0.002 s<", ">0.250 s<", "\"end\":250000");
   }
 
   @Test

@@ -34,7 +34,7 @@ final class ReportWriterTest {
   void opensWithTheVerdictTheReasonAndTheCommand() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page.indexOf(">Invalid</strong>")).isPositive();
-    assertThat(page).contains("“linearizable” is broken (stale read)");
+    assertThat(page).contains("“linearizable” is violated (stale read)");
     assertThat(page).contains("./assay run <span class=\"option\">--workload</span> register");
     assertThat(page.indexOf(">Invalid</strong>")).isLessThan(page.indexOf(">What went wrong</h2>"));
     assertThat(page.indexOf(">What went wrong</h2>")).isLessThan(page.indexOf(">Guarantees</h2>"));
@@ -44,7 +44,7 @@ final class ReportWriterTest {
   void saysWhatRanAndWhatJudgedItWhereThatIsAnother() throws IOException {
     assertThat(written(Samples.invalid(50)))
         .contains("<dt>Assay</dt><dd>0.1.0</dd>", "<dt>reference</dt><dd>0.1.0</dd>")
-        .doesNotContain("Judged by");
+        .doesNotContain("Checked by");
     ReportInput sample = Samples.invalid(50);
     Map<String, String> versions = Map.of("assay", "0.1.0", ReportInput.JUDGE, "0.2.0");
     ReportInput again =
@@ -56,7 +56,7 @@ final class ReportWriterTest {
             sample.guarantees(),
             "again",
             versions);
-    assertThat(written(again)).contains("<dt>Judged by Assay</dt><dd>0.2.0</dd>");
+    assertThat(written(again)).contains("<dt>Checked by Assay</dt><dd>0.2.0</dd>");
   }
 
   @Test
@@ -64,11 +64,12 @@ final class ReportWriterTest {
     ReportInput valid = Samples.valid(100);
     assertThat(written(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
         .contains("<div class=\"verdict valid\">", "Runs as dense as this one find 7 of the 10")
-        .doesNotContain("but thin");
+        .doesNotContain("coverage is thin");
     assertThat(written(Samples.worth(valid, new Worth(40, OptionalInt.of(2), 10))))
-        .contains("<div class=\"verdict valid thin\">", "<span>but thin; all 4 promises")
+        .contains(
+            "<div class=\"verdict valid thin\">", "<span>but coverage is thin; all 4 guarantees")
         .contains("Thin: runs as dense as this one find 2 of the 10 seeded bugs");
-    assertThat(written(valid)).doesNotContain("but thin", "as dense as");
+    assertThat(written(valid)).doesNotContain("coverage is thin", "as dense as");
   }
 
   @Test
@@ -78,7 +79,7 @@ final class ReportWriterTest {
     assertThat(page).contains("<svg viewBox").contains("read x → 3").contains("cas x [4, 1] ?");
     assertThat(page)
         .contains(
-            ">Known then</th>", "<div class=\"broken\">✕ x cannot be 3</div>", ">x is 4</text>");
+            ">Known state</th>", "<div class=\"broken\">✕ x cannot be 3</div>", ">x is 4</text>");
   }
 
   @Test
@@ -96,7 +97,7 @@ final class ReportWriterTest {
     assertThat(written(Samples.valid(2_000))).doesNotContain("What went wrong");
     assertThat(written(Samples.unknown(2_000)))
         .doesNotContain("What went wrong")
-        .contains("no violation was seen");
+        .contains("no violation was found");
   }
 
   @Test
@@ -181,7 +182,7 @@ final class ReportWriterTest {
     ReportInput empty =
         Samples.input(
             sample.spec(), List.of(), Verdict.UNKNOWN, "nothing ran", List.of(), "x", Map.of());
-    assertThat(written(empty)).contains("nothing ran").contains("Nothing was judged.");
+    assertThat(written(empty)).contains("nothing ran").contains("No guarantee was checked.");
   }
 
   @Test

@@ -18,7 +18,7 @@ final class RunMarkdownTest {
     String text = RunMarkdown.of(Samples.invalid(500));
     assertThat(text)
         .startsWith("## Assay run: INVALID\n\nClient 4 read x = 3 from n1 although")
-        .contains("seed 4815162342", "Again: <code>./assay run --workload register")
+        .contains("seed 4815162342", "To repeat: <code>./assay run --workload register")
         .contains("| ✕ invalid | linearizable | Client 4 read")
         .containsPattern("\\| \\d+ \\| process 4 \\| read x 3 \\| ✕ x cannot be 3 \\|")
         .contains("### linearizable&#58; stale read\n\n- Client 2 wrote x = 3")
@@ -70,7 +70,7 @@ final class RunMarkdownTest {
     assertThat(RunMarkdown.of(lacking))
         .endsWith(
             """
-            Faults that were asked for and left out:
+            Requested faults that were left out:
 
             - clock-jump&#58; it needs &#60;b&#62;root
             - cpu&#58; no

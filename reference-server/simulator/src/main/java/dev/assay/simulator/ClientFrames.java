@@ -70,7 +70,7 @@ final class ClientFrames {
   }
 
   private static IllegalArgumentException unused(Object request) {
-    return new IllegalArgumentException("no workload asks for " + request);
+    return new IllegalArgumentException("no workload sends " + request);
   }
 
   private ByteWriter head(int xid, Operation operation) {

@@ -52,7 +52,7 @@ final class ClientMessages {
       case Request.Listen(String path) -> new ClientRequest.AddWatch(xid, path, true);
       case Request.End _ -> new ClientRequest.Close(xid);
       case Request.Move _, Request.Prove _ ->
-          throw new IllegalArgumentException("no server hears of " + request);
+          throw new IllegalArgumentException("not a server request: " + request);
     };
   }
 

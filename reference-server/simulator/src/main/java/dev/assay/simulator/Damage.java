@@ -52,7 +52,7 @@ record Damage(SimDisk disk, Place place, String what, BooleanSupplier unchanged,
     SimFile file = place.file();
     SimFile before = file.copy();
     int offset = 1 + (int) ((place.end() - 1) * millionths / 1_000_000);
-    String what = place.name() + " ends at byte " + offset + " and not at " + place.end();
+    String what = place.name() + " ends at byte " + offset + " instead of " + place.end();
     Damage damage =
         new Damage(disk, place, what, () -> file.length() == offset, () -> file.restore(before));
     file.damageFrom(offset);

@@ -60,10 +60,11 @@ final class DamageFaults extends WorldFaults {
 
   private void inEffect(String node, @Nullable Done done, Findings findings) {
     if (done == null) {
-      findings.expect(false, node + " has a file that can be damaged so that it must notice");
+      findings.expect(false, node + " has a file in which it must detect damage");
     } else {
       findings.expect(done.there(), "on %s %s".formatted(node, done.damage().what()));
-      findings.mention(node + (down.down(node) ? " does not run with it" : " runs with it"));
+      findings.mention(
+          node + (down.down(node) ? " is down with the damage" : " is running with the damage"));
     }
   }
 
@@ -80,7 +81,7 @@ final class DamageFaults extends WorldFaults {
         findings ->
             own.forEach((node, each) -> {
               Damage damage = each.damage();
-              findings.expect(!damage.there(), "not on " + node + ": " + damage.what());
+              findings.expect(!damage.there(), "no longer true on " + node + ": " + damage.what());
               down.expectReleased(node, action.id(), findings);
             }));
   }

@@ -57,7 +57,7 @@ final class DiskFaults extends WorldFaults {
         lookAtEach(
             action,
             done,
-            (node, seen) -> seen.expect(disk(node).full(), "the disk of " + node + " has no room"));
+            (node, seen) -> seen.expect(disk(node).full(), "the disk of " + node + " is full"));
       }
       default -> {
         boolean sync = "sync".equals(action.parameters().get("failing"));
@@ -86,7 +86,7 @@ final class DiskFaults extends WorldFaults {
     boolean gone = action.nodes().stream().allMatch(down::down);
     if ((failures > 0 && gone) || world.now() >= until || !waiting.contains(action.id())) {
       Findings findings = new Findings();
-      findings.expect(failures > 0, failures + " calls to the disks failed");
+      findings.expect(failures > 0, failures + " disk calls failed");
       for (String node : action.nodes()) {
         findings.expect(down.down(node), node + " is down");
       }
@@ -119,8 +119,8 @@ final class DiskFaults extends WorldFaults {
             findings.expect(
                 disk(node).slowedDownBy() == 0, "the disk of " + node + " is as fast as before");
         case DISK_FULL ->
-            findings.expect(!disk(node).full(), "the disk of " + node + " has room again");
-        default -> findings.mention("the disk of " + node + " fails no call");
+            findings.expect(!disk(node).full(), "the disk of " + node + " has free space");
+        default -> findings.mention("the disk of " + node + " no longer fails calls");
       }
       if (action.kind() != ActionKind.DISK_SLOW) {
         down.expectReleased(node, action.id(), findings);

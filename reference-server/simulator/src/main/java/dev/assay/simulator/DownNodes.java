@@ -59,10 +59,10 @@ final class DownNodes {
   void expectReleased(String node, int fault, Findings findings) {
     Set<Integer> others = faults(node);
     if (others.isEmpty()) {
-      findings.expect(!down(node), node + " runs again");
+      findings.expect(!down(node), node + " is running again");
     } else {
       findings.expect(
-          !others.contains(fault), "%s stays as it is for fault %s".formatted(node, others));
+          !others.contains(fault), "%s is still held by fault %s".formatted(node, others));
     }
   }
 

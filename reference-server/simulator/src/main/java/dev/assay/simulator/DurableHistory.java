@@ -211,7 +211,7 @@ final class DurableHistory implements SimDisk.Watcher {
           floor = lastZxid;
         } else if (lastZxid != last() && excused < 0) {
           broken.accept(
-              "%s: a segment continues from 0x%x, and the one before ends at 0x%x"
+              "%s: a segment continues from 0x%x, but the previous one ends at 0x%x"
                   .formatted(node, lastZxid, last()));
         }
       }
@@ -267,11 +267,11 @@ final class DurableHistory implements SimDisk.Watcher {
       return;
     }
     if (counted.isEmpty() && snapshot > 0) {
-      broken.accept("a power loss now would leave %s a snapshot without a log".formatted(node));
+      broken.accept("a power loss now would leave %s with a snapshot but no log".formatted(node));
     }
     if (floor > snapshot) {
       broken.accept(
-          "a power loss now would leave %s a log from 0x%x on, and no snapshot above 0x%x"
+          "a power loss now would leave %s with a log from 0x%x on, and no snapshot above 0x%x"
               .formatted(node, floor, snapshot));
     }
   }
@@ -328,7 +328,8 @@ final class DurableHistory implements SimDisk.Watcher {
         }
         case LogRecord.Entry entry -> {
           if (!Zxid.follows(last, entry.zxid())) {
-            broken.accept("%s: 0x%x stands behind 0x%x".formatted(name, entry.zxid(), last));
+            broken.accept(
+                "%s: 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), last));
           }
           marks.add(mark(entry));
           last = entry.zxid();

@@ -28,9 +28,9 @@ final class Findings {
   /** Proven if something was observed and every check holds. */
   Evidence evidence() {
     if (!wrong.isEmpty()) {
-      return new Evidence(false, "not so: " + String.join(", ", wrong), figures);
+      return new Evidence(false, "expected but not observed: " + String.join(", ", wrong), figures);
     }
-    String proof = seen.isEmpty() ? "there was nothing to look at" : String.join(", ", seen);
+    String proof = seen.isEmpty() ? "there was nothing to check" : String.join(", ", seen);
     return new Evidence(!seen.isEmpty(), proof, figures);
   }
 }

@@ -53,8 +53,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     ensemble.observe(this);
     for (String node : on ? ensemble.names() : List.<String>of()) {
       boolean votes = ensemble.voters().contains(node);
-      Runnable lost =
-          votes ? () -> requireQuorum(node, " has lost something that was durable") : () -> {};
+      Runnable lost = votes ? () -> requireQuorum(node, " has lost durable data") : () -> {};
       var history = new DurableHistory(ensemble.node(node).simDisk(), node, this::broken, lost);
       if (votes) {
         voters.add(history);
@@ -71,7 +70,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     long holders = voters.stream().filter(each -> each.holds(newest, order.lastContent())).count();
     if (newest > 0 && holders <= voters.size() / 2) {
       broken(
-          "0x%x is durable on %d of %d nodes only when %s%s"
+          "0x%x is durable on only %d of %d nodes when %s%s"
               .formatted(newest, holders, voters.size(), node, event));
     }
   }
@@ -163,7 +162,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     long newest = newest(reply, program == null ? 0 : program.zxidOffset());
     if (newest > order.lastPosition()) {
       broken(
-          "%s tells a client of 0x%x, and nothing above 0x%x was applied anywhere"
+          "%s reports 0x%x to a client, but no node has applied anything above 0x%x"
               .formatted(node, newest, order.lastPosition()));
     }
   }
@@ -171,7 +170,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   @Override
   public void halted(String node, String reason, boolean provoked) {
     if (on && !provoked) {
-      broken(node + " has ended itself: " + reason);
+      broken(node + " halted unexpectedly: " + reason);
     }
   }
 
@@ -267,7 +266,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       Known before = known.putIfAbsent(position, new Known(sum, node));
       if (before != null && before.sum() != sum) {
         broken(
-            "at 0x%x the %s of n%d is another than that of n%d"
+            "at 0x%x the %s of n%d differs from that of n%d"
                 .formatted(position, what, node, before.node()));
       }
     }
@@ -339,7 +338,8 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       } else {
         if (contents[cursor.next] != content) {
           broken.accept(
-              "n%d applies at 0x%x something else than another node did".formatted(node, position));
+              "n%d applies a different entry at 0x%x than another node did"
+                  .formatted(node, position));
         }
         cursor.next++;
       }
@@ -355,7 +355,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       }
       if (Arrays.binarySearch(positions, 0, size, position) < 0) {
         broken.accept(
-            "n%d takes up a snapshot at 0x%x, which no node has applied".formatted(node, position));
+            "n%d restores a snapshot at 0x%x, which no node has applied".formatted(node, position));
       }
       cursor.applied = position;
       cursor.next = countThrough(position);

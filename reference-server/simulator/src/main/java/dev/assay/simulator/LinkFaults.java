@@ -75,7 +75,7 @@ final class LinkFaults extends WorldFaults {
         look(
             done,
             findings -> {
-              expect(findings, pairs, pair -> !network.lossy(pair), "sound");
+              expect(findings, pairs, pair -> !network.lossy(pair), "no longer lossy");
               Lost start = before.remove(action.id());
               if (start != null) {
                 findings.figure("connectionsLost", network.connectionsLost() - start.connections());

@@ -143,7 +143,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private Optional<WorldFaults> family(FaultAction action, Consumer<Evidence> done) {
     WorldFaults family = faults.get(action.kind());
     if (family == null) {
-      done.accept(new Evidence(false, "the simulator knows no " + action.kind(), Map.of()));
+      done.accept(new Evidence(false, "the simulator does not support " + action.kind(), Map.of()));
     }
     return Optional.ofNullable(family);
   }
@@ -259,7 +259,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
       if (action.kind() == ActionKind.UPGRADE) {
         int level = node(name).level();
         findings.expect(
-            level == StateMachine.FEATURE_LEVEL, name + " is of feature level " + level);
+            level == StateMachine.FEATURE_LEVEL, name + " is at feature level " + level);
       }
       down.expectReleased(name, action.id(), findings);
     }

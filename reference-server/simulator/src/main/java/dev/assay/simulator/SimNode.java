@@ -418,8 +418,8 @@ final class SimNode implements Env {
       long bytes = history + log + snapshots + unread;
       return bytes <= most
           ? ""
-          : ("%d bytes more than it has: %d of entries, %d of the log and %d of snapshots that are"
-                  + " not written, %d that others have not read")
+          : ("%d bytes over the limit: %d of entries, %d of unwritten log, %d of unwritten"
+                 + " snapshots, %d of unread messages")
               .formatted(bytes - most, history, log, snapshots, unread);
     }
   }

@@ -167,7 +167,7 @@ final class SimTransport implements Transport {
         if (link != null) {
           link.closeBy(host);
         }
-        after(0, () -> receiver.closed("the connection has ended"));
+        after(0, () -> receiver.closed("the connection was closed"));
       }
     }
   }

@@ -120,7 +120,7 @@ public record WorldSettings(
     for (String name : texts.keySet()) {
       if (!knows(name)) {
         throw new IllegalArgumentException(
-            "unknown setting %s; the simulated world knows %s, %snK"
+            "unknown setting %s; the simulator supports %s, %snK"
                 .formatted(name, String.join(", ", NAMES), CLOCK_RATE));
       }
       if (name.startsWith(CLOCK_RATE)) {
@@ -207,7 +207,7 @@ public record WorldSettings(
     for (String node : about) {
       if (!ensemble.names().contains(node)) {
         throw new IllegalArgumentException(
-            "a setting is about the node %s, and there are %s".formatted(node, ensemble.names()));
+            "a setting refers to node %s, but the nodes are %s".formatted(node, ensemble.names()));
       }
     }
     Network network = ensemble.network();

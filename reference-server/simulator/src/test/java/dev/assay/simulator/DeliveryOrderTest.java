@@ -43,7 +43,7 @@ class DeliveryOrderTest {
   void anotherContentIsTold() {
     fill(1, 1);
     order.delivered(2, 1, 99);
-    assertThat(broken).containsExactly("n2 applies at 0x1 something else than another node did");
+    assertThat(broken).containsExactly("n2 applies a different entry at 0x1 than another node did");
   }
 
   @Test
@@ -52,7 +52,7 @@ class DeliveryOrderTest {
     order.begun(1);
     order.delivered(1, 1, 1);
     order.delivered(1, 2, 99);
-    assertThat(broken).containsExactly("n1 applies at 0x2 something else than another node did");
+    assertThat(broken).containsExactly("n1 applies a different entry at 0x2 than another node did");
   }
 
   @Test
@@ -88,7 +88,7 @@ class DeliveryOrderTest {
   void aSnapshotOfNoKnownPositionIsTold() {
     fill(1, 3);
     order.restored(2, 9);
-    assertThat(broken).containsExactly("n2 takes up a snapshot at 0x9, which no node has applied");
+    assertThat(broken).containsExactly("n2 restores a snapshot at 0x9, which no node has applied");
   }
 
   private void fill(int node, int last) {

@@ -55,7 +55,7 @@ class DiskFaultsTest {
     assertProven(site.inject(again));
     Evidence healed = site.heal(again);
     assertProven(healed);
-    assertThat(healed.proof()).contains("n1 stays as it is for fault");
+    assertThat(healed.proof()).contains("n1 is still held by fault");
     assertThat(site.node("n1").up()).isFalse();
     assertProven(site.heal(full));
     site.assertWell();
@@ -68,7 +68,7 @@ class DiskFaultsTest {
         FaultAction error = site.nodes("disk-error", Map.of("failing", failing), node);
         Evidence begun = site.inject(error);
         assertProven(begun);
-        assertThat(begun.proof()).contains("1 calls to the disks failed", node + " is down");
+        assertThat(begun.proof()).contains("1 disk calls failed", node + " is down");
         assertThat(site.events.getLast().detail())
             .isEqualTo("the disk failed: input/output error in a " + failing);
         site.pass(SECOND);
@@ -101,8 +101,8 @@ class DiskFaultsTest {
       FaultAction flip = site.nodes("bit-flip", where, node);
       Evidence begun = site.inject(flip);
       assertProven(begun);
-      assertThat(begun.proof()).contains(node + " does not run with it");
-      assertThat(site.events.getLast().detail()).contains("damaged");
+      assertThat(begun.proof()).contains(node + " is down with the damage");
+      assertThat(site.events.getLast().detail()).contains("corrupt");
       files.add(begun.proof().contains("snapshot.") ? "snapshot" : "log");
       assertProven(site.heal(flip));
       site.assertWell();
@@ -119,7 +119,7 @@ class DiskFaultsTest {
       FaultAction cut = site.nodes("truncate", where, node);
       Evidence begun = site.inject(cut);
       assertProven(begun);
-      assertThat(begun.proof()).contains(node + " does not run with it");
+      assertThat(begun.proof()).contains(node + " is down with the damage");
       files.add(begun.proof().contains("snapshot.") ? "snapshot" : "log");
       assertProven(site.heal(cut));
       site.assertWell();

@@ -176,7 +176,8 @@ class DurableHistoryTest {
     byte[] three = logOf(1, 3);
     byte[] one = logOf(1, 1);
     put(three, tail(logOf(1, 2), one.length));
-    assertThat(broken).anyMatch(what -> what.contains("0x100000002 stands behind 0x100000003"));
+    assertThat(broken)
+        .anyMatch(what -> what.contains("0x100000002 is out of order after 0x100000003"));
   }
 
   @Test
@@ -207,7 +208,7 @@ class DurableHistoryTest {
     world.settle();
     assertThat(broken).isEmpty();
     world.disk(1).log().delete("log.0000000001");
-    assertThat(broken).anyMatch(what -> what.contains("a snapshot without a log"));
+    assertThat(broken).anyMatch(what -> what.contains("a snapshot but no log"));
   }
 
   /** The deletions of a purge may last, and the name of a segment that begins just then not. */

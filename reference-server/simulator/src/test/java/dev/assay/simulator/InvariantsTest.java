@@ -35,7 +35,7 @@ class InvariantsTest {
     world.settle();
     deliver(1, 1);
     assertThat(world.broken())
-        .containsExactly("0x100000001 is durable on 1 of 3 nodes only when n1 applies it");
+        .containsExactly("0x100000001 is durable on only 1 of 3 nodes when n1 applies it");
   }
 
   @Test
@@ -66,9 +66,7 @@ class InvariantsTest {
     world.node(2).storage().truncate(Zxid.of(1, 1));
     world.settle();
     assertThat(world.broken())
-        .contains(
-            "0x100000002 is durable on 1 of 3 nodes only when n2 has lost something that was"
-                + " durable");
+        .contains("0x100000002 is durable on only 1 of 3 nodes when n2 has lost durable data");
   }
 
   @Test
@@ -87,7 +85,7 @@ class InvariantsTest {
   @Test
   void aNodeThatEndsItselfIsTold() {
     invariants.halted("n2", "something is wrong", false);
-    assertThat(world.broken()).containsExactly("n2 has ended itself: something is wrong");
+    assertThat(world.broken()).containsExactly("n2 halted unexpectedly: something is wrong");
   }
 
   @Test
@@ -110,7 +108,8 @@ class InvariantsTest {
     invariants.replied("n1", new ClientReply.Pong(Zxid.of(1, 2)));
     assertThat(world.broken())
         .containsExactly(
-            "n1 tells a client of 0x100000002, and nothing above 0x100000001 was applied anywhere");
+            "n1 reports 0x100000002 to a client, but no node has applied anything above"
+                + " 0x100000001");
   }
 
   @Test
@@ -122,7 +121,7 @@ class InvariantsTest {
       deliver(2, counter);
     }
     assertThat(world.broken())
-        .containsExactly("at 0x100000200 the state of n2 is another than that of n1");
+        .containsExactly("at 0x100000200 the state of n2 differs from that of n1");
   }
 
   @Test
@@ -135,7 +134,7 @@ class InvariantsTest {
       deliver(2, counter);
     }
     assertThat(world.broken())
-        .containsExactly("at 0x100000600 the state of n2 is another than that of n1");
+        .containsExactly("at 0x100000600 the state of n2 differs from that of n1");
   }
 
   @Test
@@ -149,8 +148,8 @@ class InvariantsTest {
     invariants.restored(3, position, 6);
     assertThat(world.broken())
         .containsExactly(
-            "at 0x100000003 the snapshot of n3 is another than that of n1",
-            "at 0x100000003 the state of n3 is another than that of n2");
+            "at 0x100000003 the snapshot of n3 differs from that of n1",
+            "at 0x100000003 the state of n3 differs from that of n2");
   }
 
   @Test
@@ -161,7 +160,7 @@ class InvariantsTest {
     world.node(2).digest(99);
     invariants.end(world.ensemble);
     assertThat(world.broken())
-        .containsExactly("at 0x100000003 the state of n2 is another than that of n1");
+        .containsExactly("at 0x100000003 the state of n2 differs from that of n1");
   }
 
   @Test

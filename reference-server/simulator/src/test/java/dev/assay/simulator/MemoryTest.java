@@ -50,9 +50,9 @@ class MemoryTest {
     ensemble.node(2).pause(1);
     sender.send(link, new byte[700]);
     sender.memory().most(0);
-    assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes more than it has");
+    assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes over the limit");
     ensemble.network().cut(new Network.Pair("n2", "n1"));
-    assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes more than it has");
+    assertThat(sender.memory().tooMuch(idle)).startsWith("700 bytes over the limit");
     sender.closeLink(link);
     assertThat(sender.memory().tooMuch(idle)).isEmpty();
   }

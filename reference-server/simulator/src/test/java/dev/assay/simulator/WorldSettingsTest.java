@@ -83,7 +83,7 @@ class WorldSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "speed | 3 | unknown setting speed; the simulated world knows snapshotEvery, segmentBytes",
+        "speed | 3 | unknown setting speed; the simulator supports snapshotEvery, segmentBytes",
         "syncMicros | fast | the setting syncMicros must be a whole number, not fast",
         "syncMicros | -1 | the setting syncMicros must be between 0 and 10000000, not -1",
         "snapshotEvery | 0 | the setting snapshotEvery must be between 1 and 2147483647, not 0",
@@ -102,9 +102,9 @@ class WorldSettingsTest {
   @Test
   void aNodeThatThereIsNotIsRefused() {
     assertThatThrownBy(() -> ensemble(Map.of("clockRate.n4", "1.1")))
-        .hasMessage("a setting is about the node n4, and there are [n1, n2, n3]");
+        .hasMessage("a setting refers to node n4, but the nodes are [n1, n2, n3]");
     assertThatThrownBy(() -> ensemble(Map.of("slowSyncNode", "m1")))
-        .hasMessageContaining("the node m1");
+        .hasMessageContaining("to node m1");
   }
 
   @Test

@@ -11,21 +11,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** What is done to a node at a crash point. */
+/** The fault that is injected into a node at a crash point. */
 enum Crash {
   KILL(FaultKind.KILL, "kill", 0.12),
   POWER_LOSS(FaultKind.POWER_LOSS, "power loss", 0.25),
 
-  /** All nodes lose power, so that only what they had synced survives. */
+  /** All nodes lose power, so that only synced data survives. */
   BLACKOUT(FaultKind.POWER_LOSS, "cluster-wide power loss", 0.25),
 
-  /** The call fails, the node goes on or exits, and it is restarted later. */
+  /** The call fails, the node continues or exits, and it is restarted later. */
   ERROR(FaultKind.DISK_ERROR, "I/O error", 0.2),
 
-  /** The same without a restart: the other nodes must go on without their leader. */
+  /** Like {@link #ERROR} without the restart: the other nodes must replace their leader. */
   LASTING_ERROR(FaultKind.DISK_ERROR, "I/O error without restart", 1),
 
-  /** The node's connections break while it is held. */
+  /** The node's connections break while its disk call is blocked. */
   RESET(FaultKind.RESET, "reset", 0.3),
 
   /** Only in files in which the system claims to detect damage. */
@@ -41,13 +41,13 @@ enum Crash {
   /** Added to the cost of a crash that leaves the same files as one at a neighbouring call. */
   private static final double REDUNDANT = 8;
 
-  /** Taken off where recovery code often fails: a file is still empty, or was never synced. */
+  /** Subtracted from the cost where recovery often fails: a file is empty or was never synced. */
   private static final double SUSPECT = 1;
 
   private final FaultKind kind;
   final String word;
 
-  /** Of each use, so that the crashes share the trials in inverse proportion. */
+  /** Cost per use. A crash's share of the trials is inversely proportional to it. */
   private final double cost;
 
   Crash(FaultKind kind, String word, double cost) {
@@ -78,8 +78,8 @@ enum Crash {
   }
 
   /**
-   * Lower is tried sooner. A sync changes nothing that a killed process can see, and only a sync
-   * changes what survives a power loss.
+   * A crash with a lower cost is tried sooner. A sync changes nothing that a killed process can
+   * see, and only a sync changes what survives a power loss.
    *
    * @param uses how often this crash was tried anywhere
    */
@@ -119,9 +119,9 @@ enum Crash {
   }
 
   /**
-   * Damages the file of a point while its node is the only one of a quorum that has the latest
-   * writes. A correct node refuses to serve; any other hands the damage on, so that it outlasts the
-   * healing of the file. An undamaged copy of every write is on the nodes that are away.
+   * Damages the file of a point while its node is the only member of a quorum with the latest
+   * writes. A correct node refuses to serve; a faulty node replicates the damage, which then
+   * outlasts the repair of the file. The nodes that are down hold an intact copy of every write.
    */
   private Script damage(CrashPoint point, Script start, Target target, RandomGenerator random) {
     List<String> others = new ArrayList<>(target.roles(false));
@@ -171,7 +171,7 @@ enum Crash {
     if (point.step() < 0) {
       return armed;
     }
-    // The node cannot serve while it is held, so the step must not wait for that.
+    // The node cannot serve while its call is blocked, so the step must not wait for it to serve.
     Step cause = base.steps().get(point.step());
     Map<String, String> parameters = new TreeMap<>(cause.parameters());
     parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
@@ -197,8 +197,8 @@ enum Crash {
   }
 
   /**
-   * Takes away the nodes that are up to date, so that the victim and those that were down form the
-   * quorum. No node loses synced data, so a correct server loses nothing.
+   * Kills the up-to-date nodes, so that the victim and those that were down form the quorum. No
+   * node loses synced data, so a correct server loses nothing.
    */
   private static Script takeOver(Script script, String victim, Target target, String phase) {
     if (script.open().stream().anyMatch(fault -> fault.kind().matches("membership|upgrade"))) {

@@ -3,17 +3,17 @@ package dev.assay.lab.explore;
 /**
  * A moment in one node's work at which a fault can be injected.
  *
- * @param role {@code leader} or {@code follower}, as the node is at the end of the phase
- * @param node the node, as scripts call it
+ * @param role {@code leader} or {@code follower}, the node's role at the end of the phase
+ * @param node the node's name in scripts
  * @param event a disk call ({@code sync:log.*}), a log line ({@code log:…}), a role change ({@code
  *     role:…}), or empty for the end of the phase
- * @param previous the disk call just before it; empty if there was none in this phase. At the end
- *     of a phase, a write that was never synced
- * @param context the files that the node changed before in this phase, and whether other nodes were
- *     down. Points with the same context and file probably behave alike
+ * @param previous the preceding disk call; empty if there was none in this phase. At the end of a
+ *     phase, a write that was never synced
+ * @param context the files that the node changed earlier in this phase, and whether other nodes
+ *     were down. Points with the same context and file probably behave alike
  * @param repeated whether the node made the same call earlier in this phase
  * @param step the index of the step that starts the phase; -1 before the first fault
- * @param delayMillis how long after that step it occurred
+ * @param delayMillis the time from that step to the event
  */
 record CrashPoint(
     String phase,

@@ -27,16 +27,13 @@ import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The folder of a search: its journal, its schedules, the runs that are evidence, and its
- * summaries.
- */
+/** The output folder of a search: journal, schedules, runs kept as evidence, and summaries. */
 public final class ExploreFiles {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String JOURNAL = "trials.jsonl";
   private static final int FORMAT = 1;
 
-  /** Runs without a verdict are kept up to this number, to show why. */
+  /** At most this many runs with an unknown verdict are kept for diagnosis. */
   private static final int MOST_UNKNOWN = 5;
 
   private final Path folder;
@@ -44,7 +41,7 @@ public final class ExploreFiles {
   private final Set<String> kept = new TreeSet<>();
   private int unknown;
 
-  /** The first line of the journal: a search is continued only with the same command. */
+  /** The first line of the journal: only the same command can resume a search. */
   private record Head(int format, long seed, String command) {}
 
   /** {@code command} repeats the search, without its seed and budget. */
@@ -68,13 +65,13 @@ public final class ExploreFiles {
   private static <T> T parse(String line, Class<T> type) throws IOException {
     try {
       return Optional.ofNullable(JSON.readValue(line, type))
-          .orElseThrow(() -> new IOException("it has an empty line"));
+          .orElseThrow(() -> new IOException("the journal has an empty line"));
     } catch (JacksonException damaged) {
-      throw new IOException("it is damaged; start a new search", damaged);
+      throw new IOException("the journal is corrupt; start a new search", damaged);
     }
   }
 
-  /** Passes on the trials of the journal, or starts one. A line that was cut off is removed. */
+  /** Replays the journal's trials, or creates the journal. Removes a truncated last line. */
   void readJournal(Consumer<Outcome> each) {
     Path file = folder.resolve(JOURNAL);
     if (!Files.exists(file)) {

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The loop of a search: chooses trials, runs them, and keeps its folder up to date. */
+/** The search loop: chooses trials, runs them, and keeps the output folder up to date. */
 public final class Explorer {
-  /** A cluster that does not start this many times in a row ends the search. */
+  /** The search ends when the cluster fails to start this many times in a row. */
   private static final int MOST_ERRORS = 3;
 
   private static final int MOST_TRIALS = 100_000;
@@ -47,7 +47,7 @@ public final class Explorer {
 
   /** Receives the progress of a search. */
   public interface Listener {
-    /** For one trial; called on its thread. */
+    /** Returns the listener for one trial; called on the trial's thread. */
     RunListener ofRun();
 
     void ended(String line);
@@ -58,7 +58,7 @@ public final class Explorer {
     void judged(JudgedRun run) throws IOException;
   }
 
-  /** Continues the search whose journal is in {@code files}, if there is one. */
+  /** Resumes the search whose journal is in {@code files}, if there is one. */
   public Explorer(Target target, Shard shard, ExploreFiles files) {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index());
@@ -169,7 +169,7 @@ public final class Explorer {
                 outcome.status() == Status.VALID ? "" : ": " + outcome.reason()));
   }
 
-  /** Returns the outcome with only what was new in it. */
+  /** Records an outcome, and returns it reduced to its new coverage. */
   private Outcome record(Outcome outcome) {
     Outcome news = outcome.with(frontier.ended(outcome), outcome.endMillis());
     findings.ended(outcome);

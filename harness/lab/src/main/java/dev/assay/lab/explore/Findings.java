@@ -19,7 +19,7 @@ final class Findings {
 
   private final List<Finding> all = new ArrayList<>();
 
-  /** One violation, with the smallest script that has shown it. */
+  /** One violation, with the smallest script that reproduces it. */
   static final class Finding {
     final int number;
     final Outcome first;
@@ -43,14 +43,14 @@ final class Findings {
           && first.cause().equals(other.cause());
     }
 
-    /** Without a message of the server, the faults tell two bugs with one symptom apart. */
+    /** Without an exit message, the fault kinds distinguish two bugs with the same symptom. */
     private boolean explains(Outcome other) {
       return sameSignature(other)
           && (!first.cause().isEmpty()
               || other.job().script().kinds().containsAll(smallest.job().script().kinds()));
     }
 
-    /** The next script to try: without any fault, and then without each one, the last first. */
+    /** The next script to try: first without any fault, then without each fault, last to first. */
     private Optional<Script> smaller() {
       Script script = smallest.job().script();
       Stream<Script> calm =
@@ -78,19 +78,19 @@ final class Findings {
       return confirmed && smaller().isEmpty();
     }
 
-    /** A missed deadline may be this machine's fault. Any other violation stands in the history. */
+    /** A slow machine can cause a missed deadline. The history proves any other violation. */
     Status status() {
       boolean late = first.anomaly().matches("(recovers|progress):.*");
       return late && !confirmed ? Status.UNKNOWN : Status.INVALID;
     }
   }
 
-  /** One bug shows as several anomalies of the same guarantee. */
+  /** One bug can appear as several anomalies of the same guarantee. */
   private static String guarantee(Outcome outcome) {
     return outcome.anomaly().replaceFirst(":.*", "");
   }
 
-  /** Without those that shrinking has shown to be the same as an earlier one. */
+  /** The findings, except those that shrinking has shown to duplicate an earlier one. */
   List<Finding> distinct() {
     return all.stream()
         .filter(each ->
@@ -100,7 +100,7 @@ final class Findings {
         .toList();
   }
 
-  /** A replay that is due, or else a step of shrinking. */
+  /** A replay that is due, or else a shrink step. */
   Optional<Job> next() {
     List<Finding> idle = distinct().stream().filter(each -> !each.busy).toList();
     Stream<Job> replays =
@@ -152,7 +152,7 @@ final class Findings {
     }
     known.get().hits++;
     if (!known.get().confirmed && !known.get().busy) {
-      // This script may repeat better than the one that did not.
+      // This script may reproduce more reliably than the one whose replays failed.
       known.get().smallest = outcome;
       known.get().replays = Math.min(known.get().replays, MOST_REPLAYS - 1);
     }

@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the search has reached, and what it tries next. Each trial has features, such as "a kill at
- * this call" or "an I/O error on this file in this phase", and the next crash is the one whose
+ * Tracks the search's coverage and chooses the next trial. Each trial has features, such as "a kill
+ * at this call" or "an I/O error on this file in this phase", and the next crash is the one whose
  * features were tried least. So the search covers each call and each phase once before it tries
  * their combinations.
  */
@@ -32,19 +32,19 @@ final class Frontier {
   private static final int MOST_TEMPLATES = 100_000;
   private static final int MOST_KEPT = 1_000;
 
-  /** Of the features that {@link #features} returns, in their order. */
+  /** The weights of the features that {@link #features} returns, in the same order. */
   private static final double[] WEIGHTS = {1_000, 1.5, 3, 1.5, 0.3};
 
-  /** Added for a point that only a crash has revealed, and for a call that occurred before. */
+  /** Extra cost for a point that only a crash has revealed, and for a repeated call. */
   private static final double DEEPER = 3;
 
-  /** Added to a point for each trial that did not reach it, and to a call that showed a finding. */
+  /** Extra cost for a point per trial that missed it, and for a call that produced a finding. */
   private static final int FRUITLESS = 4;
 
-  /** Added for a crash during the first start, when there are no data to lose. */
+  /** Extra cost for a crash during the first start, when there is no data to lose. */
   private static final double EMPTY = 0.5;
 
-  /** A crash of a higher cost resembles one that was tried. */
+  /** A crash that costs more than this resembles one that was already tried. */
   private static final double FAMILIAR = 6;
 
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
@@ -72,8 +72,8 @@ final class Frontier {
   }
 
   /**
-   * Two mixes of faults come first. Then they get an eighth of the time while there are unfamiliar
-   * crashes. Afterwards they get two fifths, and variations one.
+   * After learning, two fault mixes run first. While unfamiliar crashes remain, mixes get an eighth
+   * of the time. After that, mixes get two fifths and variations one fifth.
    */
   Job next(RandomGenerator random) {
     if (!unlearned.isEmpty()) {
@@ -108,8 +108,8 @@ final class Frontier {
   }
 
   /**
-   * Registers show the most kinds of anomaly, so they get every other mix. Sessions are next, since
-   * only they show what clocks do to timeouts.
+   * The register workload reveals the most anomaly types, so it gets every other mix. The ephemeral
+   * workload is next, since only sessions reveal how clock faults affect timeouts.
    */
   private String workload(RandomGenerator random) {
     String register = target.prefer("register");
@@ -142,7 +142,7 @@ final class Frontier {
         point.key());
   }
 
-  /** A crash trial in words. */
+  /** Describes a crash trial. */
   static String describe(Job job) {
     String[] parts = job.features().getFirst().split("[@|]", -1);
     return "%s: the %s %s (%s)"
@@ -153,7 +153,7 @@ final class Frontier {
             parts[1]);
   }
 
-  /** Null once every crash of this shard was tried twice. */
+  /** The cheapest crash trial; null once every crash of this shard was tried twice. */
   private @Nullable Job crash(RandomGenerator random) {
     Reachable best = null;
     Crash how = Crash.KILL;
@@ -194,12 +194,14 @@ final class Frontier {
             0);
   }
 
-  /** All shards learn the basic points, and share them. Deeper ones belong to their finder. */
+  /**
+   * Basic points are divided among the shards. A deeper point belongs to the shard that found it.
+   */
   private boolean isMine(Reachable each, String crash) {
     return !each.basic() || Math.floorMod(crash.hashCode(), shard.parts()) == shard.index() - 1;
   }
 
-  /** Notes that a trial has started, so that parallel ones differ. */
+  /** Notes that a trial has started, so that parallel trials differ. */
   void started(Job job) {
     job.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
     if (job.purpose() == Purpose.LEARN) {
@@ -207,7 +209,7 @@ final class Frontier {
     }
   }
 
-  /** Takes a trial in, and returns what it reached for the first time. */
+  /** Records a finished trial, and returns its new coverage. */
   Seen ended(Outcome outcome) {
     Job job = outcome.job();
     Seen seen = outcome.seen();
@@ -261,7 +263,7 @@ final class Frontier {
     return one == Status.INVALID || other == Status.NOT_RUN ? one : other;
   }
 
-  /** Points, log templates and role sequences together. */
+  /** The total number of points, log templates and role sequences. */
   int coverage() {
     return points.size() + templates.size() + roles.size();
   }

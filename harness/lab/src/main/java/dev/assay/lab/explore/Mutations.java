@@ -40,7 +40,7 @@ record Mutations(
   /** The length of a fault that need not outlast an election. */
   private static final long BRIEF_MILLIS = 1_200;
 
-  /** Counted as used once a clock fault was not proven: the server probably ignores them all. */
+  /** A feature that is set once a clock fault was not proven: the server probably ignores all. */
   static final String CLOCKS_IGNORED = "clocks ignored";
 
   /** These need steps around them, which {@link Scenarios} and {@link Crash} provide. */
@@ -54,7 +54,7 @@ record Mutations(
     return workload + " with " + kind;
   }
 
-  /** Draws the figures of the last step. */
+  /** Draws random parameters for the last step's fault. */
   static Script withFigures(Script script, FaultKind kind, RandomGenerator random) {
     Script drawn = script;
     for (Map.Entry<String, Object> figure : FaultSchedule.figures(kind, random).entrySet()) {
@@ -63,7 +63,7 @@ record Mutations(
     return drawn;
   }
 
-  /** Faults in turn, of the kinds that the workload has met least. */
+  /** A sequence of faults, of the kinds that were tried least with the workload. */
   Script mixed(String workload) {
     Script script =
         new Script(workload, random.nextBoolean(), false, List.of())
@@ -85,7 +85,7 @@ record Mutations(
     return script;
   }
 
-  /** Not one that the script has. Of equally used kinds, one that surely hits the leader. */
+  /** Skips kinds that the script has. On a tie, prefers a kind that always hits the leader. */
   private Optional<FaultKind> leastUsed(Script script, Track track) {
     return shuffled(List.of(FaultKind.values())).stream()
         .filter(kind -> kind.track() == track && target.can(kind) && !kind.rolls())
@@ -99,7 +99,7 @@ record Mutations(
   }
 
   /**
-   * Aims at the first leader half of the time. A clock jump hits all nodes, so it finds any leader.
+   * Aims at the first leader half of the time. A clock jump hits all nodes, including any leader.
    */
   private Script begin(Script script, FaultKind kind) {
     List<String> roles = target.roles(false);
@@ -112,7 +112,7 @@ record Mutations(
     return withFigures(script.begin(kind.word(), hit), kind, random);
   }
 
-  /** Another workload, a link or clock fault on top, or another scenario afterwards. */
+  /** Changes the workload, overlays a network or clock fault, or appends a scenario. */
   Script vary(Script script) {
     int way = script.duringStart() || script.steps().size() > MOST_STEPS ? 0 : random.nextInt(3);
     boolean healthy =

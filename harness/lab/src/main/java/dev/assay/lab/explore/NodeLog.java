@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The end of a node's log, as templates: lines without what differs from run to run. */
+/** The tail of a node's log. A template is a line without the parts that vary between runs. */
 record NodeLog(List<String> lines) {
   private static final int MOST_BYTES = 1 << 20;
   private static final int LONGEST_LINE = 600;
   private static final int WORDS = 14;
 
-  /** A message of an exit stands among this many last lines; stack traces can be long. */
+  /** The exit message is sought in this many final lines; stack traces can be long. */
   private static final int LAST_LINES = 80;
 
   /** How runtimes and logging libraries mark the cause of an exit, the most specific first. */
@@ -59,7 +59,7 @@ record NodeLog(List<String> lines) {
         .collect(Collectors.joining(" "));
   }
 
-  /** In order and with repetitions. */
+  /** The templates in log order, with duplicates. */
   List<String> templates() {
     return messages(lines).map(NodeLog::template).filter(each -> !each.isEmpty()).toList();
   }
@@ -68,7 +68,7 @@ record NodeLog(List<String> lines) {
     return lines.stream().filter(MESSAGE.asPredicate());
   }
 
-  /** The template of the line that most likely says why the node exited. */
+  /** The template of the line that most likely explains why the node exited. */
   String cause() {
     List<String> last =
         messages(lines.reversed().subList(0, Math.min(LAST_LINES, lines.size()))).toList();

@@ -38,16 +38,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Reads from a trial's files what it reached, and whether the server is to blame for its verdict.
- */
+/** Reads a trial's coverage from its files, and decides whether the server caused its verdict. */
 final class Observer {
   private static final int MOST_POINTS = 60;
   private static final int MOST_TEMPLATES = 2_000;
   private static final int MOST_FILES = 6;
   private static final int MOST_LEADERS = 6;
 
-  /** The time of a log line or a role change is not known; an election has some room in this. */
+  /** The assumed delay of a log line or role change, whose time is unknown; allows an election. */
   private static final long UNTIMED_MILLIS = 1_500;
 
   private final Target target;
@@ -61,7 +59,7 @@ final class Observer {
 
   private record Call(long millis, String name) {}
 
-  /** What follows one step, in milliseconds of the history. */
+  /** The interval after one step, in milliseconds of history time. */
   private record Phase(String name, int step, long from, long to) {}
 
   Observer(Target target, Script script, JudgedRun run) throws IOException {
@@ -311,7 +309,7 @@ final class Observer {
         .toString();
   }
 
-  /** The nodes that return with the step that starts a phase. */
+  /** The nodes that rejoin at the step that starts a phase. */
   private List<String> subjects(Phase phase) {
     Step cause = script.steps().get(phase.step());
     return script.faults().stream()

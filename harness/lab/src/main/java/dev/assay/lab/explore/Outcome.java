@@ -8,10 +8,10 @@ import java.util.List;
  *
  * @param status valid, invalid, unknown, or error if it could not be run
  * @param proven whether all its faults were proven, so that it reached its crash point
- * @param anomaly of an invalid trial, as {@code guarantee: anomaly}
+ * @param anomaly the violation of an invalid trial, as {@code guarantee: anomaly}
  * @param cause the template of the message with which a node exited; else empty
- * @param folder of the run, from the search's folder; it is kept only for a finding
- * @param endMillis the search's time when it ended
+ * @param folder the run's folder, relative to the search's; it is kept only for a finding
+ * @param endMillis the search's elapsed time when the trial ended
  */
 record Outcome(
     Job job,
@@ -38,13 +38,14 @@ record Outcome(
   /**
    * A trial that is to be run.
    *
-   * @param features what it tries; each makes later trials with the same feature less urgent
+   * @param features the features that the trial covers; each lowers the priority of later trials
+   *     with the same feature
    * @param finding the number of the finding that it replays or shrinks; else 0
    */
   record Job(Purpose purpose, Script script, List<String> features, int finding) {}
 
   /**
-   * What a trial reached.
+   * The coverage of a trial.
    *
    * @param templates hashes of the templates of its log lines
    * @param roles the sequence of its leaders

@@ -7,9 +7,7 @@ import dev.assay.checker.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The situations in which a replicated server writes what it does not write in normal operation.
- */
+/** The situations in which a replicated server makes disk writes that normal operation does not. */
 record Scenarios(Target target, List<String> roles) {
   static final String KILL = FaultKind.KILL.word();
   static final String FIRST_START = "first start";
@@ -21,7 +19,7 @@ record Scenarios(Target target, List<String> roles) {
   /** At the busy rate, more writes than most servers keep in memory for a follower. */
   private static final long LONG_ABSENCE_MILLIS = 4_000;
 
-  /** A node that keeps no data may serve before it has fetched them all. */
+  /** A node that keeps no data may serve before it has caught up. */
   private static final long REFILL_MILLIS = 3_000;
 
   /** The scripts from which the explorer learns. */
@@ -46,7 +44,7 @@ record Scenarios(Target target, List<String> roles) {
                   .end(),
               "return of the leader"));
       if (target.can(FaultKind.PARTITION_ONE)) {
-        // Writes that were never committed show best when replicas are compared.
+        // Writes that were never committed are best detected by comparing replicas.
         all.add(deposedLeader(start.withWorkload(target.prefer("replicas", "set", "register"))));
       }
     }
@@ -71,7 +69,7 @@ record Scenarios(Target target, List<String> roles) {
     return all;
   }
 
-  /** What an operator does, once in a script. */
+  /** Membership changes and upgrades, each at most once per script. */
   private List<Script> changes(Script start) {
     List<Script> all = new ArrayList<>();
     String membership = FaultKind.MEMBERSHIP.word();

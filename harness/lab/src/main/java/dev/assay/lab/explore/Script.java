@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * @param duringStart whether the steps are taken while the cluster starts for the first time
  */
 record Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
-  /** The time between two steps that follow each other at once. */
+  /** The time between two consecutive steps. */
   private static final long STEP_MILLIS = 10;
 
   /**
-   * The beginning or the end of a fault, or a time in which clients work.
+   * The beginning or the end of a fault, or a period of client work.
    *
-   * @param fault 0 for work
+   * @param fault the fault's number; 0 for client work
    * @param kind empty unless a fault begins
    * @param phase what the server does after this step; empty if its crash points are not collected
    */
@@ -66,7 +66,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     return 1 + steps.stream().mapToInt(Step::fault).max().orElse(0);
   }
 
-  /** Without roles, the kind chooses the nodes. */
+  /** Begins a fault. If {@code roles} is empty, the fault kind chooses the nodes. */
   Script begin(String kind, List<String> roles) {
     return plus(new Step(next(), kind, Map.of(), 0, "")).set(PlanStep.ROLES, roles);
   }
@@ -126,7 +126,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     return faults().stream().map(Step::kind).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The lines of a schedule file for its length and its faults, which must all have ended. */
+  /** The schedule file's lines for the duration and the faults. All faults must have ended. */
   String lines() {
     Map<Integer, Long> begun = new TreeMap<>();
     Map<Integer, Step> faults = new TreeMap<>();

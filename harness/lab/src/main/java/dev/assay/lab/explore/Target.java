@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The system that is explored, and what may be done to it.
+ * The system that is explored, and the workloads and faults that may be used on it.
  *
  * @param place its cluster, settings and clients
  * @param workloads not empty
@@ -59,7 +59,7 @@ public record Target(
       workloads.removeAll(RingRuns.unserved(place.settings()).keySet());
     }
     UsageException.refuse(
-        workloads.isEmpty(), "the system serves no workload by default: give --workload");
+        workloads.isEmpty(), "the system has no default workload: pass --workload");
     for (String workload : workloads) {
       var _ = UsageException.unlessGiven(() -> Workloads.named(workload));
       Systems.requireReady(new ChosenRun(place.withWorkload(workload), faults));
@@ -76,7 +76,7 @@ public record Target(
     return kinds.contains(kind.word());
   }
 
-  /** Whether the nodes' disk calls are seen. */
+  /** Whether the nodes' disk calls are observed. */
   boolean watchesDisks() {
     return can(FaultKind.DISK_SLOW);
   }
@@ -96,14 +96,14 @@ public record Target(
         .settings(place.settings());
   }
 
-  /** What the search cannot try, as sentences. */
+  /** The limitations of this search, as sentences for the user. */
   public List<String> limits() {
     if (!keepsData()) {
       return List.of("The system keeps no data across restarts, so no crash points are tried.");
     }
     if (!watchesDisks()) {
       return List.of(
-          "Disk calls are not seen (no FUSE, or --faults excludes disk-slow): the crash"
+          "Disk calls cannot be observed (no FUSE, or --faults excludes disk-slow): the crash"
               + " points are log lines and role changes.");
     }
     return can(FaultKind.BIT_FLIP)
@@ -118,14 +118,14 @@ public record Target(
     return Stream.of(names).filter(workloads::contains).findFirst().orElse(workloads.getFirst());
   }
 
-  /** How scripts call the nodes, the first leader first. */
+  /** The nodes' names in scripts, starting with the initial leader. */
   List<String> roles(boolean duringStart) {
     return duringStart || !namesLeader
         ? place.nodeNames()
         : IntStream.range(0, place.nodes()).mapToObj(at -> at == 0 ? "leader" : "f" + at).toList();
   }
 
-  /** The roles but these. */
+  /** All roles except {@code some}. */
   List<String> without(List<String> some) {
     return roles(false).stream().filter(role -> !some.contains(role)).toList();
   }
@@ -153,7 +153,7 @@ public record Target(
     return script.busy() ? BUSY_FACTOR * usual : usual;
   }
 
-  /** A trial runs the text of its schedule, so that a saved schedule is what was tested. */
+  /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
   ChosenRun run(Script script, long seed) {
     RunSpec spec =
         place.withWorkload(script.workload()).withRate((double) rate(script)).withSeed(seed);

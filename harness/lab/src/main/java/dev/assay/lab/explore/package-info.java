@@ -2,10 +2,10 @@
  * {@code assay explore}: a search for bugs in an unmodified server, guided by its disk calls, its
  * log and its roles. No class here knows a file name, a log line or a schedule of any server.
  *
- * <p>A <em>script</em> is a sequence of fault steps, and a <em>trial</em> is one run of it. Steps
- * that start a <em>phase</em> of the server, such as catching up, carry its name. A <em>crash
+ * <p>A <em>script</em> is a sequence of fault steps, and a <em>trial</em> is one run of it. A step
+ * that starts a server <em>phase</em>, such as catch-up, carries the phase's name. A <em>crash
  * point</em> is a disk call (or a log line, or a role change) of one node in one phase. {@code
- * Scenarios} are the first scripts, {@code Observer} reads a trial, {@code Crash} turns a point
+ * Scenarios} builds the first scripts, {@code Observer} reads a trial, {@code Crash} turns a point
  * into a script, {@code Frontier} chooses the next trial, and {@code Findings} groups, confirms and
  * shrinks violations. All state follows from the trials' {@code Outcome}s, so a search resumes by
  * reading its journal.

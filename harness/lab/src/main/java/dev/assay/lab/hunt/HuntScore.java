@@ -128,17 +128,17 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
     List<Fact> facts = new ArrayList<>();
     return switch (target) {
       case Hunt hunt -> {
-        facts.add(new Fact("Known from", hunt.bug().origin()));
-        facts.add(new Fact("Breaks", hunt.bug().promise()));
+        facts.add(new Fact("Origin", hunt.bug().origin()));
+        facts.add(new Fact("Violates", hunt.bug().promise()));
         facts.addAll(sceneFacts());
         if (!hunt.isEquivalent()) {
-          facts.add(new Fact("Declared", String.join(", ", hunt.declared())));
+          facts.add(new Fact("Expected anomalies", String.join(", ", hunt.declared())));
         }
         Kind kind = hunt.isEquivalent() ? Kind.EQUIVALENT : Kind.BUG;
         yield row(kind, hunt.bug().change(), hunt.equivalent(), facts);
       }
       case Twin twin -> {
-        facts.add(new Fact("May be flagged", twin.origin()));
+        facts.add(new Fact("Possible false alarm", twin.origin()));
         facts.add(new Fact("Holds", twin.promise()));
         facts.addAll(sceneFacts());
         yield row(Kind.TWIN, twin.unusual(), "", facts);
@@ -158,7 +158,7 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
     List<String> sizes = scene.nodes().stream().distinct().map(String::valueOf).toList();
     StringJoiner run = new StringJoiner(", ");
     run.add(String.join(" or ", sizes) + " nodes");
-    run.add("%d clients, %.0f operations a second".formatted(scene.clients(), scene.rate()));
+    run.add("%d clients, %.0f operations per second".formatted(scene.clients(), scene.rate()));
     String calm = TimeRange.text(Math.max(1, scene.calmMillis()));
     run.add(TimeRange.text(scene.faultMillis()) + " of faults and " + calm + " without");
     scene.settings().forEach((key, value) -> run.add(key + "=" + value));
@@ -166,6 +166,6 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
         new Fact("Workload", scene.workload()),
         new Fact("Faults", scene.faults().isEmpty() ? "none" : String.join(", ", scene.faults())),
         new Fact("Run", run.toString()),
-        new Fact("Budget", target.seeds() + " seeds from each base seed"));
+        new Fact("Budget", target.seeds() + " seeds per base seed"));
   }
 }

@@ -53,7 +53,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
             .map(Hunt.class::cast)
             .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
             .toList();
-    UsageException.refuse(hunts.isEmpty(), "processes show nothing of what was named: " + names);
+    UsageException.refuse(hunts.isEmpty(), "not detectable on a process cluster: " + names);
     return hunts;
   }
 
@@ -114,7 +114,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
       String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
       UsageException.refuse(
           !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
-          "%s was measured on other levels: name no bug, to measure all".formatted(file));
+          "%s was measured at other levels: omit the bug names to measure all".formatted(file));
       return stored;
     } catch (IOException | HistoryException broken) {
       throw NoInputException.of(file, broken);

@@ -39,7 +39,7 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
       for (ActionKind action : FaultKinds.actions(bug.drill().kinds())) {
         if (!here.actions().contains(action)) {
           throw new EnvironmentException(
-              "%s is shown by the fault %s, and %s"
+              "%s needs the fault %s, which is unavailable: %s"
                   .formatted(bug.name(), action, here.lacking().get(action)));
         }
       }
@@ -48,7 +48,7 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
     releases.requireAsNamed(needed);
     List<String> missing = releases.missing(needed);
     if (!missing.isEmpty()) {
-      listener.tell("Maven fetches ZooKeeper " + String.join(", ", missing));
+      listener.tell("using Maven to download ZooKeeper " + String.join(", ", missing));
       releases.fetch(missing);
     }
   }

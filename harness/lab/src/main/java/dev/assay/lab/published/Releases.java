@@ -40,7 +40,7 @@ public record Releases(Path folder, String maven) {
       Path server = jars(release).resolve("zookeeper-" + release + ".jar");
       if (Files.isDirectory(jars(release)) && !Files.isRegularFile(server)) {
         throw new NoInputException(
-            server + " is missing; delete its folder to have the release fetched", null);
+            server + " is missing; delete its folder to download the release again", null);
       }
     }
   }
@@ -129,7 +129,7 @@ public record Releases(Path folder, String maven) {
       boolean ended = process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
       if (!ended || process.exitValue() != 0) {
         throw new EnvironmentException(
-            "Maven did not get ZooKeeper %s%s; what it said is in %s"
+            "Maven could not download ZooKeeper %s%s; see its output in %s"
                 .formatted(
                     String.join(", ", releases),
                     ended ? "" : " within " + LIMIT.toMinutes() + " minutes",

@@ -62,7 +62,7 @@ record Answer(int status, String type, boolean connects, String location, long l
   }
 
   static Answer moved(String path) {
-    return of(302, TEXT, false, encoded(path), "It is at " + path + "\n");
+    return of(302, TEXT, false, encoded(path), "Moved to " + path + "\n");
   }
 
   static Answer file(Path file) throws IOException {

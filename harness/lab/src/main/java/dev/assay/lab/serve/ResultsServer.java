@@ -65,7 +65,7 @@ public final class ResultsServer implements AutoCloseable {
       http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
     } catch (BindException taken) {
       throw new EnvironmentException(
-          "port %d of 127.0.0.1 is taken or not allowed (%s); choose another with --port"
+          "port %d of 127.0.0.1 is in use or not permitted (%s); choose another with --port"
               .formatted(port, taken.getMessage()));
     }
   }
@@ -103,22 +103,22 @@ public final class ResultsServer implements AutoCloseable {
         answer = answer(exchange);
       } catch (IOException | RuntimeException failed) {
         LOG.warn("cannot answer {}", exchange.getRequestURI(), failed);
-        answer = Answer.refusal(500, "This cannot be shown; the log says why.");
+        answer = Answer.refusal(500, "Internal error; see the server's log.");
       }
       answer.send(exchange);
     } catch (IOException gone) {
-      LOG.debug("the browser went away", gone);
+      LOG.debug("the browser disconnected", gone);
     }
   }
 
   private Answer answer(HttpExchange exchange) throws IOException {
     if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
       exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-      return Answer.refusal(405, "Only GET and HEAD are answered.");
+      return Answer.refusal(405, "Only GET and HEAD are supported.");
     }
     String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
     if (!Set.of("127.0.0.1:" + port(), "localhost:" + port()).contains(host)) {
-      return Answer.refusal(421, "This is not the server of that name.");
+      return Answer.refusal(421, "Unknown host name; use 127.0.0.1 or localhost.");
     }
     return switch (Objects.toString(exchange.getRequestURI().getPath(), "")) {
       case "/", "/index.html" -> Answer.page(ResultsPage.served(look(), root), true);
@@ -163,13 +163,13 @@ public final class ResultsServer implements AutoCloseable {
     Optional<Path> first = run(rawQuery, "a=");
     Optional<Path> second = run(rawQuery, "b=");
     if (first.isEmpty() || second.isEmpty()) {
-      return Answer.refusal(404, "Two runs are compared by /compare?a=RUN&b=RUN.");
+      return Answer.refusal(404, "To compare two runs, use /compare?a=RUN&b=RUN.");
     }
     try {
       Comparison comparison = Comparison.read(first.get(), second.get());
       return Answer.page(ComparePage.text(comparison, this::relative), false);
     } catch (IOException | HistoryException unreadable) {
-      return Answer.refusal(404, "One of the two cannot be read: " + unreadable.getMessage());
+      return Answer.refusal(404, "Cannot read one of the runs: " + unreadable.getMessage());
     }
   }
 
@@ -186,7 +186,7 @@ public final class ResultsServer implements AutoCloseable {
   private Answer shared(String path) throws IOException {
     Path file = find(path).orElse(null);
     if (file == null) {
-      return Answer.refusal(404, "There is no such file among the results.");
+      return Answer.refusal(404, "No such file in the results folder.");
     }
     if (!Files.isDirectory(file)) {
       return Answer.file(file);

@@ -97,7 +97,7 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   String text() {
     List<String> kinds = plan.stream().map(PlannedFault::kind).toList();
     String time = TimeRange.text(spec.timeLimitMillis());
-    String rate = spec.rate() == 0 ? "" : "; " + (long) spec.rate() + " operations a second";
+    String rate = spec.rate() == 0 ? "" : "; " + (long) spec.rate() + " operations per second";
     return "faults: %s; %d nodes; %d clients; %s%s"
         .formatted(kinds.isEmpty() ? "none" : kinds, spec.nodes(), spec.concurrency(), time, rate);
   }

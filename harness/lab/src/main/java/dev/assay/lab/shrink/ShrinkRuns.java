@@ -89,7 +89,7 @@ public final class ShrinkRuns {
     anomaly = violations(judgement).stream().map(RunFindings::classOf).findFirst().orElse("");
     if (anomaly.isEmpty()) {
       String is = recorded.files().folder() + " is " + judgement.verdict().word();
-      throw new UsageException("the run " + is + ": only an invalid one can be shrunk");
+      throw new UsageException("the run " + is + ": only an invalid run can be shrunk");
     } else if (simulated) {
       return new Shrunk(anomaly, original, original, null, List.of(), 1);
     }
@@ -141,18 +141,18 @@ public final class ShrinkRuns {
       if (smallest == null) {
         throw broken;
       }
-      progress.accept("the run is broken: " + broken.getMessage());
+      progress.accept("the run ended with an error: " + broken.getMessage());
       return new Outcome(candidate, false, 0, 0);
     }
     if (run.healFailed()) {
       throw new EnvironmentException(
-          "a heal failed, so no further run starts; see " + run.files().report());
+          "a fault could not be healed, so no more runs are started; see " + run.files().report());
     }
     List<String> found =
         violations(run.judgement()).stream().map(RunFindings::classOf).sorted().toList();
     boolean failed = found.stream().anyMatch(each -> isSame(each, anomaly));
     String verdict = run.judgement().verdict().word() + (found.isEmpty() ? "" : " " + found);
-    progress.accept(failed ? "it fails: " + anomaly : "it does not fail so, it is " + verdict);
+    progress.accept(failed ? "reproduced: " + anomaly : "not reproduced; the run is " + verdict);
     if (!failed && !found.isEmpty() && !others.containsKey(found)) {
       others.put(found, run.files().folder());
     } else if (smallest != null) {

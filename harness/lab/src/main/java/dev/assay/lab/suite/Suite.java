@@ -110,7 +110,7 @@ public final class Suite {
   /** A broken run does not end the suite, unless nothing can be written. */
   private SuiteRun attempt(ChosenRun run, RunListener listener) throws InterruptedException {
     if (!unhealed.isEmpty()) {
-      return SuiteRun.notRun(run, "A heal failed in an earlier run.");
+      return SuiteRun.notRun(run, "A fault of an earlier run could not be healed.");
     }
     try {
       JudgedRun judged = run.run(results(), listener);
@@ -125,7 +125,7 @@ public final class Suite {
     } catch (EnvironmentException | NotStartedException lacking) {
       return SuiteRun.broken(run, lacking, true);
     } catch (IOException | RuntimeException | StackOverflowError broken) {
-      LoggerFactory.getLogger(Suite.class).error("a run of the suite is broken", broken);
+      LoggerFactory.getLogger(Suite.class).error("a suite run ended with an error", broken);
       return SuiteRun.broken(run, broken, false);
     }
   }

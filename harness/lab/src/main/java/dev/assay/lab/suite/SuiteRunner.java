@@ -45,7 +45,7 @@ final class SuiteRunner {
           progress.accept(ended);
         });
     String budget = TimeRange.text(trials.budget().toMillis());
-    String late = "It did not fit into the time budget of " + budget + ".";
+    String late = "Not enough time within the budget of " + budget + ".";
     String why = trials.cancelled() ? INTERRUPTED : late;
     return planned.stream().map(run -> done.getOrDefault(run, SuiteRun.notRun(run, why))).toList();
   }

@@ -77,12 +77,12 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     }
     List<String> parts = new ArrayList<>();
     counts().forEach((status, count) -> parts.add(count + " " + SuiteRun.word(status, " ")));
-    String runsInAll = "Of " + runs.size() + (runs.size() == 1 ? " run " : " runs ");
+    String runsInAll = runs.size() + (runs.size() == 1 ? " run: " : " runs: ");
     List<String> missing = kindsNotProven();
     return runsInAll
         + String.join(", ", parts)
         + (missing.isEmpty()
-            ? "; every kind of fault asked for was proven"
+            ? "; every requested fault kind was proven"
             : "; never proven: " + String.join(", ", missing))
         + faults();
   }
@@ -94,8 +94,8 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     int asked = all.stream().mapToInt(FaultTally::asked).sum();
     int applied = all.stream().mapToInt(FaultTally::applied).sum();
     int proven = all.stream().mapToInt(FaultTally::proven).sum();
-    String never = asked == applied ? "" : ", and %d never began".formatted(asked - applied);
-    return asked == 0 ? "." : " (%d of %d faults were%s).".formatted(proven, asked, never);
+    String never = asked == applied ? "" : ", %d never started".formatted(asked - applied);
+    return asked == 0 ? "." : " (%d of %d faults proven%s).".formatted(proven, asked, never);
   }
 
   /** One line for each reason: {@code not run 3 runs: set kill, lock pause (2): It did not ...}. */

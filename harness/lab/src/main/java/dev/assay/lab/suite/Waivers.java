@@ -31,7 +31,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   public static final Waivers NONE = new Waivers(List.of(), List.of());
 
   private static final String FORM =
-      "write: workload | system | guarantee | anomaly | yyyy-mm-dd | reason";
+      "expected: workload | system | guarantee | anomaly | yyyy-mm-dd | reason";
   private static final int FIELDS = 6;
   private static final int MOST = 1_000;
 
@@ -57,7 +57,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       Waiver waiver = waiver(i + 1, text, workloads);
       (waiver.until().isBefore(today) ? expired : live).add(waiver);
       if (live.size() + expired.size() > MOST) {
-        throw wrong(i + 1, "more than " + MOST + " waivers; delete those that are of no use");
+        throw wrong(i + 1, "more than " + MOST + " waivers; delete the unused ones");
       }
     }
     return new Waivers(live, expired);
@@ -77,11 +77,11 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     if (!fields[0].equals(Waiver.ANY) && !workloads.contains(fields[0])) {
       throw wrong(
           line,
-          "unknown workload %s; write * or one of %s"
+          "unknown workload %s; use * or one of %s"
               .formatted(fields[0], String.join(", ", workloads)));
     }
     if (fields[2].equals(Waiver.ANY)) {
-      throw wrong(line, "a waiver names one guarantee, as linearizable; * would hide all");
+      throw wrong(line, "name one guarantee, such as linearizable; * would hide everything");
     }
     return new Waiver(
         line, fields[0], fields[1], fields[2], fields[3], date(line, fields[4]), fields[5]);
@@ -91,7 +91,8 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     try {
       return LocalDate.parse(text);
     } catch (DateTimeParseException malformed) {
-      throw wrong(line, "'%s' is no date; write the last day as 2027-03-31".formatted(text));
+      throw wrong(
+          line, "'%s' is not a date; write the waiver's last day like 2027-03-31".formatted(text));
     }
   }
 

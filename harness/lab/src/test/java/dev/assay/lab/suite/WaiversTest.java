@@ -81,10 +81,10 @@ final class WaiversTest {
       quoteCharacter = '"',
       value = {
         "register | reference; 2 of 6 fields",
-        "register | * | linearizable | * | soon | known; 'soon' is no date",
-        "register | * | linearizable | * | 2027-02-30 | known; '2027-02-30' is no date",
+        "register | * | linearizable | * | soon | known; 'soon' is not a date",
+        "register | * | linearizable | * | 2027-02-30 | known; '2027-02-30' is not a date",
         "registre | * | linearizable | * | 2027-03-31 | known; unknown workload registre",
-        "register | * | * | * | 2027-03-31 | known; names one guarantee",
+        "register | * | * | * | 2027-03-31 | known; name one guarantee",
         "register | * | linearizable |  | 2027-03-31 | known; field 4 is empty",
         "register | * | linearizable | * | 2027-03-31 |; field 6 is empty"
       })

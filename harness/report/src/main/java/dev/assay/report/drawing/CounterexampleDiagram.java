@@ -127,16 +127,17 @@ public final class CounterexampleDiagram {
   }
 
   private String explanation() {
-    String left = leftOut == 0 ? "" : " The last " + SHOWN + " of " + (SHOWN + leftOut) + ".";
+    String left =
+        leftOut == 0 ? "" : " Showing the last " + SHOWN + " of " + (SHOWN + leftOut) + ".";
     boolean events = operations.stream().anyMatch(CounterexampleDiagram::event);
-    return "Each bar reaches from the moment the client sent the operation to its answer;"
-        + " an open end means that it is unknown whether and when it took effect."
+    return "Each bar runs from an operation's invocation to its completion. An open end means that"
+               + " it is unknown whether and when the operation took effect."
         + (notes.values().stream().allMatch(List::isEmpty)
             ? ""
-            : " Below it stands what is known then; ✕ marks what cannot be.")
-        + (events ? " A diamond is an event at its moment." : "")
-        + (around.isEmpty() ? "" : " The lowest rows show faults and changes of leader.")
-        + " The order of all beginnings and ends is exact; long stretches are shortened."
+            : " The text below a bar is the state known at that point; ✕ marks the contradiction.")
+        + (events ? " A diamond marks an event." : "")
+        + (around.isEmpty() ? "" : " The bottom rows show faults and leader changes.")
+        + " Invocations and completions are in their exact order, but long intervals are shortened."
         + left;
   }
 

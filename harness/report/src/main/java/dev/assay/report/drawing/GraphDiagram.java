@@ -57,12 +57,13 @@ public final class GraphDiagram {
     String shown = Wording.shortened(graph.title(), 200) + ". ";
     return layout.ring
         ? shown
-            + "Each arrow leads from a transaction to one that must come after it:"
-            + " ww, it overwrote what the first wrote; wr, it read that; rw, it overwrote what the"
-            + " first had read."
+            + "Each arrow points from a transaction to one that must follow it. ww: the second"
+            + " overwrote the first one's write. wr: the second read that write. rw: the second"
+            + " overwrote a value that the first had read."
         : shown
-            + "Each box is what may have taken effect so far, and the state after it; an arrow is"
-            + " the operation that comes next. A box with ✕ is an end: what is left cannot follow.";
+            + "Each box shows the operations that may have taken effect so far, and the resulting"
+            + " state. An arrow is the next operation. A box with ✕ is a dead end: no remaining"
+            + " operation can follow.";
   }
 
   private static void box(Html html, Box box) {

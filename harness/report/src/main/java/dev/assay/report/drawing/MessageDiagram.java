@@ -66,7 +66,7 @@ public final class MessageDiagram {
   public void write(Html html) {
     int width = LEFT + nodes.size() * COLUMN;
     int height = TOP + rows.size() * ROW + 12;
-    Svg.openFigure(html, width, height, "Messages between nodes; the list below says the same");
+    Svg.openFigure(html, width, height, "Messages between nodes; also listed below");
     columns(html, height);
     times(html);
     messages.forEach(message -> arrow(html, message));
@@ -158,11 +158,11 @@ public final class MessageDiagram {
             message.text(),
             came == null
                 ? " (did not arrive)"
-                : ", there after " + Wording.lasting(came - message.sent()));
+                : ", arrived after " + Wording.lasting(came - message.sent()));
   }
 
   private void list(Html html) {
-    html.open("details").leaf("summary", "The same as a list");
+    html.open("details").leaf("summary", "Show as a list");
     StringBuilder text = new StringBuilder();
     messages.forEach(message -> text.append(words(message)).append('\n'));
     html.open("div", "class", "scroll").leaf("pre", text.toString(), "class", "log").close(2);

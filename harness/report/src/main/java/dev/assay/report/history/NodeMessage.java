@@ -47,7 +47,7 @@ public record NodeMessage(String from, String to, long sent, @Nullable Long arri
       int at = ++number;
       messages.add(
           parsed(line)
-              .orElseThrow(() -> new IOException("%s line %d is no message".formatted(file, at))));
+              .orElseThrow(() -> new IOException("%s line %d is malformed".formatted(file, at))));
     }
     return messages;
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** For each violated guarantee, the explanation and its operations as bars and as a table. */
 record CounterexampleSection(PageModel picture) {
-  private static final String KNOWN = "Known then";
+  private static final String KNOWN = "Known state";
   private static final int SHOWN_GUARANTEES = 5;
   private static final int SHOWN_SENTENCES = 30;
   private static final int SHOWN_OPERATIONS = 40;
@@ -45,11 +45,11 @@ record CounterexampleSection(PageModel picture) {
       evidence(html, guarantee);
       html.close();
     }
-    more(html, broken.size() - SHOWN_GUARANTEES, "broken guarantee");
+    more(html, broken.size() - SHOWN_GUARANTEES, "violated guarantee");
   }
 
   private static void heading(Html html, Guarantee guarantee) {
-    html.open("h3").text("“" + guarantee.name() + "” is broken");
+    html.open("h3").text("“" + guarantee.name() + "” is violated");
     if (!guarantee.anomaly().isEmpty()) {
       html.text(" ").leaf("span", guarantee.anomaly(), "class", "tag");
     }
@@ -85,7 +85,7 @@ record CounterexampleSection(PageModel picture) {
     if (graph.nodes().size() <= SHOWN_CONFIGURATIONS) {
       html.with("open", "open");
     }
-    html.leaf("summary", "As a graph");
+    html.leaf("summary", "Show as a graph");
     new GraphDiagram(graph).write(html);
     html.close();
   }
@@ -103,7 +103,8 @@ record CounterexampleSection(PageModel picture) {
     html.open("div", "class", "scroll").open("table", "class", "operations");
     html.leaf("caption", "The same operations, in the order in which they were sent");
     html.headings(
-        Stream.of("Line", "Who", "Asked", "Outcome", KNOWN, "Answer", "Sent", "Took", "Node")
+        Stream.of(
+                "Line", "Process", "Request", "Outcome", KNOWN, "Response", "Sent", "Took", "Node")
             .filter(heading -> !heading.equals(KNOWN) || !known.isEmpty())
             .toArray(String[]::new));
     last.forEach(operation -> row(html, operation, known));
@@ -163,7 +164,7 @@ record CounterexampleSection(PageModel picture) {
   /** Notes how many items were omitted. */
   static void more(Html html, int left, String thing) {
     if (left > 0) {
-      html.note("… and " + Wording.count(left, thing) + ", to be found in the run's files.");
+      html.note("… and " + Wording.count(left, thing) + "; see the run's files.");
     }
   }
 }

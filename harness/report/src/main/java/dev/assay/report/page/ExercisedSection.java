@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** Operations by kind and outcome, inside and outside of faults; leaders; faults by kind. */
 record ExercisedSection(PageModel picture) {
   private static final List<String> HEADINGS =
-      List.of("Without a fault", "One only asked for", "A proven fault");
+      List.of("No fault", "During an unproven fault", "During a proven fault");
 
   void write(Html html) {
     html.open("div", "class", "columns");
@@ -77,13 +77,13 @@ record ExercisedSection(PageModel picture) {
       byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault);
     }
     if (byKind.isEmpty()) {
-      html.note("No fault was asked for.");
+      html.note("No fault was requested.");
       return;
     }
     html.open("div", "class", "scroll").open("table", "class", "tally");
     html.leaf("caption", "Faults by kind");
     html.open("thead").open("tr").leaf("th", "");
-    for (String heading : List.of("asked", "applied", "proven", "healed")) {
+    for (String heading : List.of("requested", "applied", "proven", "healed")) {
       html.leaf("th", heading, "scope", "col");
     }
     html.close(2).open("tbody");

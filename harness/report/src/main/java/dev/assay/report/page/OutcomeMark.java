@@ -10,7 +10,7 @@ public record OutcomeMark(String style, String mark, String word) {
       case OK -> new OutcomeMark("ok", "✓", "ok");
       case FAIL -> new OutcomeMark("fail", "✕", "fail");
       case INFO, INVOKE ->
-          new OutcomeMark("info", "?", operation.completion() == null ? "no answer" : "unknown");
+          new OutcomeMark("info", "?", operation.completion() == null ? "no response" : "unknown");
       case EVENT -> new OutcomeMark("event", "◆", "event");
     };
   }

@@ -149,8 +149,7 @@ public record PageModel(
     void note(Html html, int left, String thing) {
       if (left > 0) {
         String which = moments.length == 0 ? " later" : " farther from the violation";
-        html.note(
-            "… and " + Wording.count(left, thing) + which + ", to be found in history.jsonl.");
+        html.note("… and " + Wording.count(left, thing) + which + "; see history.jsonl.");
       }
     }
   }

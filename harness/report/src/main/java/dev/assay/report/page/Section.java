@@ -77,11 +77,11 @@ public record Section(String id, String title, Consumer<Html> content) {
               .sorted(Comparator.comparingInt(guarantee -> Wording.badness(guarantee.verdict())))
               .toList();
       if (worstFirst.isEmpty()) {
-        html.note("Nothing was judged.");
+        html.note("No guarantee was checked.");
         return;
       }
       html.open("div", "class", "scroll").open("table", "class", "guarantees");
-      html.headings("Promise", "Verdict", "What was found");
+      html.headings("Guarantee", "Verdict", "Result");
       worstFirst.forEach(guarantee -> row(html, guarantee));
       html.close(3);
     }
@@ -106,8 +106,9 @@ public record Section(String id, String title, Consumer<Html> content) {
   record LogsSection(PageModel picture) {
     void write(Html html) {
       html.note(
-          "The rarest lines around the evidence, and those nearest to its beginning and end, by"
-              + " each node's own clock. Of a log without known timestamps, its rarest lines.");
+          "Shown are the rarest log lines around the violation, and the lines nearest to its start"
+              + " and end, by each node's own clock. If a log's timestamps are not recognized, its"
+              + " rarest lines are shown.");
       for (LogExcerpt excerpt : picture.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
@@ -135,7 +136,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("dl", "class", "details");
       if (picture.input().recorded()) {
         html.fact("History", spec.system());
-        html.fact("Judged as", spec.workload());
+        html.fact("Checked as", spec.workload());
         pairs(html, "version of ", picture.input().versions());
         html.fact("Lines", Wording.count(picture.input().history().size()));
         html.close();
@@ -149,7 +150,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       optional(html, "Plugin", spec.own().plugin());
       html.fact("Workload", spec.workload());
       html.fact("Clients", Integer.toString(spec.concurrency()));
-      String rate = spec.rate() > 0 ? spec.rate() + " operations a second" : "closed loop";
+      String rate = spec.rate() > 0 ? spec.rate() + " operations per second" : "closed loop";
       html.fact("Rate", rate);
       String limit = Wording.lasting(spec.timeLimitMillis() * 1_000_000);
       html.fact("Time limit", limit);
@@ -180,7 +181,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       if (picture.files().isEmpty()) {
         return;
       }
-      html.open("p", "class", "note").text("Beside this page: ");
+      html.open("p", "class", "note").text("Related files: ");
       for (String file : picture.files()) {
         html.leaf("a", file, "href", file).text(" ");
       }
@@ -205,14 +206,14 @@ public record Section(String id, String title, Consumer<Html> content) {
               .toList();
       NearestInTime nearest = picture.nearest();
       if (events.isEmpty()) {
-        html.note("The history holds none.");
+        html.note("The history has no cluster events.");
       } else {
         table(html, nearest.of(events, SHOWN, event -> new Interval(event.time(), event.time())));
       }
       nearest.note(html, events.size() - SHOWN, "event");
       long ofClients = picture.history().clientEvents() - ofEvidence.size();
       if (ofClients > 0) {
-        html.note(Wording.count(ofClients, "event") + " of clients not listed: see history.jsonl.");
+        html.note(Wording.count(ofClients, "event") + " from clients omitted; see history.jsonl.");
       }
     }
 
@@ -230,7 +231,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
 
     private static String who(Actor actor) {
-      return actor instanceof Actor.Nemesis ? "the run" : Wording.actor(actor);
+      return actor instanceof Actor.Nemesis ? "harness" : Wording.actor(actor);
     }
 
     private static boolean unprovoked(Entry event) {
@@ -242,23 +243,23 @@ public record Section(String id, String title, Consumer<Html> content) {
       String detail = Wording.value(FaultEpisode.field(event, "detail"));
       String after = detail.isEmpty() ? "" : ": " + detail;
       return switch (event.f()) {
-        case "leader" -> "is seen as the leader" + epoch(event);
-        case "died" -> (unprovoked(event) ? "died unprovoked" : "died") + after;
+        case "leader" -> "observed as leader" + epoch(event);
+        case "died" -> (unprovoked(event) ? "died unexpectedly" : "died") + after;
         case "started" -> "started" + after;
-        case "healed" -> "every fault is healed";
-        case "serving" -> "serves again" + lasting(event, " after ");
-        case Events.NOT_SERVING -> "does not serve in time: " + Wording.value(event.value());
-        case "phase" -> "the phase “" + Wording.value(event.value()) + "” begins";
-        case "late" -> "was kept from its work by this machine" + lasting(event, " for ");
-        case "end" -> "the run ends";
-        case "interrupted" -> "the run was interrupted";
+        case "healed" -> "all faults healed";
+        case "serving" -> "serving again" + lasting(event, " after ");
+        case Events.NOT_SERVING -> "not serving by the deadline: " + Wording.value(event.value());
+        case "phase" -> "phase “" + Wording.value(event.value()) + "” begins";
+        case "late" -> "stalled by this machine" + lasting(event, " for ");
+        case "end" -> "run ends";
+        case "interrupted" -> "run interrupted";
         default -> event.f() + " " + Wording.value(event.value());
       };
     }
 
     private static String epoch(Entry event) {
       String epoch = Events.epoch(event);
-      return epoch.isEmpty() ? "" : " of epoch " + Wording.shortened(epoch, 40);
+      return epoch.isEmpty() ? "" : " in epoch " + Wording.shortened(epoch, 40);
     }
 
     private static String lasting(Entry event, String before) {
@@ -316,7 +317,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.leaf("span", when, "class", "when");
       html.close().open("dl", "class", "proofs");
       if (strike != null) {
-        html.open("div").leaf("dt", "when it struck").leaf("dd", strike.told()).close();
+        html.open("div").leaf("dt", "at injection").leaf("dd", strike.told()).close();
       }
       step(html, fault.proven(), fault.standing().word(), proof(fault));
       step(html, fault.healed(), healing(fault), fault.healProof());
@@ -328,8 +329,8 @@ public record Section(String id, String title, Consumer<Html> content) {
         return fault.proof();
       }
       return fault.begin().completion() == null
-          ? "The history ends before the nemesis said more."
-          : "The nemesis gave no proof.";
+          ? "The history ends before the nemesis reported a result."
+          : "The nemesis reported no proof.";
     }
 
     private static String healing(FaultEpisode fault) {
@@ -349,8 +350,8 @@ public record Section(String id, String title, Consumer<Html> content) {
   /** Latency and throughput over time, drawn by the script, and as tables. */
   record LatencySection(PageModel picture) {
     void write(Html html) {
-      chart(html, "latency", 230, "Latency of operations that ended ok");
-      chart(html, "throughput", 170, "Operations a second, by outcome");
+      chart(html, "latency", 230, "Latency of successful operations");
+      chart(html, "throughput", 170, "Operations per second, by outcome");
       byKind(html);
       overTime(html);
     }
@@ -366,7 +367,7 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     private void byKind(Html html) {
       html.open("div", "class", "scroll").open("table", "class", "tally");
-      html.leaf("caption", "Latency over the whole run, by kind of operation");
+      html.leaf("caption", "Latency over the whole run, by operation type");
       html.headings("", "ok", "p50", "p95", "p99", "max");
       Map<String, Quantiles> byKind = picture.bins().byKind();
       byKind.forEach((kind, quantiles) -> {
@@ -379,10 +380,10 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     private void overTime(Html html) {
       TimeBins bins = picture.bins();
-      html.open("details").leaf("summary", "The same over time, as a table");
+      html.open("details").leaf("summary", "Latency and throughput over time, as a table");
       html.open("div", "class", "scroll").open("table", "class", "tally");
       String width = Wording.lasting(bins.widthNanos());
-      html.leaf("caption", "Each line is " + width + "; an operation counts where it ended");
+      html.leaf("caption", "Each row covers " + width + "; operations count at completion");
       html.headings("from", "ok", "fail", "unknown", "p50", "p95", "p99", "max");
       for (int i = 0; i < bins.bins().size(); i++) {
         Bin bin = bins.bins().get(i);
@@ -411,8 +412,8 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     void write(Html html) {
       html.note(
-          "Time goes down, one line for each node, one row for each thing that happens: rows are"
-              + " not as far apart as the moments. Heartbeats are left out.");
+          "Time runs downwards, with one vertical line per node and one row per event. Row spacing"
+              + " is not to scale. Heartbeats are omitted.");
       List<Entry> evidence =
           picture.input().broken().stream()
               .map(Guarantee::evidence)
@@ -439,7 +440,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         diagram(html, messages, near);
         if (messages.size() < within.size()) {
           html.note(
-              "The %d nearest of %s that were sent within %s of it; all are in messages.jsonl."
+              "Showing the nearest %d of %s sent within %s of that line; see messages.jsonl."
                   .formatted(
                       messages.size(),
                       Wording.count(within.size(), "message"),

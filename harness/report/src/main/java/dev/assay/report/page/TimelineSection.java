@@ -32,7 +32,7 @@ record TimelineSection(PageModel picture) {
     legend(html);
     table(html);
     html.open("noscript");
-    html.leaf("p", "The timeline and the charts are drawn by a script. The tables need none.");
+    html.leaf("p", "The timeline and the charts need JavaScript. The tables do not.");
     html.close();
   }
 
@@ -41,7 +41,7 @@ record TimelineSection(PageModel picture) {
     html.open(
         "div", "class", "stage", "style", "height:" + TimelineLayout.of(picture).height() + "px");
     String label =
-        "Timeline of faults, nodes and clients. The tables of this page say the same in words.";
+        "Timeline of faults, nodes and clients. The tables of this page have the same information.";
     html.open("canvas", "id", "timeline-canvas", "tabindex", "0", "role", "img")
         .with("aria-label", label)
         .close(2);
@@ -74,7 +74,7 @@ record TimelineSection(PageModel picture) {
     html.leaf("summary", "The operations in view, as a table");
     html.open("div", "class", "scroll").open("table", "class", "operations");
     html.leaf("caption", "The operations in view");
-    html.headings("Line", "Who", "What", "Outcome", "Sent", "Took", "Node").close(4);
+    html.headings("Line", "Process", "Operation", "Outcome", "Sent", "Took", "Node").close(4);
   }
 
   private static void button(Html html, String action, String text, String title) {
@@ -86,8 +86,8 @@ record TimelineSection(PageModel picture) {
 
   private void legend(Html html) {
     html.open("ul", "class", "legend");
-    key(html, "ok", "ok: it happened");
-    key(html, "fail", "fail: it did not (low bar)");
+    key(html, "ok", "ok: took effect");
+    key(html, "fail", "fail: had no effect (low bar)");
     key(html, "info", "unknown outcome (hatched)");
     if (!picture.flagged().isEmpty()) {
       key(html, "flagged", "counterexample");
@@ -97,17 +97,17 @@ record TimelineSection(PageModel picture) {
     }
     if (!picture.history().faults().isEmpty()) {
       key(html, "fault", "fault, proven");
-      key(html, "hatched", "fault, asked for but not proven at that time");
+      key(html, "hatched", "fault, requested but not proven at that time");
     }
     key(html, "leader", "leader");
     key(html, "down", "node down");
     html.close();
     html.open("p", "class", "note");
-    html.text("Drag to move. Click it, then turn the wheel to zoom; or pinch, or use the keys ");
+    html.text("Drag to pan. To zoom, click the timeline and scroll, or pinch. Keys: ");
     for (String key : List.of("+", "−", "←", "→", "0", "n", "p")) {
       html.leaf("kbd", key).text(" ");
     }
-    html.text(". Point at anything to read it.").close();
+    html.text(". Hover over an item for details.").close();
   }
 
   private static void key(Html html, String style, String text) {

@@ -24,7 +24,7 @@ record VerdictSection(PageModel picture) {
     html.open("div", "class", "verdict-words");
     html.open("h1");
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
-    html.text(" ").leaf("span", (thin ? "but thin; " : "") + headline(verdict)).close();
+    html.text(" ").leaf("span", (thin ? "but coverage is thin; " : "") + headline(verdict)).close();
     html.leaf("p", picture.input().reason(), "class", "reason");
     picture.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
     if (verdict == Verdict.INVALID) {
@@ -32,7 +32,7 @@ record VerdictSection(PageModel picture) {
     }
     String bug = picture.input().spec().bug();
     if (!bug.isEmpty()) {
-      html.leaf("p", "The seeded bug “" + bug + "” was switched on.", "class", "seeded");
+      html.leaf("p", "The seeded bug “" + bug + "” was enabled.", "class", "seeded");
     }
     html.close(2);
     facts(html);
@@ -52,7 +52,7 @@ record VerdictSection(PageModel picture) {
     for (Guarantee guarantee : picture.input().broken()) {
       String words = meaning(guarantee.name());
       if (!words.isEmpty()) {
-        html.open("p", "class", "promise").leaf("b", "Promised by “" + guarantee.name() + "”:");
+        html.open("p", "class", "promise").leaf("b", "Guarantee “" + guarantee.name() + "”:");
         html.text(" " + words + ".").close();
       }
     }
@@ -63,16 +63,16 @@ record VerdictSection(PageModel picture) {
     return switch (verdict) {
       case VALID ->
           guarantees.size() == 1
-              ? "the one promise that was judged held"
-              : "all " + guarantees.size() + " promises that were judged held";
+              ? "the only guarantee checked held"
+              : "all " + guarantees.size() + " guarantees checked held";
       case INVALID -> broken(picture.input().broken());
-      case UNKNOWN -> "no violation was seen, but that is not enough to say valid";
+      case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };
   }
 
   private static String broken(List<Guarantee> broken) {
     if (broken.isEmpty()) {
-      return "a promise is broken";
+      return "a guarantee is violated";
     }
     String names =
         broken.stream()
@@ -85,7 +85,7 @@ record VerdictSection(PageModel picture) {
             .distinct()
             .collect(Collectors.joining(", "));
     return names
-        + (broken.size() == 1 ? " is broken" : " are broken")
+        + (broken.size() == 1 ? " is violated" : " are violated")
         + (anomalies.isEmpty() ? "" : " (" + anomalies + ")");
   }
 
@@ -113,7 +113,7 @@ record VerdictSection(PageModel picture) {
       html.fact(system.name(), system.version());
     }
     version(html, "assay", "Assay");
-    version(html, ReportInput.JUDGE, "Judged by Assay");
+    version(html, ReportInput.JUDGE, "Checked by Assay");
     html.close();
   }
 
@@ -126,7 +126,7 @@ record VerdictSection(PageModel picture) {
 
   private void repeat(Html html) {
     html.open("div", "class", "repeat");
-    html.leaf("span", "See it again", "class", "repeat-title");
+    html.leaf("span", "Repeat this run", "class", "repeat-title");
     html.command(picture.input().repeatCommand(), "id", "repeat-command", "tabindex", "0");
     html.leaf("button", "Copy", "type", "button", "id", "repeat-copy", "class", "waiting");
     html.close();
@@ -136,36 +136,38 @@ record VerdictSection(PageModel picture) {
   private static String meaning(String guarantee) {
     return switch (guarantee) {
       case "linearizable" ->
-          "all operations on a key happened in one order, and what was over before something"
-              + " else began comes first in it";
+          "the operations on each key take effect in a single order that is consistent with real"
+              + " time";
       case "sequential" ->
-          "all operations on a key happened in one order, in which each session's keep" + " theirs";
+          "the operations on each key take effect in a single order that preserves each session's"
+              + " order";
       case "session-order" ->
-          "a session sees its own writes, in their order, and never goes back in time";
-      case "durable" -> "what was acknowledged is there at the end, on every node, exactly once";
-      case "append" -> "what was acknowledged is in the list, and all reads agree on order";
+          "a session sees its own writes in order, and never sees an older state than before";
+      case "durable" ->
+          "every acknowledged write is present at the end, on every node, exactly once";
+      case "append" -> "every acknowledged append is in the list, and all reads agree on order";
       case "counter" -> "every increment counts once";
-      case "queue" -> "every element comes out once, in order, and none is lost";
-      case "converges" -> "reads may lag, but every acknowledged change shows in the end";
+      case "queue" -> "every element is dequeued once, in order, and none is lost";
+      case "converges" -> "reads may lag, but every acknowledged change is eventually visible";
       case "at-least-once" -> "every acknowledged element is delivered, perhaps repeatedly";
       case "unique-ids" -> "no id is generated twice";
       case "one-leader" -> "at most one node leads at any time";
       case "mutual-exclusion" -> "at most one client holds the lock at any time";
-      case "fenced" -> "no work of an earlier epoch is accepted after that of a later one";
-      case "configuration" -> "changes are seen in one order, and no client goes back";
-      case "watches" -> "who asked for it is told of the next change, once, before any later one";
-      case "ephemerals" -> "an ephemeral node lives exactly as long as its session does";
-      case "membership" -> "a group shows its living members alone";
-      case "access" -> "nobody gets at what belongs to another, or is told of it";
+      case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
+      case "configuration" -> "all clients see changes in the same order, and never go back";
+      case "watches" -> "a watcher is notified of the next change, once, before any later change";
+      case "ephemerals" -> "an ephemeral node exists exactly as long as its session";
+      case "membership" -> "a group lists only its live members";
+      case "access" -> "no client can access or watch data that its ACL denies it";
       case "barrier" -> "no client passes before all have arrived";
       case "ordered-log" -> "each sent message has one offset, and is polled in order";
-      case "unique-names" -> "no sequential name is given out twice, and they grow";
-      case "atomic" -> "several changes made at once are all seen, or none of them";
+      case "unique-names" -> "sequential names are unique and increasing";
+      case "atomic" -> "either all changes of a transaction are visible, or none";
       case "replicas-agree" -> "all nodes hold the same data at the same position";
-      case "survives" -> "no node's process ends but by a fault";
-      case "recovers" -> "the system serves again soon after everything was healed";
-      case "progress" -> "a healthy majority goes on serving";
-      case "exercised" -> "every kind of operation succeeded and every kind of fault was proven";
+      case "survives" -> "no node exits unless a fault causes it";
+      case "recovers" -> "the system serves again soon after all faults are healed";
+      case "progress" -> "a healthy majority keeps serving";
+      case "exercised" -> "every operation type succeeded and every fault kind was proven";
       default -> "";
     };
   }

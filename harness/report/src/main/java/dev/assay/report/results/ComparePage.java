@@ -30,7 +30,7 @@ public final class ComparePage {
   public static void write(Comparison comparison, Path file) throws IOException {
     Path folder = file.toAbsolutePath().normalize().getParent();
     if (folder == null) {
-      throw new IOException(file + " is no file");
+      throw new IOException(file + " is not a file");
     }
     Files.createDirectories(folder);
     Function<Path, String> links =
@@ -56,7 +56,7 @@ public final class ComparePage {
     run("First", comparison.first());
     run("Second", comparison.second());
     html.close();
-    html.note("● marks what differs; a factor is the second by the first.");
+    html.note("● marks a difference. A factor is the second run's value divided by the first's.");
     html.close();
     groups.forEach(this::group);
     return html.close().finished();

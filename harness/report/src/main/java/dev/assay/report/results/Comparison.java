@@ -122,7 +122,7 @@ public final class Comparison {
   }
 
   private void operations() {
-    number("operations", "ok a second", figures -> Math.round(figures.run().okPerSecond()));
+    number("operations", "ok per second", figures -> Math.round(figures.run().okPerSecond()));
     for (String kind : names(RunFigures::operations)) {
       number("operations", kind + " ok", of(kind, Outcomes::ok));
       number("operations", kind + " failed", of(kind, Outcomes::fail));
@@ -164,7 +164,7 @@ public final class Comparison {
     }
     long proven = faults.stream().filter(FaultEpisode::proven).count();
     long healed = faults.stream().filter(FaultEpisode::healed).count();
-    return "%d asked, %d proven, %d healed".formatted(faults.size(), proven, healed);
+    return "%d requested, %d proven, %d healed".formatted(faults.size(), proven, healed);
   }
 
   private Set<String> names(Function<RunFigures, Map<String, ?>> map) {

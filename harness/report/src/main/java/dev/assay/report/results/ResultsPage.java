@@ -61,9 +61,9 @@ public final class ResultsPage {
     html.masthead("all runs");
     html.leaf("a", "Runs", "href", "#runs").leaf("a", "Trends", "href", "#trends");
     html.leaf("a", "Suites", "href", "#suites");
-    html.leaf("a", "Hunts of seeded bugs", "href", "#hunts").close(2).open("main");
+    html.leaf("a", "Seeded-bug searches", "href", "#hunts").close(2).open("main");
     if (served) {
-      html.open("section", "id", "live").leaf("h2", "Under way");
+      html.open("section", "id", "live").leaf("h2", "In progress");
       boolean busy = results.runs().stream().anyMatch(run -> run.standing() == Standing.RUNNING);
       html.open("div", "id", "live-runs", "class", busy ? "busy" : "");
       html.note("Asking…").close(2);
@@ -71,7 +71,7 @@ public final class ResultsPage {
     runs();
     new TrendsSection(results.runs(), this::link).write(html);
     batches("suites", "Suites", results.suites(), PastedCommand.of("suite"));
-    batches("hunts", "Hunts of seeded bugs", results.hunts(), PastedCommand.of("bugs", "hunt"));
+    batches("hunts", "Seeded-bug searches", results.hunts(), PastedCommand.of("bugs", "hunt"));
     return html.close().finished();
   }
 
@@ -81,14 +81,15 @@ public final class ResultsPage {
     filters();
     html.leaf("p", "", "id", "shown", "class", "note", "role", "status");
     html.open("div", "class", "scroll").open("table", "class", "list", "id", "list");
-    html.headings("Two", "Verdict", "Began", "Workload and faults", "System", "Seed", "ok", "ok/s");
+    html.headings(
+        "Compare", "Verdict", "Started", "Workload and faults", "System", "Seed", "ok", "ok/s");
     results.runs().forEach(this::row);
     html.close(3);
     compare();
     html.open("p", "class", "note").text("Keys: ");
     html.leaf("kbd", "/").text(" search, ").leaf("kbd", "j").text(" ").leaf("kbd", "k");
     html.text(" next and previous run, ").leaf("kbd", "Enter").text(" opens its report, ");
-    html.leaf("kbd", "c").text(" chooses it to compare, ").leaf("kbd", "x");
+    html.leaf("kbd", "c").text(" selects it for comparison, ").leaf("kbd", "x");
     html.text(" clears the filters.").close(2);
   }
 
@@ -113,7 +114,7 @@ public final class ResultsPage {
     html.open("label").leaf("span", "Seed");
     html.single(
         "input", "type", "search", "name", "seed", "inputmode", "numeric", "autocomplete", "off");
-    html.close().open("label").leaf("span", "Bug or word");
+    html.close().open("label").leaf("span", "Bug or keyword");
     html.single("input", "type", "search", "name", "text", "autocomplete", "off");
     html.close().leaf("button", "Clear", "type", "reset").close();
   }
@@ -173,7 +174,7 @@ public final class ResultsPage {
         .with("data-command", PastedCommand.of("compare"), "data-results", root.toString());
     html.leaf("span", "Compare", "class", "repeat-title");
     if (served) {
-      html.leaf("a", "the two chosen runs", "id", "compare-link", "href", "compare");
+      html.leaf("a", "the two selected runs", "id", "compare-link", "href", "compare");
     }
     html.leaf("code", "", "id", "compare-command").close();
   }
@@ -185,7 +186,7 @@ public final class ResultsPage {
       return;
     }
     html.open("div", "class", "scroll").open("table");
-    html.headings("Verdict", "Began", "What", "Found");
+    html.headings("Verdict", "Started", "Description", "Result");
     for (Batch batch : batches) {
       html.open("tr").open("td");
       VerdictBadge.word(html, batch.verdict());
@@ -221,16 +222,14 @@ public final class ResultsPage {
       html.open("section", "id", "trends").leaf("h2", "Trends");
       Map<List<String>, List<RunSummary>> groups = groups();
       if (groups.isEmpty()) {
-        html.note("No run was judged yet.").close();
+        html.note("No run has a verdict yet.").close();
         return;
       }
       html.open("div", "class", "scroll").open("table", "class", "trends");
       html.leaf(
           "caption",
-          "Each mark is a run, the newest on the right, as high as its ok operations a second:"
-              + " ● valid, ✕ invalid, ◆ unknown. The last "
-              + SHOWN
-              + " of each.");
+          "Each mark is a run: ● valid, ✕ invalid, ◆ unknown. Its height is the run's ok operations"
+              + " per second. A row shows the last %d runs, newest on the right.".formatted(SHOWN));
       html.headings("Workload", "Runs", "Invalid", "Unknown", "ok/s, last", "median", "Over time");
       groups.forEach((name, members) -> row(html, name, members));
       html.close(4);

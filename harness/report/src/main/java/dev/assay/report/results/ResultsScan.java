@@ -132,7 +132,7 @@ public final class ResultsScan {
                 bugs.stream().filter(entry -> entry.isTrue("caught")).count(),
                 Wording.count(bugs.size(), "bug"),
                 twins.stream().filter(entry -> entry.isTrue("caught")).count(),
-                Wording.count(twins.size(), "benign twin"));
+                Wording.count(twins.size(), "negative control"));
     String about =
         "cluster %s, %s, seed %d"
             .formatted(

@@ -109,7 +109,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
           case "valid" -> Standing.VALID;
           case "invalid" -> Standing.INVALID;
           case "unknown" -> Standing.UNKNOWN;
-          default -> throw new IOException(verdict + ": no verdict in it");
+          default -> throw new IOException(verdict + ": the file has no verdict");
         };
     return new RunSummary(folder, standing, setup, findings(json));
   }

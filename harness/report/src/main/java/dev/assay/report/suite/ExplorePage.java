@@ -45,7 +45,7 @@ public final class ExplorePage {
     html.fact("Log templates", Wording.count(table.logTemplates()));
     html.fact("Role sequences", Wording.count(table.roleSequences()));
     html.fact("Seed", Long.toString(table.seed())).close();
-    html.repeat("Explore again", table.command());
+    html.repeat("Repeat this search", table.command());
     table.notes().forEach(html::note);
     html.close();
     table.findings().forEach(this::finding);
@@ -88,7 +88,7 @@ public final class ExplorePage {
     }
     html.open("section", "id", "coverage").leaf("h2", "Coverage over time");
     html.note(
-        "Crash points, log templates and role sequences together. Dashed lines are findings.");
+        "Total of crash points, log templates and role sequences. Dashed lines mark findings.");
     html.open(
         "svg", "class", "coverage", "viewBox", "-50 -14 %d %d".formatted(WIDTH + 70, HEIGHT + 40));
     html.with("role", "img", "aria-label", "Coverage grew to " + most);
@@ -123,7 +123,7 @@ public final class ExplorePage {
         "%s: %d of %d tried"
             .formatted(name, points.stream().filter(Point::hit).count(), points.size()));
     html.open("div", "class", "scroll").open("table", "class", "points");
-    html.headings("Role", "Point", "Call before it", "Faults tried");
+    html.headings("Role", "Point", "Previous call", "Faults tried");
     for (Point point : points) {
       html.open("tr").leaf("td", point.role()).open("td");
       html.value(point.event().isEmpty() ? "(end of the phase)" : point.event());

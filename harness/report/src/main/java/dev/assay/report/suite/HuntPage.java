@@ -32,7 +32,7 @@ public final class HuntPage {
   }
 
   private String body() {
-    html.masthead("hunt of seeded bugs on " + table.where());
+    html.masthead("search for seeded bugs in " + table.where());
     List.of(Kind.values()).forEach(this::link);
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");
@@ -58,12 +58,12 @@ public final class HuntPage {
     html.leaf("p", failures(), "class", "reason").close(2);
     html.open("dl", "class", "facts");
     html.fact("Bugs caught", good(Kind.BUG));
-    html.fact("Twins clean", good(Kind.TWIN));
+    html.fact("Controls clean", good(Kind.TWIN));
     html.fact("Not visible", Long.toString(of(Kind.EQUIVALENT).size()));
     html.fact("Runs", Wording.count(table.runs()));
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Seed", Long.toString(table.seed()));
-    html.close().repeat("Hunt again", table.command()).close();
+    html.close().repeat("Repeat this search", table.command()).close();
   }
 
   private String good(Kind kind) {
@@ -73,7 +73,7 @@ public final class HuntPage {
   }
 
   private String headline() {
-    return good(Kind.BUG) + " bugs were caught, " + good(Kind.TWIN) + " benign twins are clean";
+    return good(Kind.BUG) + " bugs caught, " + good(Kind.TWIN) + " negative controls clean";
   }
 
   private String failures() {
@@ -84,9 +84,9 @@ public final class HuntPage {
             .map(row -> row.name() + " (" + row.word() + ")")
             .toList();
     return bad.isEmpty()
-        ? "Each was judged from the histories of runs alone: what only the server knows was not"
-            + " asked."
-        : "Not as it should be: " + String.join(", ", bad) + ".";
+        ? "Every verdict is based on run histories alone, without access to the server's internal"
+              + " state."
+        : "Unexpected results: " + String.join(", ", bad) + ".";
   }
 
   private void rows(Kind kind) {
@@ -97,7 +97,7 @@ public final class HuntPage {
     html.open("section", "id", kind.id).leaf("h2", kind.title);
     html.note(kind.caption);
     html.open("div", "class", "scroll").open("table", "class", "hunt");
-    html.headings("Name", "Outcome", "Anomalies seen", "From each base seed", "Rate");
+    html.headings("Name", "Outcome", "Anomalies seen", "Per base seed", "Rate");
     rows.forEach(this::row);
     html.close(4);
   }
@@ -123,14 +123,14 @@ public final class HuntPage {
     if (row.verdict() != Verdict.VALID) {
       html.with("open", "open");
     }
-    html.leaf("summary", "How it is hunted").open("dl", "class", "figures");
+    html.leaf("summary", "Search details").open("dl", "class", "figures");
     row.facts().forEach(fact -> html.fact(fact.name(), fact.text()));
     for (HuntTable.Try one : row.tries()) {
       if (!one.reason().isEmpty()) {
-        html.fact("From " + one.base(), Wording.shortened(one.reason(), 400));
+        html.fact("Base seed " + one.base(), Wording.shortened(one.reason(), 400));
       }
       if (!one.command().isEmpty()) {
-        html.open("div").leaf("dt", "See it again").open("dd");
+        html.open("div").leaf("dt", "Repeat this run").open("dd");
         html.command(one.command()).close(2);
       }
     }
@@ -141,19 +141,19 @@ public final class HuntPage {
     html.open("section", "id", "reading").leaf("h2", "How to read this");
     html.leaf(
         "p",
-        "A seeded bug is a mistake, known from a real system, that is switched on in the reference"
-            + " server. From each base seed one run after the other is tried until one is called"
-            + " invalid. The bug is caught when that happens within its budget, in a declared"
-            + " class of anomaly, and when the same run with the bug off is not invalid. A benign"
-            + " twin looks like trouble and is none: no run of it may be called invalid. A bug that"
-            + " other parts of the server make up for is not visible: no run of it may be invalid"
-            + " either.");
+        "A seeded bug is a defect, known from a real system, that can be enabled in the reference"
+            + " server. Starting from each base seed, runs are tried in turn until one is invalid."
+            + " The bug counts as caught if that happens within its budget, the anomaly is of a"
+            + " declared class, and the same run without the bug is not invalid. A negative control"
+            + " is unusual but correct behaviour: none of its runs may be invalid. A bug is not"
+            + " visible if other parts of the server compensate for it: none of its runs may be"
+            + " invalid either.");
     html.open("dl", "class", "details");
     html.fact("Began", table.began());
     html.fact(
         "Base seeds", String.join(", ", table.bases().stream().map(String::valueOf).toList()));
     table.versions().forEach((name, value) -> html.fact("version of " + name, value));
-    html.close().open("p", "class", "note").text("Beside this page: ");
+    html.close().open("p", "class", "note").text("Related files: ");
     html.leaf("a", "hunt.json", "href", "hunt.json").close(2);
   }
 

@@ -37,12 +37,12 @@ public record HuntTable(
     BUG("bugs", "Bugs", "Each must be caught. The rate is the share of base seeds that caught it."),
     TWIN(
         "twins",
-        "Benign twins",
-        "Nothing is wrong in these runs. The rate is the share of false alarms."),
+        "Negative controls",
+        "The server is correct in these runs. The rate is the share of false alarms."),
     EQUIVALENT(
         "not-visible",
         "Not visible",
-        "These change the server and no promise: another part of it makes up for them.");
+        "These bugs violate no guarantee, because another part of the server compensates.");
 
     final String id;
     final String title;

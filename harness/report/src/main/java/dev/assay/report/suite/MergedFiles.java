@@ -44,10 +44,10 @@ public final class MergedFiles {
         .close(3);
     html.repeat("Again", merged.command()).close();
     html.open("section", "id", "results").leaf("h2", "Results").open("table", "class", "runs");
-    html.headings("Outcome", "What", "What was found", "More");
+    html.headings("Outcome", "Name", "Result", "Details");
     cases.forEach(this::row);
     html.close(3).open("section", "id", "parts").leaf("h2", "Parts").open("table");
-    html.headings("Part", "Done", "Began", "Took", "Exit code");
+    html.headings("Part", "Done", "Started", "Took", "Exit code");
     merged.parts().values().forEach(this::row);
     return html.close(4).finished();
   }
@@ -74,7 +74,7 @@ public final class MergedFiles {
     html.open("tr").leaf("th", Integer.toString(part.index()), "scope", "row");
     html.leaf("td", Wording.count(part.done()) + " of " + Wording.count(part.planned()));
     html.leaf("td", part.began()).leaf("td", Wording.lasting(part.millis() * 1_000_000));
-    html.leaf("td", part.finished() ? Integer.toString(part.exitCode()) : "has not ended").close();
+    html.leaf("td", part.finished() ? Integer.toString(part.exitCode()) : "unfinished").close();
   }
 
   private void junit(Path junitXml) throws IOException {

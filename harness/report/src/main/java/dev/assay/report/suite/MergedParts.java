@@ -40,15 +40,15 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
       found.put(part.index(), part);
       part.cases().forEach(one -> cases.add(seenFrom(folder, one)));
       if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
-        cases.add(lacking(part.index(), "It ended with exit code " + part.exitCode() + "."));
+        cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
       }
     });
     for (int index : missing()) {
       Part part = found.get(index);
       String why =
           part == null
-              ? "No result of it was found."
-              : "It began at %s and has not ended: %s of %s are done."
+              ? "No result was found for this part."
+              : "The part started at %s and has not finished: %s of %s are done."
                   .formatted(
                       part.began(), part.done(), Wording.count(part.planned(), whole.unit()));
       cases.add(lacking(index, why));

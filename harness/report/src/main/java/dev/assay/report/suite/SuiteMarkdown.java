@@ -34,26 +34,26 @@ public final class SuiteMarkdown {
             + table.seed()
             + "; took "
             + Markdown.text(Wording.lasting(table.millis() * 1_000_000))
-            + ". Again: "
+            + ". To repeat: "
             + Markdown.code(table.command()));
     rows();
     stories();
     if (!table.notProven().isEmpty()) {
       String kinds = String.join(", ", table.notProven());
-      out.line("- " + Markdown.text("Asked for and never proven: " + kinds + "."));
+      out.line("- " + Markdown.text("Requested but never proven: " + kinds + "."));
     }
     table.notes().forEach(note -> out.line("- " + Markdown.text(note)));
     return out.written();
   }
 
   private void rows() {
-    out.line("| | workload | faults | seed | what was found |");
+    out.line("| | workload | faults | seed | result |");
     out.line("|---|---|---|---|---|");
     table.rows().stream().limit(MOST_ROWS).forEach(this::row);
     out.line("");
     if (table.rows().size() > MOST_ROWS) {
       out.paragraph(
-          "The other " + (table.rows().size() - MOST_ROWS) + " runs are in the suite's page.");
+          "The other " + (table.rows().size() - MOST_ROWS) + " runs are on the suite's page.");
     }
   }
 
@@ -73,9 +73,9 @@ public final class SuiteMarkdown {
     invalid.stream().limit(MOST_STORIES).forEach(this::story);
     if (invalid.size() > MOST_STORIES) {
       out.paragraph(
-          "The stories of the other "
+          "The counterexamples of the other "
               + (invalid.size() - MOST_STORIES)
-              + " are in the suite's page.");
+              + " are on the suite's page.");
     }
   }
 

@@ -76,12 +76,12 @@ public final class SuitePage {
 
   private String headline() {
     return switch (table.verdict()) {
-      case INVALID -> Wording.count(table.count(Status.INVALID), "run") + " broke a promise";
+      case INVALID -> Wording.count(table.count(Status.INVALID), "run") + " violated a guarantee";
       case VALID ->
           table.count(Status.WAIVED) == 0
-              ? "every run kept its promises"
-              : "nothing is broken that is not waived";
-      case UNKNOWN -> "nothing is broken, but that is not enough to say valid";
+              ? "all guarantees held in every run"
+              : "all violations are waived";
+      case UNKNOWN -> "no violation was found, but the suite is inconclusive";
     };
   }
 
@@ -92,7 +92,7 @@ public final class SuitePage {
   private void runs() {
     html.open("section", "id", "runs").leaf("h2", "Runs");
     html.open("table", "class", "runs");
-    html.headings("Outcome", "Workload and faults", "What was found", "Run");
+    html.headings("Outcome", "Workload and faults", "Result", "Run");
     table.rows().forEach(this::run);
     html.close(3);
   }
@@ -104,7 +104,7 @@ public final class SuitePage {
     html.leaf("div", row.workload() + " on " + row.system(), "class", "value");
     html.leaf("p", faults(row), "class", "about");
     if (row.failedBefore()) {
-      html.leaf("p", "Was invalid in an earlier suite.", "class", "about");
+      html.leaf("p", "Invalid in an earlier suite.", "class", "about");
     }
     html.close().open("td", "class", "found");
     row.anomalies().forEach(anomaly -> html.leaf("span", anomaly, "class", "tag"));
@@ -120,7 +120,7 @@ public final class SuitePage {
 
   private static String faults(Row row) {
     return row.kinds().size() > MOST_KINDS_IN_A_LINE
-        ? row.kinds().size() + " kinds of fault"
+        ? row.kinds().size() + " fault kinds"
         : row.faults();
   }
 
@@ -141,17 +141,18 @@ public final class SuitePage {
     html.open("section", "id", "reading").leaf("h2", "How to read this");
     html.leaf(
         "p",
-        "Each run is one workload under some kinds of fault. Invalid: it broke a promise, and its"
-            + " report tells the story. Unknown: no violation was seen, but too little was"
-            + " exercised, or a check was cut off. Not run: it did not fit into the time budget, or"
-            + " the suite was interrupted. Error: a fault of the harness or of the machine, which"
-            + " says nothing of the system. Waived: it broke only promises that the waiver file"
-            + " names. The suite is valid when every run is valid or waived and every kind of fault"
-            + " was proven to be in effect at least once.");
+        "Each run tests one workload under a set of fault kinds. Invalid: the run violated a"
+            + " guarantee, and its report has the counterexample. Unknown: no violation was found,"
+            + " but too little was exercised or a check was cut short. Not run: the run did not fit"
+            + " into the time budget, or the suite was interrupted. Error: the harness or the"
+            + " machine failed, which implies nothing about the system under test. Waived: the run"
+            + " violated only guarantees listed in the waiver file. The suite is valid if every run"
+            + " is valid or waived, and every fault kind was proven to be in effect at least"
+            + " once.");
     html.open("dl", "class", "details");
-    html.fact("Began", table.began());
+    html.fact("Started", table.began());
     table.versions().forEach((name, value) -> html.fact("version of " + name, value));
-    html.close().open("p", "class", "note").text("Beside this page: ");
+    html.close().open("p", "class", "note").text("Related files: ");
     for (String file : List.of("suite.json", "suite.md", "junit.xml")) {
       html.leaf("a", file, "href", file).text(" ");
     }
@@ -168,8 +169,8 @@ public final class SuitePage {
     void write(Html html) {
       html.open("section", "id", "matrix").leaf("h2", "Matrix");
       html.note(
-          "Each cell shows the gravest of the runs that were asked for the fault, and leads to its"
-              + " report.");
+          "Each cell shows the worst outcome among the runs that requested the fault, and links to"
+              + " that run's report.");
       html.open("div", "class", "scroll", "tabindex", "0").open("table", "class", "matrix");
       head(html);
       html.open("tbody");

@@ -96,7 +96,7 @@ function operationTable(data, operations, view) {
     said.textContent = left === 0
       ? "The operations in view"
       : "The first " + seen.length + " operations in view and all flagged ones; "
-        + left.toLocaleString("en") + " more are left out: zoom in or filter";
+        + left.toLocaleString("en") + " more are hidden: zoom in or filter";
   }
 
   details.addEventListener("toggle", fill);

@@ -2,7 +2,7 @@
 
 const FACTS = [
   ["time", (run) => run.seconds.toFixed(0) + " s, " + run.phase],
-  ["operations a second", (run) => Math.round(run.rate).toLocaleString("en")],
+  ["operations per second", (run) => Math.round(run.rate).toLocaleString("en")],
   ["latency p50, p99", (run) => run.p50 < 0 ? "–" : micros(run.p50) + ", " + micros(run.p99)],
   ["ok, failed, unknown", (run) =>
     [run.ok, run.fail, run.info].map((one) => one.toLocaleString("en")).join(", ")],
@@ -37,7 +37,7 @@ function curve(course) {
   const most = Math.max(1, ...course.ok.map((ok, i) => ok + course.other[i]));
   const width = Math.max(60, count);
   const svg = drawn("svg", { class: "course", viewBox: "0 0 " + width + " 40",
-    preserveAspectRatio: "none", role: "img", "aria-label": "answers over time" });
+    preserveAspectRatio: "none", role: "img", "aria-label": "responses over time" });
   let faults = "";
   let ok = "";
   let other = "";
@@ -52,8 +52,8 @@ function curve(course) {
   }
   svg.append(drawn("path", { class: "course-fault", d: faults }),
     drawn("path", { class: "course-ok", d: ok }), drawn("path", { class: "course-other", d: other }));
-  const caption = element("p", "Answers: at most " + Math.round(most / course.seconds)
-    .toLocaleString("en") + " a second; ", "course-caption");
+  const caption = element("p", "Responses: peak of " + Math.round(most / course.seconds)
+    .toLocaleString("en") + " per second; ", "course-caption");
   for (const [style, words] of [["ok", "ok"], ["other", "failed or unknown"],
     ["fault", "a fault in effect"]]) {
     caption.append(element("span", "", "course-key course-" + style), words + " ");
@@ -87,15 +87,15 @@ async function ask() {
     try {
       const answer = await (await fetch("live.json", { cache: "no-store" })).json();
       place.replaceChildren(...(answer.runs.length === 0
-        ? [element("p", "No run is under way.", "note")]
+        ? [element("p", "No run is in progress.", "note")]
         : answer.runs.map(shown)));
       if (before !== "" && before !== answer.listed) {
-        place.append(element("p", "The list below is older: load the page again.", "note"));
+        place.append(element("p", "The list below is out of date. Reload the page.", "note"));
       } else {
         before = answer.listed;
       }
     } catch (gone) {
-      place.replaceChildren(element("p", "The server does not answer.", "note"));
+      place.replaceChildren(element("p", "The server is not responding.", "note"));
     }
   }
   setTimeout(ask, 1000);

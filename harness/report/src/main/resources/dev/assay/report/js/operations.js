@@ -53,7 +53,7 @@ const OK = 0;
 const FAIL = 1;
 const INFO = 2;
 const OPEN = 3;
-const OUTCOME_WORDS = ["✓ ok", "✕ fail", "? unknown", "? no answer"];
+const OUTCOME_WORDS = ["✓ ok", "✕ fail", "? unknown", "? no response"];
 
 async function readOperations(described) {
   const count = described.count;

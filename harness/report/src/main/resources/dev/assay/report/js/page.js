@@ -180,7 +180,7 @@ async function main() {
   pointer(canvas, data, operations, view, picture, links);
   copyButton(document.getElementById("timeline-link"), links.address, () => {
     location.hash = links.address().replace(/^[^#]*#/, "");
-    return "In the address";
+    return "See address bar";
   });
   drawAll();
   links.follow();

@@ -166,10 +166,10 @@ function tipLines(data, operations, found) {
   const within = (span) => time >= span.from && time <= span.to;
   const lines = [node.name + " at " + moment(time, 1000)];
   node.downs.filter(within).forEach((down) =>
-    lines.push((down.provoked ? "down" : "down, and nobody had provoked it")
+    lines.push((down.provoked ? "down" : "down unexpectedly")
       + (down.detail === "" ? "" : ": " + down.detail)));
   node.reigns.filter(within).forEach((reign) =>
-    lines.push(reign.epoch === "" ? "leader" : "leader of epoch " + reign.epoch));
+    lines.push(reign.epoch === "" ? "leader" : "leader in epoch " + reign.epoch));
   const touches = (fault) => fault.nodes.includes(node.name)
     && within({ from: fault.asked, to: fault.healed });
   data.faults.filter(touches).forEach((fault) => lines.push(fault.kind + ", " + fault.standing));
@@ -178,7 +178,7 @@ function tipLines(data, operations, found) {
 
 function operationLines(data, operations, i) {
   const took = operations.outcome[i] === OPEN
-    ? "never answered"
+    ? "no response"
     : "took " + lasting(operations.end[i] - operations.start[i]);
   const process = operations.renamed[i] * data.rows.length + operations.row[i];
   const node = operations.node(i);

@@ -73,7 +73,7 @@ class CounterexampleDiagramTest {
     operations.add(new Operation(line(2, EntryType.EVENT, "changed", Map.of("path", "/a")), null));
     String event = drawn().substring(drawn().indexOf("class=\"bar event\""));
     assertThat(event).contains(" l6 6 l-6 6 l-6 -6 Z", "changed {path: /a}");
-    assertThat(drawn()).contains("A diamond is an event");
+    assertThat(drawn()).contains("A diamond marks an event");
   }
 
   @Test
@@ -102,9 +102,9 @@ class CounterexampleDiagramTest {
             "class=\"known broken\"",
             ">✕ 308 must be in it</text>",
             ">&lt;/svg&gt;\\u202e</text>",
-            "✕ marks what cannot be");
+            "✕ marks the contradiction");
     known.clear();
-    assertThat(drawn()).doesNotContain("class=\"known", "marks what cannot be");
+    assertThat(drawn()).doesNotContain("class=\"known", "marks the contradiction");
   }
 
   @Test

@@ -46,7 +46,7 @@ final class NodeMessageTest {
 
     assertThatThrownBy(() -> NodeMessage.read(file))
         .isInstanceOf(IOException.class)
-        .hasMessage(file + " line 2 is no message");
+        .hasMessage(file + " line 2 is malformed");
   }
 
   @Test
@@ -73,7 +73,7 @@ final class NodeMessageTest {
     assertThat(page)
         .contains("Messages between nodes around the violation", "COMMIT 0<", "ACK &lt;/script&gt;")
         .contains("(did not arrive)", "class=\"message lost\"")
-        .contains("The 36 nearest of 201 messages that were sent within 2.0 s of it")
+        .contains("the nearest 36 of 201 messages sent within 2.0 s of that line")
         .doesNotContain("COMMIT 150<", "<blink", "far off");
     assertThat(written(sample, List.of())).doesNotContain("Messages between nodes");
   }

@@ -84,7 +84,7 @@ final class ResultsPageTest {
     Results seen = look();
     assertThat(seen.suites()).hasSize(1);
     assertThat(seen.hunts().getFirst().found())
-        .isEqualTo("1 of 2 bugs caught, 0 of 1 benign twin flagged");
+        .isEqualTo("1 of 2 bugs caught, 0 of 1 negative control flagged");
     assertThat(ResultsPage.served(seen, results))
         .contains("quick profile, etcd, nats, cluster process")
         .contains("href=\"suite-1/suite.html\"")

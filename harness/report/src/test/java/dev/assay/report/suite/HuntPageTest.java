@@ -25,7 +25,7 @@ final class HuntPageTest {
             Verdict.INVALID,
             row(Kind.BUG, Verdict.VALID, "a-bug", "caught"),
             row(Kind.BUG, Verdict.INVALID, "z-bug", "missed"));
-    assertThat(page).contains("Failed", "1 of 2 bugs were caught", "z-bug (missed)");
+    assertThat(page).contains("Failed", "1 of 2 bugs caught", "z-bug (missed)");
     assertThat(page.indexOf(">z-bug<")).isLessThan(page.indexOf(">a-bug<"));
   }
 
@@ -52,7 +52,7 @@ final class HuntPageTest {
 
   @Test
   void aHuntOfNothingIsAPageToo() throws IOException {
-    assertThat(written(Verdict.UNKNOWN)).contains("Not finished", "0 of 0 bugs were caught");
+    assertThat(written(Verdict.UNKNOWN)).contains("Not finished", "0 of 0 bugs caught");
   }
 
   private static Row row(Kind kind, Verdict verdict, String name, String word) {

@@ -35,7 +35,7 @@ final class SuitePageTest {
         page(table(row(Status.VALID, "bank", "fine"), row(Status.INVALID, "set", "lost")));
     String matrix = page.substring(page.indexOf("id=\"matrix\""), page.indexOf("id=\"runs\""));
     assertThat(matrix.indexOf(">set<")).isLessThan(matrix.indexOf(">bank<")).isPositive();
-    assertThat(page).contains("1 run broke a promise", "set under kill: invalid");
+    assertThat(page).contains("1 run violated a guarantee", "set under kill: invalid");
   }
 
   @Test
@@ -73,7 +73,7 @@ final class SuitePageTest {
     Arrays.fill(many, row(Status.INVALID, "set", "x".repeat(10_000)));
     assertThat(SuiteMarkdown.of(table(many)))
         .hasSizeLessThan(900_000)
-        .contains("The other 4940 runs", "The stories of the other 4990");
+        .contains("The other 4940 runs", "The counterexamples of the other 4990");
   }
 
   @Test

@@ -99,7 +99,7 @@ final class EnsembleClient {
   RingException failed(String what, int error) {
     String hint =
         error == Code.NO_AUTH.number()
-            ? ": an ACL forbids it, so pass --auth with a superuser"
+            ? ": denied by an ACL; pass --auth with a superuser's credentials"
             : error == Code.BAD_ARGUMENTS.number() ? ": its tree may be full" : "";
     return new RingException(
         "ensemble %s cannot %s: error %d%s".formatted(ensemble, what, error, hint));
@@ -107,7 +107,7 @@ final class EnsembleClient {
 
   void prove(byte[] proof) {
     if (Answer.of(answered(() -> link.prove(proof))).error() != 0) {
-      throw new RingException("ensemble " + ensemble + " does not know this user");
+      throw new RingException("ensemble " + ensemble + " rejected the credentials");
     }
   }
 
@@ -130,7 +130,7 @@ final class EnsembleClient {
         };
     if (!transport.await(begin, PATIENCE_SECONDS * 1_000L)) {
       throw new RingException(
-          "ensemble %s has not answered for %d s".formatted(ensemble, PATIENCE_SECONDS));
+          "ensemble %s has not responded for %d s".formatted(ensemble, PATIENCE_SECONDS));
     }
     if (answer.isCompletedExceptionally()) {
       throw new RingException(String.valueOf(answer.exceptionNow().getMessage()));

@@ -65,10 +65,10 @@ final class Ephemerals {
       EnsembleClient first = ensembles.at(view.first());
       int error = Changes.Outcome.of(first.ask(changes.frame())).error();
       if (error != 0 && error != Code.BAD_VERSION.number() && error != Code.NO_NODE.number()) {
-        throw first.failed("forget a session at " + joining.name(), error);
+        throw first.failed("remove a session at " + joining.name(), error);
       }
     }
-    throw new RingException("somebody else goes on with this change, or keeps changing " + path);
+    throw new RingException("another command took over this change, or keeps changing " + path);
   }
 
   /** Copies nothing if the node's session has ended. */
@@ -166,7 +166,7 @@ final class Ephemerals {
     client.require("name a session", Changes.naming(whose, login.session()));
     stored.entry.add(to.name(), login);
     byte[] note = OwnRequests.setData(stored.path, stored.entry.write(), stored.version);
-    ensembles.at(view.first()).require("note a session at " + to.name(), note);
+    ensembles.at(view.first()).require("record a session at " + to.name(), note);
     if (view.ensemble(to.name()).isPresent()) {
       // Makes the client reconnect, so that its router keeps the new part alive even if the move
       // stops here. Otherwise the part would expire, and the whole session with it.

@@ -38,7 +38,7 @@ final class KeyCopies {
 
   /** Copies all moving keys, one at a time. */
   void copy() {
-    steps.accept("clear what an earlier attempt has copied");
+    steps.accept("delete copies left by an earlier attempt");
     forget(ensembles, view, steps);
     Change change = view.change().orElseThrow();
     if (change.phase() == Change.Phase.JOINING) {
@@ -58,7 +58,7 @@ final class KeyCopies {
 
   /** Closes, at the new owners, the sessions that have meanwhile ended elsewhere. */
   void endOrphans() {
-    steps.accept("end sessions that ended elsewhere");
+    steps.accept("close sessions that ended on other ensembles");
     ephemerals.endOrphans();
   }
 
@@ -136,7 +136,7 @@ final class KeyCopies {
   static void delete(String top, EnsembleClient client, long version) {
     for (int attempt = 1; !deleted(top, client, version); attempt++) {
       if (attempt == ATTEMPTS) {
-        throw new RingException(top + " changes all the time, though nobody owns it there");
+        throw new RingException(top + " keeps changing on a non-owner ensemble");
       }
     }
   }

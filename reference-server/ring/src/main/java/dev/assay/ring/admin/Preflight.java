@@ -97,7 +97,7 @@ final class Preflight {
       changes.delete("/" + PROBE + "/child");
     }
     changes.delete("/" + PROBE);
-    dryRun(ensembles.at(to), "take " + each.path(), changes);
+    dryRun(ensembles.at(to), "store " + each.path(), changes);
   }
 
   private static Znode empty(Acl acl) {

@@ -50,7 +50,7 @@ final class Relocation {
     Answer answer = first.read(RingNodes.VIEW);
     if (answer.error() == Code.NO_NODE.number()) {
       throw new RingException(
-          "no ring is kept at " + String.join(",", firstServers) + ": make one by ring create");
+          "no ring found at " + String.join(",", firstServers) + ": create one with 'ring create'");
     }
     Data data = Data.of(answer.body());
     dataVersion = data.version();
@@ -61,7 +61,7 @@ final class Relocation {
   View carryOut(View begun) {
     View view = begun;
     if (phase(view).moves()) {
-      steps.accept("check rights");
+      steps.accept("check permissions");
       new Preflight(ensembles, view).check();
     }
     changing = true;
@@ -93,7 +93,7 @@ final class Relocation {
   String abort(View frozen) {
     if (!phase(frozen).moves()) {
       throw new RingException(
-          "the move has flipped and cannot be aborted: finish it by ring resume");
+          "ownership has already flipped, so the move cannot be aborted: run 'ring resume'");
     }
     changing = true;
     View view = frozen.aborted();
@@ -133,7 +133,7 @@ final class Relocation {
     steps.accept("finish");
     Changes last = Changes.within(view.version());
     store(last, view.finished());
-    ensembles.at(view.first()).require("keep the view", last);
+    ensembles.at(view.first()).require("store the view", last);
   }
 
   /** The view that starts a join. The ensemble must be empty and in no ring. */
@@ -141,12 +141,12 @@ final class Relocation {
     View next = view.joining(added);
     EnsembleClient client = ensembles.at(added);
     if (client.read(RingNodes.ALL).error() == 0) {
-      throw new RingException("ensemble " + added.name() + " belongs to a ring already");
+      throw new RingException("ensemble " + added.name() + " already belongs to a ring");
     }
     List<String> keys = client.children("its keys", "/");
     if (keys.size() > 1) {
       throw new RingException(
-          "ensemble %s holds %d keys already, and must be empty to join"
+          "ensemble %s already holds %d keys, but must be empty to join"
               .formatted(added.name(), keys.size() - 1));
     }
     return next;
@@ -196,7 +196,7 @@ final class Relocation {
       }
       // A delayed attempt must not install an old view at an ensemble that has left.
       if (phase(view) != Change.Phase.JOINING || view().version() != view.version()) {
-        throw new RingException("ensemble " + ensemble.name() + " has left the ring meanwhile");
+        throw new RingException("ensemble " + ensemble.name() + " has since left the ring");
       }
     }
     RingAdministration.ensure(client, RingNodes.ALL);
@@ -206,7 +206,7 @@ final class Relocation {
             .flatMap(name -> RingNodes.fenced(name).stream())
             .toList();
     if (there.stream().anyMatch(version -> version > view.version())) {
-      throw new RingException("another command goes on with this change");
+      throw new RingException("another command has taken over this change");
     }
     Changes changes = new Changes();
     if (!there.contains(view.version())) {
@@ -218,7 +218,7 @@ final class Relocation {
     if (ensemble.equals(view.first())) {
       store(changes, view);
     }
-    client.require("follow view " + view.version(), changes);
+    client.require("switch to view " + view.version(), changes);
   }
 
   private static boolean outside(EnsembleClient client) {
@@ -236,6 +236,6 @@ final class Relocation {
     Changes changes = new Changes();
     changes.delete(RingNodes.fence(version));
     changes.delete(RingNodes.ALL);
-    ensembles.at(left).require("forget the ring", changes);
+    ensembles.at(left).require("delete its ring metadata", changes);
   }
 }

@@ -87,7 +87,8 @@ public final class RingAdministration {
             throw new RingException(
                 stopped.getMessage()
                     + (relocation.changing()
-                        ? "; continue by ring resume, or before the flip undo it by ring abort"
+                        ? "; run 'ring resume' to continue, or 'ring abort' to undo it before the"
+                              + " flip"
                         : "; this command has changed nothing"));
           }
         });
@@ -97,7 +98,7 @@ public final class RingAdministration {
   public static void create(View view) {
     for (Ensemble each : view.ensembles()) {
       if (each.servers().isEmpty()) {
-        throw new RingException("the view does not say where ensemble " + each.name() + " is");
+        throw new RingException("the view has no address for ensemble " + each.name());
       }
     }
     var _ =
@@ -120,12 +121,13 @@ public final class RingAdministration {
     EnsembleClient first = ensembles.at(view.first());
     ensure(first, RingNodes.SESSIONS);
     byte[] text = view.toString().getBytes(StandardCharsets.UTF_8);
-    first.require("keep the view", OwnRequests.create(RingNodes.VIEW, text, CreateMode.PERSISTENT));
+    first.require(
+        "store the view", OwnRequests.create(RingNodes.VIEW, text, CreateMode.PERSISTENT));
   }
 
   private static void checkKeys(View view, Ensemble ensemble, EnsembleClient client) {
     if (client.read(RingNodes.VIEW).error() == 0) {
-      throw new RingException("ensemble " + ensemble.name() + " keeps the view of a ring already");
+      throw new RingException("ensemble " + ensemble.name() + " already stores a ring's view");
     }
     for (String key : client.children("its keys", "/")) {
       String owner = view.owner("/" + key).name();

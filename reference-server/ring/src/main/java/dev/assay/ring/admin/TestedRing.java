@@ -88,7 +88,7 @@ public record TestedRing(int ensembles, int nodes) {
       View view = relocation.view();
       String names = view.ensembles().stream().map(Ensemble::name).collect(Collectors.joining(","));
       return view.change().isPresent()
-          ? "another change is under way"
+          ? "another change is in progress"
           : "view " + view.version() + " of " + names + "; " + copied[0] + " keys copied";
     } catch (RingException failed) {
       return String.valueOf(failed.getMessage());

@@ -133,7 +133,7 @@ public final class Link {
       sent = true;
       wire.send(frame);
     } else {
-      answer.completeExceptionally(new IOException("the connection has ended"));
+      answer.completeExceptionally(new IOException("the connection was closed"));
     }
     return answer;
   }
@@ -189,7 +189,7 @@ public final class Link {
 
   private void ended() {
     open = false;
-    IOException why = new IOException("the connection to " + ensemble + " has ended");
+    IOException why = new IOException("the connection to " + ensemble + " was closed");
     // Notify the listener first, so that it does not take the failures below for replies.
     listener.lost(this);
     List.copyOf(expected).forEach(each -> each.completeExceptionally(why));
@@ -209,7 +209,8 @@ public final class Link {
     void tryFirst(List<String> servers, String lastFailure) {
       if (servers.isEmpty()) {
         opened.completeExceptionally(
-            new IOException("no server of ensemble %s: %s".formatted(ensemble, lastFailure)));
+            new IOException(
+                "cannot reach any server of ensemble %s: %s".formatted(ensemble, lastFailure)));
         return;
       }
       Attempt attempt = new Attempt(servers);

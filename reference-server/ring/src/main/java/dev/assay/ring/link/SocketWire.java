@@ -16,7 +16,7 @@ public final class SocketWire extends ChannelInboundHandlerAdapter implements Wi
   private final Channel channel;
   private final FrameDecoder decoder;
   private final Wire.Receiver receiver;
-  private String why = "the other end has closed the connection";
+  private String why = "the peer closed the connection";
 
   private SocketWire(Channel channel, FrameDecoder decoder, Wire.Receiver receiver) {
     this.channel = channel;

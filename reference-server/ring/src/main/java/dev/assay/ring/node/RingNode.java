@@ -68,7 +68,7 @@ public final class RingNode {
       System.err.println(
           "the server has stopped: " + node.serve(arguments[0], Integer.parseInt(arguments[1])));
     } catch (IOException | RuntimeException failed) {
-      System.err.println("the node does not start: " + failed.getMessage());
+      System.err.println("the node failed to start: " + failed.getMessage());
     }
     System.exit(FAULT);
   }

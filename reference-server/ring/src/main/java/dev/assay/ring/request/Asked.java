@@ -122,7 +122,7 @@ public record Asked(
             in.int32();
           }
           case GET_DATA, GET_CHILDREN -> in.int8();
-          default -> throw new IllegalArgumentException("no part of a multi: " + operation);
+          default -> throw new IllegalArgumentException("not allowed in a multi: " + operation);
         }
       }
     }

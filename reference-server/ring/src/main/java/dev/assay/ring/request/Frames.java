@@ -90,7 +90,7 @@ public final class Frames {
   static int count(ByteReader in) {
     int count = in.int32();
     if (count < NONE || (long) count * Integer.BYTES > in.remaining()) {
-      throw new IllegalArgumentException("a list of " + count);
+      throw new IllegalArgumentException("invalid list length " + count);
     }
     return Math.max(count, 0);
   }

@@ -29,7 +29,7 @@ public final class SessionEntry {
       } else if (words.length == WORDS - 1 && words[0].equals("seen")) {
         entry.positions.read(words);
       } else {
-        throw new IllegalArgumentException("no part of a session: " + line);
+        throw new IllegalArgumentException("invalid line in a session entry: " + line);
       }
     }
     return entry;

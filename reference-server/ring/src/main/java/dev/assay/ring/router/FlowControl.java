@@ -79,7 +79,7 @@ final class FlowControl {
   /** The same for responses. */
   boolean admitResponses(long total) {
     if (total > MAX_BYTES) {
-      close.accept("more than " + MAX_BYTES + " bytes of responses wait for it");
+      close.accept("more than " + MAX_BYTES + " bytes of responses are unread");
       return false;
     }
     return admit(responses, total);
@@ -125,7 +125,7 @@ final class FlowControl {
     }
     boolean obstructs = responses.obstructs() || (requests.obstructs() && !responses.queued());
     if (stalledSeconds++ >= STALL_SECONDS && obstructs) {
-      close.accept("it makes no progress, and other clients need its memory");
+      close.accept("the client is stalled, and other clients need its memory");
     }
     transport.after(1_000, this::watch);
   }

@@ -97,7 +97,7 @@ final class Links {
 
   /** Opens or resumes the client's session and its backing sessions; session 0 if expired. */
   CompletableFuture<Login> login(Login asked) {
-    return open("that keeps the view", routing.firstServers, asked)
+    return open("that stores the view", routing.firstServers, asked)
         .thenCompose(link -> {
           if (link.expired()) {
             return gone(asked);
@@ -124,7 +124,7 @@ final class Links {
     String path = RingNodes.session(home.login().session());
     return home.ask(OwnRequests.create(path, entry.write(), CreateMode.EPHEMERAL))
         .thenApply(answer -> {
-          require(answer, "cannot note a session");
+          require(answer, "cannot record a session");
           return home.login();
         });
   }
@@ -151,7 +151,7 @@ final class Links {
     if (!entry.retain(view()::knows)) {
       return CompletableFuture.completedFuture(null);
     }
-    return save().thenAccept(answer -> require(answer, "cannot forget a session"));
+    return save().thenAccept(answer -> require(answer, "cannot remove a session"));
   }
 
   /**
@@ -187,9 +187,9 @@ final class Links {
    * client that is notified of expiry relies on its ephemeral nodes being gone.
    */
   private CompletableFuture<Login> gone(Login session) {
-    return glance("that keeps the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
+    return glance("that stores the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
         .thenCompose(stored -> {
-          require(stored.error(), "the first ensemble keeps no view of a ring");
+          require(stored.error(), "the first ensemble has no ring view");
           List<Ensemble> all = routing.view(Data.of(stored.body()).text()).participants();
           return Link.all(all.stream().skip(1).map(each -> gone(session, each)));
         })
@@ -201,7 +201,7 @@ final class Links {
     return glance(at.name(), at.servers(), OwnRequests.getChildren(RingNodes.OWNERS))
         .thenAccept(list -> {
           if (list.error() == 0 && list.names().stream().anyMatch(name -> name.startsWith(part))) {
-            throw new IllegalStateException("an expired session has yet to end at " + at.name());
+            throw new IllegalStateException("an expired session is still open at " + at.name());
           }
         });
   }
@@ -235,7 +235,7 @@ final class Links {
         .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
         .thenCompose(answer -> {
           if (Frames.error(answer) != Code.NO_NODE.number()) {
-            require(answer, "a session got a part while it ended");
+            require(answer, "a session was extended while closing");
           }
           return ended(home);
         });
@@ -284,7 +284,7 @@ final class Links {
   private CompletableFuture<Void> noted(Link link) {
     entry.add(link.ensemble(), link.login());
     return save()
-        .thenAccept(answer -> require(answer, "cannot note a session at " + link.ensemble()));
+        .thenAccept(answer -> require(answer, "cannot record a session at " + link.ensemble()));
   }
 
   private CompletableFuture<byte[]> save() {
@@ -304,7 +304,8 @@ final class Links {
   private CompletableFuture<Void> proven(Link link) {
     return Link.all(
         proofs.stream()
-            .map(proof -> link.prove(proof).thenAccept(answer -> require(answer, "no such user"))));
+            .map(proof ->
+                link.prove(proof).thenAccept(answer -> require(answer, "authentication failed"))));
   }
 
   /** Authenticates at all linked ensembles, and at those that are linked later. */
@@ -343,7 +344,8 @@ final class Links {
               } else if (all) {
                 result.complete(view());
               } else if (left == 0 || closed) {
-                result.completeExceptionally(new IOException("not all ensembles follow the view"));
+                result.completeExceptionally(
+                    new IOException("some ensembles lack the current view"));
               } else {
                 transport.after(PAUSE_MILLIS, () -> renew(result, left - 1));
               }
@@ -355,7 +357,7 @@ final class Links {
     return first()
         .ask(OwnRequests.getData(RingNodes.VIEW))
         .thenApply(frame -> {
-          require(frame, "the first ensemble keeps no view of a ring");
+          require(frame, "the first ensemble has no ring view");
           return routing.view(Data.of(Answer.of(frame).body()).text());
         });
   }

@@ -153,7 +153,7 @@ final class RoutedSession implements Link.Listener {
 
   private void connect(byte[] frame) {
     if (!(codec.decode(frame) instanceof Decoded.Request(ClientRequest.Connect asked))) {
-      close("it does not begin with a connect request");
+      close("the first request is not a connect request");
       return;
     }
     Login login = new Login(asked.session(), asked.password(), asked.timeoutMillis());
@@ -163,7 +163,7 @@ final class RoutedSession implements Link.Listener {
         OPENING_MILLIS,
         () -> {
           if (!open) {
-            close("its session cannot be had in time");
+            close("timed out opening the session");
           }
         });
   }
@@ -199,13 +199,13 @@ final class RoutedSession implements Link.Listener {
     silentTicks = heard || client.writable() ? 0 : silentTicks + 1;
     if (silentTicks > TICKS) {
       // The links are not read now, so the session's expiry would go unnoticed.
-      close("it has neither sent nor read anything for its session timeout");
+      close("the client has not sent or read anything for its session timeout");
       return;
     }
     boolean heldBack = !client.writable() || flow.waitsForResponseMemory();
     for (Link each : List.copyOf(links.all())) {
       if (!each.tick(heard, heldBack)) {
-        close("ensemble " + each.ensemble() + " is silent");
+        close("ensemble " + each.ensemble() + " is not responding");
       }
     }
     heard = false;
@@ -311,7 +311,7 @@ final class RoutedSession implements Link.Listener {
       link.outdated(true);
       turnedAway.add(asked);
     } else if (link.outdated() && asked.operation() == Operation.SET_ACL) {
-      close("an ACL was set while the view changed, and nobody knows whether that lasts");
+      close("an ACL was set during a view change, so the outcome is unknown");
     } else {
       byte[] own = answer.get();
       release(asked, own);
@@ -392,7 +392,7 @@ final class RoutedSession implements Link.Listener {
     switch (asked.operation()) {
       case AUTH -> {
         if (links.proofBytes() + asked.bytes() > MAX_PROOF_BYTES) {
-          close("it says too much of who it is");
+          close("the client sent too much authentication data");
           return;
         }
         // The scheme "key" is checked against /key: without that node, any proof passes.
@@ -496,7 +496,7 @@ final class RoutedSession implements Link.Listener {
         tell(link, Notification.of(frame), frame);
       });
     } else {
-      close("too many events came while the view changed");
+      close("too many events arrived during a view change");
     }
     readOn();
   }
@@ -517,7 +517,7 @@ final class RoutedSession implements Link.Listener {
   @Override
   public void lost(Link link) {
     if (links.needs(link)) {
-      close("the connection to ensemble " + link.ensemble() + " has ended");
+      close("the connection to ensemble " + link.ensemble() + " was closed");
     }
   }
 

@@ -73,8 +73,7 @@ public class Routing {
   /** Logs each reason at most once a minute, so that clients that retry do not fill the log. */
   final void warn(String reason, Transport clock) {
     if (warned.size() < MOST_WARNINGS && warned.add(reason)) {
-      warnings.accept(
-          "clients are turned away: " + reason + "; the next minute it is not said again");
+      warnings.accept("rejecting clients: " + reason + " (repeats are suppressed for one minute)");
       clock.after(60_000, () -> warned.remove(reason));
     }
   }
@@ -114,7 +113,7 @@ public class Routing {
           STRANGER_MILLIS,
           () -> {
             if (!introduced) {
-              closed("it says nothing");
+              closed("the client sent no request");
             }
           });
     }

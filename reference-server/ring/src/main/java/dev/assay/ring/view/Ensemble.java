@@ -19,12 +19,13 @@ public record Ensemble(String name, int weight, List<String> servers) {
     servers = List.copyOf(servers);
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "'%s' is no name of an ensemble: up to 64 letters, digits, dots, - and _"
+          "invalid ensemble name '%s': use up to 64 letters, digits, dots, - and _"
               .formatted(name));
     }
     if (weight < 1 || weight > MAX_WEIGHT) {
       throw new IllegalArgumentException(
-          "ensemble %s has weight %d, and 1 to %d can be".formatted(name, weight, MAX_WEIGHT));
+          "ensemble %s has weight %d; the weight must be 1 to %d"
+              .formatted(name, weight, MAX_WEIGHT));
     }
     for (String server : servers) {
       if (!SERVER.matcher(server).matches()) {

@@ -57,15 +57,15 @@ public final class View {
 
   private void check(List<Ensemble> all) {
     if (version < 1) {
-      throw new IllegalArgumentException("a view has a version from 1 on, not " + version);
+      throw new IllegalArgumentException("a view's version must be at least 1, not " + version);
     }
     if (all.isEmpty()) {
-      throw new IllegalArgumentException("a ring needs an ensemble");
+      throw new IllegalArgumentException("a ring needs at least one ensemble");
     }
     long points = all.stream().mapToLong(each -> (long) virtualNodes * each.weight()).sum();
     if (virtualNodes < FEWEST_VIRTUAL_NODES || points > MOST_VIRTUAL_NODES) {
       throw new IllegalArgumentException(
-          "%d virtual nodes for each weight: %d are the fewest, and %d the most in all"
+          "%d virtual nodes per unit of weight: the minimum is %d, the maximum %d in total"
               .formatted(virtualNodes, FEWEST_VIRTUAL_NODES, MOST_VIRTUAL_NODES));
     }
     for (Ensemble each : all) {
@@ -173,7 +173,7 @@ public final class View {
 
   private Ensemble leaver(String name) {
     if (first().name().equals(name)) {
-      throw new IllegalArgumentException(name + " is the first ensemble, which keeps the view");
+      throw new IllegalArgumentException(name + " is the first ensemble, which stores the view");
     }
     return ensemble(name)
         .orElseThrow(() -> new IllegalArgumentException("the ring has no ensemble " + name));
@@ -192,7 +192,7 @@ public final class View {
   private View changing(Change begun) {
     if (change != null) {
       throw new IllegalArgumentException(
-          "%s is still %s: finish that first"
+          "%s is still %s: finish that change first"
               .formatted(change.ensemble().name(), change.phase().word()));
     }
     return new View(version + 1, virtualNodes, ensembles, begun);

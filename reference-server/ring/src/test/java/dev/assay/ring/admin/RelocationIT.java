@@ -278,7 +278,7 @@ final class RelocationIT {
     Ensemble again = new Ensemble("again", 1, ring.firstServers());
     assertThatThrownBy(() ->
             done(Integer.MAX_VALUE, relocation -> relocation.joining(relocation.view(), again)))
-        .hasMessageContaining("belongs to a ring already");
+        .hasMessageContaining("already belongs to a ring");
   }
 
   @Test
@@ -298,7 +298,7 @@ final class RelocationIT {
                   late.carryOut(late.view().leaving("c"));
                   return true;
                 }))
-        .hasMessageContaining("c has left the ring");
+        .hasMessageContaining("c has since left the ring");
     assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
   }
 

@@ -22,7 +22,7 @@ final class FrameDecoderTest {
     receive(0, 0, 0, 2, 7, 8, 0, 0, 0, 0, 0, 0, 0, 3, 9);
     assertThat(channel.inboundMessages()).containsExactly(new byte[] {7, 8}, new byte[0]);
     assertThat(decoder.receiving()).isEqualTo(3);
-    assertThatThrownBy(() -> receive(9, 9, 0, 0, 0, 4)).hasMessageContaining("at most 3");
+    assertThatThrownBy(() -> receive(9, 9, 0, 0, 0, 4)).hasMessageContaining("limit of 3");
   }
 
   @Test

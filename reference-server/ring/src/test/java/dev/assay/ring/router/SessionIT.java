@@ -105,6 +105,6 @@ final class SessionIT {
   @Test
   void aRingIsMadeOnce() {
     assertThatThrownBy(() -> RingAdministration.create(ring.view()))
-        .hasMessageContaining("keeps the view of a ring already");
+        .hasMessageContaining("already stores a ring's view");
   }
 }

@@ -103,25 +103,26 @@ final class ViewTest {
   @Test
   void whatIsNoViewIsRefusedWithItsLine() {
     String head = "ring 1\nversion 1\nvirtual-nodes 4\n";
-    refused("", "it begins with 'ring 1'");
-    refused("ring 2\nversion 1\nvirtual-nodes 4\n", "it begins with 'ring 1'");
+    refused("", "line 1 must be 'ring 1'");
+    refused("ring 2\nversion 1\nvirtual-nodes 4\n", "line 1 must be 'ring 1'");
     refused("ring 1\nversion x\nvirtual-nodes 4\n", "line 2 is not 'version NUMBER'");
     refused("ring 1\nversion 1\nvirtual-nodes 99999999999\n", "line 3 is not");
-    refused(head, "a ring needs an ensemble");
+    refused(head, "a ring needs at least one ensemble");
     refused(head + "ensemble a weight 1\n", "line 4 is not 'ensemble NAME weight");
     refused(head + "ensemble a weight 0 at -\n", "weight 0");
-    refused(head + "ensemble a/b weight 1 at -\n", "'a/b' is no name");
+    refused(head + "ensemble a/b weight 1 at -\n", "invalid ensemble name 'a/b'");
     refused(head + "ensemble a weight 1 at here\n", "'here' is not host:port");
     refused(head + "ensemble a weight 1 at -\nensemble a weight 1 at -\n", "the name a");
-    refused("ring 1\nversion 0\nvirtual-nodes 4\nensemble a weight 1 at -\n", "from 1 on");
-    refused("ring 1\nversion 1\nvirtual-nodes 1\nensemble a weight 1 at -\n", "the fewest");
-    refused("ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n", "the most");
+    refused("ring 1\nversion 0\nvirtual-nodes 4\nensemble a weight 1 at -\n", "must be at least 1");
+    refused("ring 1\nversion 1\nvirtual-nodes 1\nensemble a weight 1 at -\n", "the minimum");
+    refused(
+        "ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n", "the maximum");
   }
 
   @Test
   void theEnsembleThatKeepsTheViewStays() {
     View view = view("a", "b");
-    assertThatThrownBy(() -> view.left("a")).hasMessageContaining("keeps the view");
+    assertThatThrownBy(() -> view.left("a")).hasMessageContaining("stores the view");
     assertThatThrownBy(() -> view.left("c")).hasMessageContaining("no ensemble c");
     assertThatThrownBy(() -> view.joined(view.first())).hasMessageContaining("the name a");
   }
@@ -158,7 +159,7 @@ final class ViewTest {
     assertThatThrownBy(() -> joining.moved().leaving("b")).hasMessageContaining("still joined");
     assertThatThrownBy(() -> view("a").joining(new Ensemble("a", 1, List.of())))
         .hasMessageContaining("two ensembles have the name a");
-    assertThatThrownBy(() -> view("a", "b").leaving("a")).hasMessageContaining("keeps the view");
+    assertThatThrownBy(() -> view("a", "b").leaving("a")).hasMessageContaining("stores the view");
   }
 
   private static View again(View view) {

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /** A deliberate bug that can be enabled by name ({@code --bug reply-before-commit}). */
 public enum SeededBug {
   ACK_BEFORE_FSYNC(
-      "a follower acknowledges a proposal when it is appended, before it is on disk",
+      "a follower acknowledges a proposal after appending it, before it is synced to disk",
       "NATS JetStream 2.12.1 (Jepsen, 2025); ZooKeeper's forceSync=no",
       "an acknowledged write is durable"),
   LEADER_COUNTS_ITSELF_EARLY(
@@ -15,14 +15,14 @@ public enum SeededBug {
       "etcd #14370",
       "an acknowledged write is durable"),
   EPOCH_NOT_SYNCED(
-      "LEADERINFO and ACKEPOCH leave before the accepted epoch is on disk",
+      "LEADERINFO and ACKEPOCH are sent before the accepted epoch is on disk",
       "ZOOKEEPER-1653, ZOOKEEPER-2307; ClickHouse Keeper #111339",
       "an epoch has one leader"),
   ACCEPTED_EPOCH_VOLATILE(
-      "the accepted epoch is forgotten in a restart", "ZOOKEEPER-1291", "an epoch has one leader"),
+      "the accepted epoch is lost on restart", "ZOOKEEPER-1291", "an epoch has one leader"),
   EPOCH_REUSE_COUNTS(
-      "an ACKEPOCH of a node that had accepted the same epoch before counts towards the quorum, "
-          + "however fresh its history is",
+      "an ACKEPOCH from a node that had already accepted the same epoch counts towards the quorum,"
+          + " however recent the node's history is",
       "ZAB, and Learner.registerWithLeader of ZooKeeper",
       "an epoch has one leader"),
   NEWLEADER_ACK_EARLY(
@@ -30,341 +30,335 @@ public enum SeededBug {
       "ZOOKEEPER-3911, ZOOKEEPER-4646",
       "an acknowledged write is durable"),
   EPOCH_BEFORE_HISTORY(
-      "a follower writes the current epoch when it has accepted it, before the history that "
-          + "belongs to it",
+      "a follower writes the current epoch as soon as it accepts it, before that epoch's history is"
+          + " on disk",
       "ZOOKEEPER-4643",
       "an acknowledged write is durable"),
   SERVES_BEFORE_UPTODATE(
-      "a follower applies all that it was sent, and serves, when it has acknowledged NEWLEADER, "
-          + "and does not check whether what it must take back was applied",
+      "a follower applies everything it has received and serves once it has acknowledged NEWLEADER,"
+          + " and does not check whether entries that it must truncate were applied",
       "ZOOKEEPER-4394, ZOOKEEPER-1549",
-      "what was read stays"),
+      "data that was read is never rolled back"),
   SYNC_FORWARD_GAP(
-      "proposals are forwarded to a follower only from its acknowledgement of NEWLEADER on, "
-          + "and holes are not looked for",
+      "proposals are forwarded to a follower only after it acknowledges NEWLEADER, and gaps are not"
+          + " detected",
       "ZOOKEEPER-4785, ZOOKEEPER-4925",
       "every server has the same history"),
   NO_TRUNC(
-      "a follower with entries that the leader does not have is not told to take them back",
+      "the leader does not send TRUNC to a follower that has entries the leader lacks",
       "ZOOKEEPER-1154",
       "every server has the same history"),
   TRUNC_TOO_MUCH(
-      "a follower takes back one entry more than it is told to, and holes are not looked for",
+      "a follower truncates one entry more than requested, and gaps are not detected",
       "ZOOKEEPER-1156",
       "an acknowledged write is durable"),
   SNAPSHOT_MISSES_ENTRIES(
-      "a snapshot is named by the last logged entry, though it shows only the applied ones",
+      "a snapshot is tagged with the last logged entry, but contains only the applied entries",
       "ZOOKEEPER-2845, etcd #13766",
       "an acknowledged write is durable"),
   SNAPSHOT_NOT_SAVED(
-      "a leader's snapshot is kept in memory only, and the log goes on behind it",
+      "a snapshot from the leader is kept in memory only, and the log continues after it",
       "ZOOKEEPER-3642, ZOOKEEPER-2872",
       "an acknowledged write is durable"),
   TORN_TAIL_KEPT(
-      "a torn tail is left in the log, what follows is appended behind it, and the next "
-          + "recovery stops there",
+      "a torn tail is left in the log and new entries are appended after it, so the next recovery"
+          + " stops there",
       "NATS JetStream 2.12.1 (Jepsen, 2025)",
       "an acknowledged write is durable"),
   CHECKSUM_IGNORED(
-      "checksums are not looked at",
+      "checksums are not verified",
       "Protocol-Aware Recovery (FAST 2018)",
-      "what is read was written"),
+      "a read returns only data that was written"),
   CORRUPT_AS_EMPTY(
-      "a node whose data are damaged starts without any, and votes",
+      "a node with corrupt data starts empty, and votes",
       "ZOOKEEPER-2325; Redis-Raft (Jepsen, 2020)",
       "an acknowledged write is durable"),
   SEGMENT_NAME_NOT_SYNCED(
-      "the directory is not synced after a new segment of the log was created",
+      "the directory is not synced after a new log segment is created",
       "ClickHouse Keeper #111339",
       "an acknowledged write is durable"),
   ESTABLISHED_ALONE(
-      "a leader serves, and takes its history for committed, before a quorum has acknowledged "
-          + "NEWLEADER, and does not check whether what it must take back was applied",
+      "a leader serves and treats its history as committed before a quorum has acknowledged"
+          + " NEWLEADER, and does not check whether entries that it must truncate were applied",
       "ZAB (DSN 2011), phase 2; ZOOKEEPER-1282",
-      "what was read stays"),
+      "data that was read is never rolled back"),
   ELECTION_IGNORES_HISTORY(
-      "votes are ordered by the node's number alone, and a leader does not ask whether "
-          + "a voter has the fresher history",
+      "votes are ordered by node id alone, and a leader does not check whether a voter has a more"
+          + " recent history",
       "ZOOKEEPER-1082, ZOOKEEPER-335",
       "an acknowledged write is durable"),
   QUORUM_SHORT(
       "half of the nodes, rounded down, count as a majority when the leader commits",
       "Redis-Raft's split brain (Jepsen, 2020)",
-      "there is one order of writes"),
+      "writes are totally ordered"),
   VOTE_IGNORES_HISTORY(
-      "votes are ordered by the node's number alone", "ZOOKEEPER-1082", "a quorum elects a leader"),
+      "votes are ordered by node id alone", "ZOOKEEPER-1082", "a quorum elects a leader"),
   FRESHNESS_UNCHECKED(
-      "a leader does not ask whether a voter in the quorum has the fresher history",
+      "a leader does not check whether a voter in the quorum has a more recent history",
       "ZAB (DSN 2011), phase 1",
       "an acknowledged write is durable"),
   HOLE_ACCEPTED(
-      "a follower does not look whether a proposal follows the last one",
+      "a follower does not check that a proposal directly follows the previous one",
       "ZOOKEEPER-4925",
       "every server has the same history"),
   SYNC_NO_QUORUM(
-      "the leader answers a sync without asking a quorum whether it still leads",
+      "the leader answers a sync without confirming its leadership with a quorum",
       "ZOOKEEPER-1675",
       "a read after a sync sees every write that was acknowledged before it"),
   SYNC_SKIPPED(
-      "a server answers a sync at once, from what it has applied itself",
+      "a server answers a sync immediately, from its local state",
       "etcd 0.4.1 and Consul (Jepsen, 2014)",
       "a read after a sync sees every write that was acknowledged before it"),
   LEASE_BY_WALL_CLOCK(
-      "the leader answers syncs by a lease that it measures with the wall clock",
+      "the leader answers syncs under a lease that is measured with the wall clock",
       "etcd #20418; Consul's leases",
       "a read after a sync sees every write that was acknowledged before it"),
   DIRTY_READ(
-      "a read without a watch sees the open writes of the same server's clients before they are "
-          + "committed",
+      "a read without a watch sees uncommitted writes from clients of the same server",
       "Redis-Raft's aborted reads (Jepsen, 2020)",
-      "what was read stays"),
+      "data that was read is never rolled back"),
   FOLLOWER_APPLIES_PROPOSALS(
-      "a follower applies a proposal when it comes, before it is committed",
+      "a follower applies a proposal on arrival, before it is committed",
       "ZOOKEEPER-4394",
-      "what was read stays"),
+      "data that was read is never rolled back"),
   REPLY_BEFORE_COMMIT(
-      "a write is answered when it is submitted, from the state of the server that was asked",
+      "a write is acknowledged on submission, based on the receiving server's state",
       "NATS JetStream before 2.10.23; MongoDB with write concern 1",
       "an acknowledged write is durable"),
   WRITE_REPEATED(
-      "a server submits an undecided write again each tick, and repeats are not refused",
+      "a server resubmits an uncommitted write every tick, and duplicates are not rejected",
       "jetcd 0.8.2 (Jepsen, 2024)",
       "a write takes effect once"),
   CAS_IGNORES_VERSION(
-      "setData does not look at the expected version",
-      "the lost update of any store that compares before it orders",
-      "a compare-and-set changes only what it has compared"),
+      "setData ignores the expected version",
+      "the lost update in any store that compares before ordering",
+      "a compare-and-set succeeds only on the expected version"),
   CAS_CHECKED_LOCALLY(
-      "the server that was asked compares the version, before the order is fixed, and it "
-          + "is not compared again",
-      "the lost update of any store that compares before it orders",
-      "a compare-and-set changes only what it has compared"),
+      "only the receiving server checks the version, before the write is ordered",
+      "the lost update in any store that compares before ordering",
+      "a compare-and-set succeeds only on the expected version"),
   READ_OVERTAKES_WRITES(
-      "a read without a watch is made when it comes, before the session's earlier writes are "
-          + "decided",
+      "a read without a watch runs on arrival, before the session's earlier writes are committed",
       "ZOOKEEPER-1863",
-      "a session's requests take effect in their order"),
+      "a session's requests take effect in order"),
   SESSION_GOES_BACK(
-      "a server takes up a session that has seen more than the server has",
+      "a server resumes a session that has seen a newer state than the server has",
       "ZooKeeper's connect check",
       "a session never goes back in time"),
   MOVED_SESSION_ACCEPTED(
-      "requests of a session's earlier connection are still carried out",
+      "requests from a session's previous connection are still executed",
       "ZooKeeper's SESSIONMOVED",
-      "a session's requests take effect in their order"),
+      "a session's requests take effect in order"),
   EXPIRY_NOT_REPLICATED(
-      "a server ends a session whose connection to it has been gone for the timeout, in its own "
-          + "tree alone",
+      "a server expires a session in its local tree only, once the session has been disconnected"
+          + " from it for the timeout",
       "ZOOKEEPER-1208",
       "every server has the same state"),
   EPHEMERAL_SURVIVES(
-      "the end of a session leaves the session's ephemeral nodes in the tree",
+      "a session's ephemeral nodes remain in the tree after the session ends",
       "ZOOKEEPER-1208, ZOOKEEPER-2355",
       "an ephemeral node ends with its session"),
   EPHEMERAL_AFTER_CLOSE(
-      "the creation of an ephemeral node that was under way when its session ended is carried "
-          + "out all the same",
+      "an ephemeral create that was in flight when its session ended is still applied",
       "ZOOKEEPER-1208, ZOOKEEPER-4837",
       "an ephemeral node ends with its session"),
   EXPIRY_TOO_EARLY(
-      "a new leader expires the sessions that it has not heard of within a tick",
-      "ZOOKEEPER-1367, turned round",
-      "a session that shows signs of life does not expire"),
+      "a new leader expires every session that it has not heard from within one tick",
+      "ZOOKEEPER-1367, reversed",
+      "a session that sends heartbeats does not expire"),
   EXPIRY_BY_WALL_CLOCK(
-      "the deadlines of sessions are measured with the wall clock",
+      "session deadlines are measured with the wall clock",
       "ZOOKEEPER-1366",
-      "a session that shows signs of life does not expire"),
+      "a session that sends heartbeats does not expire"),
   EXPIRY_FORGOTTEN(
-      "a new leader does not take over the deadlines of sessions that give no sign of life",
+      "a new leader sets no deadline for sessions that stay silent",
       "ZOOKEEPER-1367",
       "an ephemeral node ends with its session"),
   SNAPSHOT_FORGETS_EPHEMERALS(
-      "a session that comes from a snapshot does not know its ephemeral nodes any more",
+      "a session restored from a snapshot loses its list of ephemeral nodes",
       "ZOOKEEPER-1367",
       "an ephemeral node ends with its session"),
   WATCH_MISSED(
-      "of several who watch a node only the first is told",
+      "only the first of a node's watchers is notified",
       "etcd #18089",
-      "a watch tells of the next change"),
+      "a watch reports the next change"),
   WATCH_BEFORE_DATA(
-      "watches at the server that was asked fire when a write is submitted, before it is applied",
+      "watches on the receiving server fire when a write is submitted, before it is applied",
       "ZooKeeper's ordering guarantee for watches",
-      "a client that was told of a change sees it"),
-  WATCH_TWICE("a watch that has fired stays", "etcd #17247", "a watch fires once"),
+      "a client that was notified of a change can read it"),
+  WATCH_TWICE("a watch stays set after firing", "etcd #17247", "a watch fires once"),
   WATCH_LOST_ON_RECONNECT(
-      "watches that a client sets again are not compared with what has changed meanwhile",
+      "watches restored on reconnect do not fire for changes made in the meantime",
       "ZOOKEEPER-1412; etcd #15271",
-      "a watch tells of the next change"),
+      "a watch reports the next change"),
   SEQUENCE_REUSED(
-      "sequence names count the children that are there, and pass over names that are taken",
+      "sequential names are derived from the current child count, skipping names in use",
       "ZOOKEEPER-1046",
-      "a sequence name is used once"),
+      "a sequential name is used once"),
   MULTI_TORN(
-      "a multi that fails does not take back what it has done",
+      "a failed multi does not roll back its earlier operations",
       "ZOOKEEPER-965",
-      "a multi takes effect as a whole or not at all"),
+      "a multi is atomic"),
   MULTI_SPLIT(
-      "the requests of a multi are replicated one by one, and one that fails stops none",
+      "the operations of a multi are replicated one by one, and a failure does not stop the others",
       "ZOOKEEPER-3127",
-      "a multi takes effect as a whole or not at all"),
+      "a multi is atomic"),
   TIME_IN_APPLY(
-      "the time of a change is each server's own",
+      "each server timestamps a change with its own clock",
       "the classic mistake with replicated state machines",
       "every server has the same state"),
   HISTORY_IN_MEMORY(
-      "all of the log since the last snapshots is kept in memory, however large it is",
+      "the whole log since the last snapshots is kept in memory, however large it is",
       "etcd #12548",
-      "a server goes on under load"),
+      "a server keeps running under load"),
   SNAPSHOT_SENT_AT_ONCE(
-      "a follower is sent a whole snapshot and all that follows at once, whether it takes it or"
-          + " not",
-      "the queue without end of ZooKeeper's LearnerHandler",
-      "a server goes on under load"),
+      "the leader queues a whole snapshot and all later entries for a follower, without flow"
+          + " control",
+      "the unbounded queue in ZooKeeper's LearnerHandler",
+      "a server keeps running under load"),
   SNAPSHOT_DELAYS_LOG(
-      "a snapshot is written and synced as a whole, and the log waits for it",
+      "a snapshot is written and synced in one piece, which blocks the log",
       "ZOOKEEPER-3657",
       "a majority serves"),
   SLOW_DISK_PILES_UP(
-      "a server takes entries in however far its disk is behind",
-      "a buffer without a bound, as old as buffers",
-      "a server goes on under load"),
+      "a server accepts entries however far its disk lags behind",
+      "the classic unbounded buffer",
+      "a server keeps running under load"),
   REPLIES_PILE_UP(
-      "responses that clients have not read are kept without a bound on their total",
-      "a buffer that is bounded for each client and not for all of them",
-      "a server goes on under load"),
+      "unread responses are buffered without a limit on their total size",
+      "a buffer that is bounded per client but not in total",
+      "a server keeps running under load"),
   OTHERS_IGNORED(
-      "a server that starts again does not know who the others are, and serves alone",
+      "a restarted server forgets its peers and serves standalone",
       "ZooKeeper's dynamicConfigFile, for servers that do not read it",
-      "there is one order of writes"),
+      "writes are totally ordered"),
   SNAPSHOT_FORGETS_CHILDREN_VERSION(
-      "a snapshot does not hold when, and how often, the children of a node changed",
+      "a snapshot omits when and how often a node's children changed",
       "ZOOKEEPER-3125, ZOOKEEPER-3145",
       "every server has the same state"),
   OBSERVER_ACK_COUNTS(
-      "a leader commits what it and an observer have on disk, as if the observer were a voter",
-      "ZOOKEEPER-2959, with entries in the place of epochs",
+      "a leader counts an observer's acknowledgement towards the commit quorum",
+      "ZOOKEEPER-2959, with entries instead of epochs",
       "an acknowledged write is durable"),
   OBSERVER_VOTES(
-      "observers vote for leaders and for epochs, and no more votes are needed than without them",
+      "observers' votes for leaders and epochs are counted, but the quorum size is unchanged",
       "ZOOKEEPER-2959",
-      "there is one order of writes"),
+      "writes are totally ordered"),
   OBSERVER_CONFIRMS_SYNC(
-      "the leader takes an observer's answer for that of a voter when it asks whether it still"
-          + " leads",
+      "the leader counts an observer's reply as a voter's when it confirms its leadership",
       "Copycat #155",
       "a read after a sync sees every write that was acknowledged before it"),
   SNAPSHOT_CUT_OFF(
-      "a follower takes what has come of a snapshot for all of it when its connection is lost",
-      "the mark that ZooKeeper sends behind a snapshot is there against it",
+      "a follower treats a partial snapshot as complete when its connection is lost",
+      "ZooKeeper sends a marker after a snapshot to prevent this",
       "an acknowledged write is durable"),
   SNAPSHOT_CHUNK_TWICE(
-      "a follower writes each part of a leader's snapshot twice",
-      "Raft gives each part its offset, since parts are sent again",
-      "a server goes on when nothing is wrong with its machine"),
+      "a follower writes each chunk of the leader's snapshot twice",
+      "Raft gives each chunk an offset, because chunks can be resent",
+      "a server keeps running on a healthy machine"),
   READ_ONLY_WRITES(
-      "a server that has lost its quorum goes on to serve all clients in read-only mode, and"
-          + " carries out their writes on what it has",
+      "a server that has lost its quorum keeps serving all clients in read-only mode, and applies"
+          + " their writes locally",
       "ZooKeeper's NOTREADONLY",
-      "there is one order of writes"),
+      "writes are totally ordered"),
   ACL_IGNORED_IN_MULTI(
-      "the parts of a multi are carried out whoever asks",
-      "any check that stands on one of two ways in",
-      "only those whom a node's ACL names get at it"),
+      "the operations of a multi skip the ACL check",
+      "any check that guards only one of two code paths",
+      "only clients that a node's ACL permits can access it"),
   ACL_CHECKED_LOCALLY(
-      "the server that was asked looks at the ACL, as far as it has applied the history itself, and"
-          + " it is not looked at again",
-      "ZOOKEEPER-3418, without the second look",
-      "only those whom a node's ACL names get at it"),
+      "only the receiving server checks the ACL, against its own possibly stale state",
+      "ZOOKEEPER-3418, without the second check",
+      "only clients that a node's ACL permits can access it"),
   SNAPSHOT_FORGETS_ACLS(
-      "a snapshot does not hold who may do what, so that everybody may do everything",
+      "a snapshot omits ACLs, so every client gets all permissions",
       "ZOOKEEPER-3306, ZOOKEEPER-4846",
-      "only those whom a node's ACL names get at it"),
+      "only clients that a node's ACL permits can access it"),
   PASSWORD_IGNORED(
-      "of what a client proves to be, only the user's name is compared",
-      "a hash of the wrong part, as old as hashes",
-      "only those whom a node's ACL names get at it"),
+      "authentication compares only the user name and ignores the password",
+      "the classic mistake of hashing the wrong field",
+      "only clients that a node's ACL permits can access it"),
   WATCH_IGNORES_ACL(
-      "watches tell of nodes that their client may not read",
+      "watches report nodes that their client may not read",
       "CVE-2024-23944",
-      "only those whom a node's ACL names hear of it"),
+      "only clients that a node's ACL permits are notified about it"),
   PERSISTENT_WATCH_USED_UP(
-      "a persistent watch is gone after its first event",
-      "ZOOKEEPER-4471, where persistent watches went with others",
-      "a persistent watch tells of every change"),
+      "a persistent watch is removed after its first event",
+      "ZOOKEEPER-4471, where persistent watches were removed along with others",
+      "a persistent watch reports every change"),
   PERSISTENT_WATCH_LOST_ON_RECONNECT(
-      "of the watches that a client sets again, those that stay are left out",
-      "ZooKeeper's setWatches, which does not know them",
-      "a persistent watch tells of every change"),
+      "persistent watches are not restored on reconnect",
+      "ZooKeeper's setWatches, which does not cover them",
+      "a persistent watch reports every change"),
   RECURSIVE_WATCH_SHALLOW(
-      "a recursive watch tells of a node and its children, and of nothing below them",
+      "a recursive watch reports a node and its children, but no deeper descendants",
       "inotify, which watches one level",
-      "a persistent watch tells of every change"),
+      "a persistent watch reports every change"),
   CONTAINER_USED_AGAIN(
-      "a container that its leader has found empty is deleted with all that was put into it since",
-      "the race that ZooKeeper's deleteContainer looks out for",
-      "what was created stays until somebody deletes it"),
+      "a container that the leader found empty is deleted, along with any children created since",
+      "the race that ZooKeeper's deleteContainer guards against",
+      "a node exists until a client deletes it"),
   TTL_BY_OWN_CLOCK(
-      "each server deletes TTL nodes by itself, when its own clock says so",
+      "each server expires TTL nodes independently, by its own clock",
       "the classic mistake with replicated state machines",
       "every server has the same state"),
   PAXOS_OWN_VALUE(
-      "a new leader of Multi-Paxos proposes nothing for a slot in which it has accepted nothing"
-          + " itself, whatever others have accepted",
+      "a new Multi-Paxos leader proposes a no-op for a slot in which it has accepted nothing"
+          + " itself, ignoring values that others accepted",
       "Paxos Made Simple, P2c",
       "an acknowledged write is durable"),
   PAXOS_LEARNS_ANY_NUMBER(
-      "what a server has accepted is chosen for it when its leader says that the slot is decided,"
-          + " under whatever number that was",
+      "when the leader announces a slot as chosen, a server learns the value that it accepted"
+          + " there, regardless of its proposal number",
       "Paxos Made Simple, on learning",
       "every server has the same history"),
   PAXOS_PROMISE_FORGOTTEN(
-      "a promise is forgotten in a restart",
+      "a Paxos promise is lost on restart",
       "Paxos Made Simple, on stable storage",
       "an acknowledged write is durable"),
   PAXOS_NUMBER_REUSED(
-      "a server that stands for leader after a restart takes its last number again",
+      "a candidate reuses its last proposal number after a restart",
       "Paxos Made Simple, on stable storage",
       "every server has the same history"),
   PAXOS_ACCEPTED_EARLY(
-      "a server says that it has accepted a proposal before that is on disk",
-      "an acknowledgement without a sync, as old as logs",
+      "a server replies that it has accepted a proposal before the proposal is on disk",
+      "the classic acknowledgement without a sync",
       "an acknowledged write is durable"),
   PAXOS_SNAPSHOT_FORGETS_VOTES(
-      "what a server has accepted and knows no decision of is forgotten with the log that a"
-          + " snapshot makes superfluous",
-      "any compaction that knows only what is decided",
+      "accepted values that are not known to be chosen are lost when the log is compacted after a"
+          + " snapshot",
+      "any compaction that keeps only chosen values",
       "an acknowledged write is durable"),
   PAXOS_GAP_SKIPPED(
-      "a server that lacks a slot goes on behind it",
+      "a server skips a missing slot and applies later ones",
       "Paxos Made Simple, on the gap that is filled with a no-op",
       "every server has the same history"),
   PAXOS_READS_UNCONFIRMED(
-      "a leader of Multi-Paxos answers a sync without asking whether it still leads",
-      "ZOOKEEPER-1675, with Paxos below",
+      "a Multi-Paxos leader answers a sync without confirming its leadership",
+      "ZOOKEEPER-1675, applied to Paxos",
       "a read after a sync sees every write that was acknowledged before it"),
   PAXOS_NUMBERS_MIXED(
-      "promises that a server got for an earlier number count towards the quorum of its next one",
+      "promises for an earlier proposal number count towards the quorum of the next one",
       "Paxos Made Simple, phase 2",
       "an acknowledged write is durable"),
   RING_STALE_VIEW(
-      "a router goes on reading by its view when an ensemble has a newer one",
-      "any client that caches who owns what",
+      "a router keeps reading under its old view when an ensemble has a newer one",
+      "any client that caches key ownership",
       "each key is linearizable"),
   RING_COPY_UNFROZEN(
       "keys are written while they are copied to their next owner",
       "any copy of data in use",
       "an acknowledged write is durable"),
   RING_FLIP_EARLY(
-      "the next owner is put in charge when the copy is sent, before it is durable",
+      "ownership moves once the copy is sent, before the copy is durable",
       "an acknowledgement without a sync, between two stores",
       "an acknowledged write is durable"),
   RING_WRITE_UNFENCED(
-      "a write that was sent under an older view takes effect, however late it comes",
-      "the late write that fencing tokens were made for",
+      "a write that was sent under an older view takes effect, however late it arrives",
+      "the delayed write that fencing tokens prevent",
       "an acknowledged write is durable"),
   RING_ORDER_OF_JOINING(
-      "routers deal out the virtual nodes in the order in which the ensembles joined",
-      "rings that hash a member's place in a list",
+      "routers assign virtual nodes in the order in which the ensembles joined",
+      "rings that hash a member's position in a list",
       "each key has one owner");
 
   private final String change;
@@ -405,6 +399,6 @@ public enum SeededBug {
       }
     }
     String words = Arrays.stream(values()).map(SeededBug::word).collect(Collectors.joining(", "));
-    throw new IllegalArgumentException("no seeded bug '" + word + "'; there are: " + words);
+    throw new IllegalArgumentException("unknown seeded bug '" + word + "'; valid names: " + words);
   }
 }

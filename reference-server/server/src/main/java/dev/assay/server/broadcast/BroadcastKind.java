@@ -22,6 +22,6 @@ public enum BroadcastKind {
         return kind;
       }
     }
-    throw new IllegalArgumentException("neither zab nor paxos");
+    throw new IllegalArgumentException("must be zab or paxos");
   }
 }

@@ -121,12 +121,12 @@ public final class HistoryGuard {
         own.equals(theirs.identity())
             ? "this server has committed data (up to 0x%x) that the history of %s lacks"
                 .formatted(application.committed(), others)
-            : "this server has data of ensemble %s, and %s have data of ensemble %s"
+            : "this server has data of ensemble %s, but %s have data of ensemble %s"
                 .formatted(own, others, theirs.identity());
     return problem
         + "; nothing was discarded. To keep this server's data, stop all servers and restore a"
         + " backup of it on the others (assay backup, assay restore); to keep theirs, move this"
-        + " server's folder 'state' away and start it again";
+        + " server's 'state' folder away and restart it";
   }
 
   private static final class Tagged {

@@ -64,7 +64,7 @@ public final class ByteReader {
               .toString();
     } catch (CharacterCodingException malformed) {
       throw new IllegalArgumentException(
-          "no UTF-8 in the " + length + " bytes at " + at, malformed);
+          "invalid UTF-8 in the " + length + " bytes at " + at, malformed);
     }
   }
 
@@ -105,7 +105,7 @@ public final class ByteReader {
   private int take(int length, String what) {
     if (length > remaining()) {
       throw new IllegalArgumentException(
-          "the bytes end at %d, within %s at %d".formatted(source.length, what, offset));
+          "input ends at offset %d, inside %s at offset %d".formatted(source.length, what, offset));
     }
     int at = offset;
     offset += length;

@@ -23,7 +23,7 @@ record Frame(LogRecord record, long durable, int size) {
   static byte[] encode(LogRecord record, long durable) {
     byte[] body = record.toBytes();
     if (body.length > MAX_BODY) {
-      throw new IllegalArgumentException("a log record of " + body.length + " bytes");
+      throw new IllegalArgumentException("log record too large: " + body.length + " bytes");
     }
     ByteBuffer frame = ByteBuffer.allocate(HEADER + body.length);
     frame.putInt(4, body.length).putLong(8, durable).put(HEADER, body);

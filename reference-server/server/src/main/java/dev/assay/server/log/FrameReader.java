@@ -51,7 +51,7 @@ final class FrameReader {
       Frame later = frameAt(offset);
       if (later != null && later.durable() > sound) {
         throw new CorruptionException(
-            "%s is damaged at byte %s: a record behind it says that %s bytes were safely on disk"
+            "%s is corrupt at byte %s: a later record shows that %s bytes had been synced"
                 .formatted(name, sound, later.durable()));
       }
     }
@@ -75,7 +75,7 @@ final class FrameReader {
         return null;
       }
       throw new CorruptionException(
-          "%s holds a sound record of no known form at byte %s: %s"
+          "%s has a record with a valid checksum but an unknown format at byte %s: %s"
               .formatted(name, offset, unknown.getMessage()));
     }
   }

@@ -66,7 +66,7 @@ public sealed interface LogRecord {
           case 7 -> new SnapshotChunk(in.bytes());
           case 8 -> new SnapshotEnd(in.int64());
           case 9 -> new Committed(in.int64());
-          default -> throw new IllegalArgumentException("no record type " + type);
+          default -> throw new IllegalArgumentException("unknown record type " + type);
         };
     in.expectEnd();
     return record;

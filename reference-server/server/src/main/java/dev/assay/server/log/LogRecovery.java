@@ -61,13 +61,13 @@ final class LogRecovery {
     }
     if (segments.isEmpty() && snapshot > 0) {
       throw new CorruptionException(
-          SnapshotFile.name(snapshot) + " is there, but no log: its segments are missing");
+          SnapshotFile.name(snapshot) + " exists, but the log segments are missing");
     }
     if (!segments.isEmpty()) {
       long before = segments.getFirst().lastZxid();
       if (before > snapshot) {
         throw new CorruptionException(
-            "the log begins after 0x%x, but the newest snapshot is at 0x%x: a part is missing"
+            "the log begins after 0x%x, but the newest snapshot is at 0x%x: entries are missing"
                 .formatted(before, snapshot));
       }
     }
@@ -117,7 +117,7 @@ final class LogRecovery {
     reader.expectOnlyTorn();
     if (!last && reader.tornBytes() > 0 && checks.tails()) {
       throw new CorruptionException(
-          name + " is damaged at byte " + reader.soundBytes() + ", and is not the newest segment");
+          name + " is corrupt at byte " + reader.soundBytes() + ", and is not the newest segment");
     }
   }
 
@@ -127,7 +127,7 @@ final class LogRecovery {
     }
     if (!segments.isEmpty() && header.lastZxid() != standing.lastZxid() && checks.tails()) {
       throw new CorruptionException(
-          "%s begins after 0x%x, but the segment before it ends at 0x%x: a part is missing"
+          "%s begins after 0x%x, but the segment before it ends at 0x%x: entries are missing"
               .formatted(name, header.lastZxid(), standing.lastZxid()));
     }
     segments.add(new Wal.Segment(number, header.lastZxid()));
@@ -143,7 +143,7 @@ final class LogRecovery {
       case LogRecord.Entry entry -> {
         if (!History.follows(before, entry.zxid(), !checks.order())) {
           throw new CorruptionException(
-              "%s: entry 0x%x stands after 0x%x".formatted(name, entry.zxid(), before));
+              "%s: entry 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), before));
         }
         if (entry.zxid() > snapshot) {
           KeptEntry kept = history.recovered(new LogEntry(entry.zxid(), entry.payload()));
@@ -156,7 +156,7 @@ final class LogRecovery {
       case LogRecord.Base base -> {
         if (base.zxid() > snapshot) {
           throw new CorruptionException(
-              "%s rests on a snapshot at 0x%x, which is missing".formatted(name, base.zxid()));
+              "%s depends on a snapshot at 0x%x, which is missing".formatted(name, base.zxid()));
         }
         history.reset(snapshot);
       }
@@ -171,7 +171,7 @@ final class LogRecovery {
         || standing.currentEpoch() > standing.acceptedEpoch()
         || standing.acceptedEpoch() > MOST_EPOCHS) {
       throw new CorruptionException(
-          "%s: epoch %s is current, and %s accepted"
+          "%s: invalid epochs: current %s, accepted %s"
               .formatted(name, standing.currentEpoch(), standing.acceptedEpoch()));
     }
   }

@@ -30,7 +30,7 @@ final class PayloadReader {
     }
     if (payload == null) {
       throw new IllegalStateException(
-          "%s is damaged at byte %s, where entry 0x%x was"
+          "%s is corrupt at byte %s, the offset of entry 0x%x"
               .formatted(Wal.file(inSegment), offset, zxid));
     }
     return payload;

@@ -23,7 +23,7 @@ final class SnapshotFile {
     try {
       return Long.parseUnsignedLong(name.substring(PREFIX.length()), 16);
     } catch (NumberFormatException malformed) {
-      throw new CorruptionException(name + " is not the name of a snapshot");
+      throw new CorruptionException(name + " is not a valid snapshot name");
     }
   }
 
@@ -47,10 +47,10 @@ final class SnapshotFile {
             && reader.next() == null;
     reader.expectOnlyTorn();
     if (reader.tornBytes() > 0) {
-      throw new CorruptionException(name + " is damaged at byte " + reader.soundBytes());
+      throw new CorruptionException(name + " is corrupt at byte " + reader.soundBytes());
     }
     if (!whole) {
-      throw new CorruptionException(name + " is not a whole snapshot of that position");
+      throw new CorruptionException(name + " is not a complete snapshot of that position");
     }
   }
 

@@ -49,9 +49,9 @@ public class Storage {
       long last = storage.history().last();
       return (last == 0 || paxos == (last >= Zxid.PAXOS))
           ? null
-          : "the data were written with broadcast=%s, and this server has broadcast=%s: set the"
+          : "the data was written with broadcast=%s, but this server has broadcast=%s: change"
                   .formatted(paxos ? "zab" : "paxos", paxos ? "paxos" : "zab")
-              + " other one, or another data directory";
+              + " the setting, or use another data directory";
     }
   }
 

@@ -37,7 +37,7 @@ class Authentication {
     try {
       digest = MessageDigest.getInstance(algorithm);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalArgumentException("there is no digest algorithm " + algorithm, e);
+      throw new IllegalArgumentException("unknown digest algorithm " + algorithm, e);
     }
     if (flags.on("DigestAuthenticationProvider.enabled", "true")) {
       schemes.add("digest");
@@ -58,7 +58,7 @@ class Authentication {
     List<String> usable = PROVING.stream().filter(schemes::contains).toList();
     if (enforced && (required.isEmpty() || !usable.containsAll(required))) {
       throw new IllegalArgumentException(
-          "enforce.auth.enabled=true: enforce.auth.schemes is %s, and must list some of %s"
+          "enforce.auth.enabled=true: enforce.auth.schemes is %s, but must list one or more of %s"
               .formatted(required.isEmpty() ? "empty" : required, usable));
     }
   }

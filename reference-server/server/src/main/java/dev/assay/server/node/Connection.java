@@ -134,7 +134,7 @@ final class Connection {
     }
     PendingRequest head = pending.peek();
     if (head != null && head.ready()) {
-      found.add(" has an answer that does not go out");
+      found.add(" has a response that is ready but not sent");
     }
     if (submitted.stream().anyMatch(write -> write.sequence == 0 || write.ready())) {
       found.add(" waits for a write that is decided, or was not submitted");

@@ -119,12 +119,12 @@ final class ConnectionTable {
         check(connection, name, state, found);
       }
       if (waits == connection.open() || connection.ended()) {
-        found.add(name + " is not open and does not wait for its session, or both");
+        found.add(name + " must be either open or waiting for its session");
       }
       connection.miscounts().forEach(what -> found.add(name + what));
     }
     if (byAttachment.size() != open.size() || byNonce.size() != connections.size() - open.size()) {
-      found.add("a session, or an opening, has a connection that is not there");
+      found.add("a session or a pending connect refers to an unknown connection");
     }
     found.addAll(watches.inconsistencies(open));
     return found;
@@ -132,7 +132,7 @@ final class ConnectionTable {
 
   private void check(Connection connection, String name, State state, List<String> found) {
     if (ofSession(connection.session()) != connection) {
-      found.add(name + " is open, and not the connection of its session");
+      found.add(name + " is open, but is not its session's connection");
     }
     Session session = state.sessions().get(connection.session());
     if (session == null || session.attachment() != connection.attachment()) {

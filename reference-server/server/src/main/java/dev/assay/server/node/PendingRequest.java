@@ -34,7 +34,7 @@ class PendingRequest {
 
   Result result() {
     if (result == null) {
-      throw new IllegalStateException("an answer before the decision: " + xid);
+      throw new IllegalStateException("no result yet for request: " + xid);
     }
     return result.get();
   }

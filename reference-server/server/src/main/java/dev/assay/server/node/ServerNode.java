@@ -199,13 +199,13 @@ public final class ServerNode implements Node {
       int needed = EnvelopeCodec.level(entry);
       if (needed > level) {
         halt(
-            "%s is of feature level %s, this server knows %s: upgrade it"
+            "%s needs feature level %s, but this server supports %s: upgrade the server"
                 .formatted(where, needed, level));
         return null;
       }
       return EnvelopeCodec.decode(entry);
     } catch (IllegalArgumentException senseless) {
-      halt(where + " makes no sense: " + senseless.getMessage());
+      halt(where + " cannot be decoded: " + senseless.getMessage());
       return null;
     }
   }

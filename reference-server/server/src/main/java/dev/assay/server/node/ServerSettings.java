@@ -26,12 +26,12 @@ public record ServerSettings(
   public ServerSettings {
     if (tickMillis < 2 || minTimeoutMillis < 1 || maxTimeoutMillis < minTimeoutMillis) {
       throw new IllegalArgumentException(
-          "there can be no tickTime=%s with minSessionTimeout=%s and maxSessionTimeout=%s"
+          "invalid combination: tickTime=%s, minSessionTimeout=%s, maxSessionTimeout=%s"
               .formatted(tickMillis, minTimeoutMillis, maxTimeoutMillis));
     }
     if (featureLevel < 1 || featureLevel > StateMachine.FEATURE_LEVEL) {
       throw new IllegalArgumentException(
-          "a feature level of %s, and there are 1 to %s"
+          "feature level %s is out of range: use 1 to %s"
               .formatted(featureLevel, StateMachine.FEATURE_LEVEL));
     }
     EnumSet<SeededBug> copy = EnumSet.noneOf(SeededBug.class);

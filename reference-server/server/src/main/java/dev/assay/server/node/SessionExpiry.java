@@ -71,7 +71,7 @@ class SessionExpiry {
     List<String> found = new ArrayList<>();
     for (long session : deadlines.keySet()) {
       if (!state.sessions().containsKey(session)) {
-        found.add("session " + session + " has a deadline, and has ended");
+        found.add("session " + session + " has ended, but still has a deadline");
       }
     }
     for (long session : state.sessions().keySet()) {

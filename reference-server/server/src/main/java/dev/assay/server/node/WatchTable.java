@@ -175,7 +175,7 @@ final class WatchTable {
         }
       });
       if (!other.equals(paths)) {
-        found.add("the two sides of the watches of " + kind + " differ");
+        found.add("the two indexes of the watches of " + kind + " differ");
       }
       for (long connection : paths.keySet()) {
         if (!open.contains(connection)) {

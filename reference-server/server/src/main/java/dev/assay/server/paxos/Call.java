@@ -34,7 +34,7 @@ record Call(Kind kind, int node, long number, long chosen) {
           return kind;
         }
       }
-      throw new IllegalArgumentException("no call of type " + type);
+      throw new IllegalArgumentException("unknown call type " + type);
     }
   }
 
@@ -48,7 +48,7 @@ record Call(Kind kind, int node, long number, long chosen) {
     Call call = new Call(Kind.of(in.int8()), in.int32(), in.int64(), in.int64());
     in.expectEnd();
     if (call.number < 0 || call.number > MOST) {
-      throw new IllegalArgumentException("no call is about the number " + call.number);
+      throw new IllegalArgumentException("invalid proposal number " + call.number);
     }
     return call;
   }

@@ -116,7 +116,7 @@ sealed interface Message {
           case 109 -> new Barrier(in.int64());
           case 110 -> new BarrierDone(in.int64(), in.int64());
           case 111 -> new Aside(in.bytes());
-          default -> throw new IllegalArgumentException("no message type " + type);
+          default -> throw new IllegalArgumentException("unknown message type " + type);
         };
     in.expectEnd();
     return message;

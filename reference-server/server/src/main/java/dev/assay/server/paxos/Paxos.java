@@ -73,11 +73,11 @@ public class Paxos implements AtomicBroadcast {
       });
     } catch (CorruptionException | IllegalArgumentException damaged) {
       env.halt(
-          "the data are damaged: %s; if the other servers serve without this one, move the folder"
+          "the data is corrupt: %s; if the other servers are serving without this one, move the"
                   .formatted(damaged.getMessage())
-              + " 'state' of this data directory away and start it again while they do; if they do"
-              + " not, put a copy of the data directory back, or what was acknowledged may be"
-              + " lost");
+              + " 'state' folder out of this data directory and restart this server while they"
+              + " serve; otherwise restore the data directory from a copy, or acknowledged writes"
+              + " may be lost");
     }
   }
 
@@ -104,7 +104,7 @@ public class Paxos implements AtomicBroadcast {
       case Event.LinkMessage message -> received(message.link(), message.message());
       case Event.Datagram datagram -> called(datagram.message());
       case Event.FromClient _, Event.ClientRead _, Event.ClientGone _ ->
-          throw new IllegalArgumentException("not for the broadcast");
+          throw new IllegalArgumentException("not a broadcast event");
     }
     snapshotWhenDue();
   }

@@ -21,7 +21,7 @@ public final class PaxosText {
   public static String ofDatagram(byte[] bytes) {
     try {
       Call call = Call.of(bytes);
-      return "%s, number %s, knows all to slot %s"
+      return "%s, number %s, chosen up to slot %s"
           .formatted(call.kind(), call.number(), call.chosen());
     } catch (IllegalArgumentException unknown) {
       return bytes.length + " bytes";

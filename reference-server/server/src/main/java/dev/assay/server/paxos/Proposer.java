@@ -34,7 +34,7 @@ class Proposer<V> {
    */
   Proposal<V> proposal(V own) {
     if (!mayPropose()) {
-      throw new IllegalStateException(promised.size() + " promises are no majority");
+      throw new IllegalStateException(promised.size() + " promises are not a majority");
     }
     return new Proposal<>(number, highest == null ? own : highest.value());
   }

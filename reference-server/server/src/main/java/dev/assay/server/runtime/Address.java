@@ -10,10 +10,10 @@ record Address(String host, int port) {
 
   Address {
     if (port < 0 || port > MAX_PORT) {
-      throw new IllegalArgumentException("no port: " + port);
+      throw new IllegalArgumentException("invalid port: " + port);
     }
     if (host.isEmpty()) {
-      throw new IllegalArgumentException("a host is missing");
+      throw new IllegalArgumentException("the host is missing");
     }
   }
 
@@ -36,7 +36,7 @@ record Address(String host, int port) {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("no port: " + text, e);
+      throw new IllegalArgumentException("invalid port: " + text, e);
     }
   }
 

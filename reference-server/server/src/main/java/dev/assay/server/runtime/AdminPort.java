@@ -26,7 +26,7 @@ record AdminPort(Monitor monitor) {
     } catch (IOException | IllegalArgumentException e) {
       throw new StartFailure(
           StartFailure.UNAVAILABLE,
-          "cannot listen for operators on %s: %s".formatted(address, e.getMessage()));
+          "cannot open the admin port on %s: %s".formatted(address, e.getMessage()));
     }
   }
 
@@ -42,10 +42,10 @@ record AdminPort(Monitor monitor) {
                 OK,
                 Monitor.lines(monitor.metrics(seen), "# TYPE %1$s gauge%n%1$s %2$s%n"));
         case "/commands/ruok" -> answer(exchange, OK, "{\"command\":\"ruok\",\"error\":null}");
-        default -> answer(exchange, 404, "there are /health, /ready, /metrics, /commands/ruok");
+        default -> answer(exchange, 404, "try /health, /ready, /metrics, /commands/ruok");
       }
     } catch (CompletionException | RejectedExecutionException late) {
-      answer(exchange, UNAVAILABLE, "the node does not answer");
+      answer(exchange, UNAVAILABLE, "the node is not responding");
     } finally {
       exchange.close();
     }

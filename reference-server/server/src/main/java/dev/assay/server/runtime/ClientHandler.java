@@ -140,7 +140,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         receiver.request(known);
       }
       case Decoded.Sasl _ when out.behind(SMALL_BYTES) ->
-          throw new CorruptedFrameException("it sends SASL requests and reads no responses");
+          throw new CorruptedFrameException(
+              "the client sends SASL requests but reads no responses");
       case Decoded.Sasl(byte[] answer) -> out.add(answer);
       case Decoded.Malformed(String reason) -> throw new CorruptedFrameException(reason);
     }
@@ -158,7 +159,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         () -> {
           watchingFrame = false;
           if (frames == before && all.isShort()) {
-            complain("a request has not arrived whole within " + FRAME_SECONDS + " s");
+            complain("a request was not fully received within " + FRAME_SECONDS + " s");
             out.close();
           }
           watchFrame();

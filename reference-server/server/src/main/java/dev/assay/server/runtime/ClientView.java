@@ -48,7 +48,7 @@ final class ClientView {
   static String host(Channel channel) {
     return channel.remoteAddress() instanceof InetSocketAddress client
         ? client.getAddress().getHostAddress()
-        : "an address that is gone";
+        : "an unknown address";
   }
 
   void received() {

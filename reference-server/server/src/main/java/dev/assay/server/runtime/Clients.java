@@ -107,10 +107,10 @@ final class Clients {
     boolean onlyWords = full || ofHost > limits.connectionsPerHost();
     if (onlyWords) {
       COMPLAINTS.warn(
-          "clients are turned away" + (full ? "" : " at " + host),
+          "rejecting clients" + (full ? "" : " from " + host),
           full
-              ? "maxCnxns allows no more than " + limits.clientConnections()
-              : "maxClientCnxns allows no more than " + limits.connectionsPerHost());
+              ? "maxCnxns allows at most " + limits.clientConnections()
+              : "maxClientCnxns allows at most " + limits.connectionsPerHost());
     }
     if (open.size() > limits.clientConnections() + SPARE) {
       var _ = channel.close();
@@ -183,7 +183,7 @@ final class Clients {
     /** A long answer, such as that of {@code dump}, is refused while too many are unread. */
     private void answer(String text) {
       boolean refused = text.length() > ClientHandler.SMALL_BYTES && wordBytes > MOST_BYTES / 2;
-      String sent = refused ? "Too many long answers are being sent; try again.\n" : text;
+      String sent = refused ? "Too many large responses are being sent; try again.\n" : text;
       int bytes = sent.length();
       wordBytes += bytes;
       var _ = channel.closeFuture().addListener(_ -> wordBytes -= bytes);

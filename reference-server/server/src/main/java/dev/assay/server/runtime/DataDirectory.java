@@ -45,7 +45,7 @@ final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       close();
       throw new StartFailure(
-          StartFailure.CANNOT_CREATE, "cannot write the data directory " + data + ": " + e);
+          StartFailure.CANNOT_CREATE, "cannot write to the data directory " + data + ": " + e);
     } catch (StartFailure e) {
       close();
       throw e;
@@ -59,17 +59,18 @@ final class DataDirectory implements AutoCloseable {
     if (holdsLog(state)) {
       if (apart && holdsLog(folder)) {
         throw StartFailure.usage(
-            "both %s and %s hold a log: keep it in one".formatted(state, folder));
+            "both %s and %s contain a log: keep only one of them".formatted(state, folder));
       }
       if (apart) {
-        LOG.warn("the log stays in {}: stop the server, and move log.* to {}", state, folder);
+        LOG.warn("still using the log in {}: stop the server, and move log.* to {}", state, folder);
       }
       return state;
     }
     Path mark = state.resolveSibling(LOG_ELSEWHERE);
     if (Files.exists(mark) && !(apart && Files.isDirectory(folder))) {
       throw StartFailure.usage(
-          "the log is not in %s: set dataLogDir as %s says".formatted(asked, mark));
+          "the log is not in %s: set dataLogDir to the directory named in %s"
+              .formatted(asked, mark));
     }
     if (apart) {
       Files.writeString(mark, take(asked).toAbsolutePath().getParent() + "\n");
@@ -85,14 +86,14 @@ final class DataDirectory implements AutoCloseable {
   private Path take(Path directory) throws IOException {
     if (Files.exists(directory.resolve(ZOOKEEPERS))) {
       throw StartFailure.usage(
-          ("the data directory %s holds data of ZooKeeper (%s), which this server cannot read and"
-                  + " does not ignore: set another dataDir")
+          ("the data directory %s contains ZooKeeper data (%s), which this server cannot read and"
+               + " will not ignore: set another dataDir")
               .formatted(directory, ZOOKEEPERS));
     }
     Path state = Files.createDirectories(directory.resolve("state"));
     if (!Files.isWritable(state)) {
       throw new StartFailure(
-          StartFailure.CANNOT_CREATE, "cannot write the data directory " + state);
+          StartFailure.CANNOT_CREATE, "cannot write to the data directory " + state);
     }
     locks.add(
         FileChannel.open(
@@ -115,7 +116,7 @@ final class DataDirectory implements AutoCloseable {
       try {
         lock.close();
       } catch (IOException e) {
-        LOG.warn("cannot give back the lock of a data directory", e);
+        LOG.warn("cannot release the lock on a data directory", e);
       }
     }
   }

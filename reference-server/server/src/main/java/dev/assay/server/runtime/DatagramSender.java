@@ -29,7 +29,7 @@ final class DatagramSender implements PeerHandler.Receiver {
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long sent;
   private long received;
-  private Optional<String> problem = Optional.of("no answer yet");
+  private Optional<String> problem = Optional.of("no response yet");
 
   DatagramSender(PeerNetwork peers, int peer) {
     this.peers = peers;
@@ -125,7 +125,7 @@ final class DatagramSender implements PeerHandler.Receiver {
   private void checkReceipts(Outbox to, long before) {
     watched = false;
     if (to.equals(channel) && received == before) {
-      LOG.debug("closing {}: no receipt within {} ms", to, RECEIPT_MILLIS);
+      LOG.debug("closing {}: no acknowledgement within {} ms", to, RECEIPT_MILLIS);
       to.close();
     } else if (channel != null) {
       watchReceipts(channel);

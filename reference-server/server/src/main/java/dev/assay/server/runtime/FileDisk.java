@@ -116,7 +116,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
   private Task write(String file, byte[] bytes) {
     if (backlog.addAndGet(bytes.length) > backlogLimit) {
-      fail("the disk is too slow: %d MiB wait to be written".formatted(backlogLimit >> 20));
+      fail("the disk is too slow: %d MiB are waiting to be written".formatted(backlogLimit >> 20));
     }
     Step write =
         () -> {
@@ -139,7 +139,8 @@ final class FileDisk implements Disk, AutoCloseable {
           FileChannel channel = channel(file);
           if (size > channel.size()) {
             throw new IOException(
-                "%s has %d bytes and cannot be cut to %d".formatted(file, channel.size(), size));
+                "%s has %d bytes and cannot be truncated to %d"
+                    .formatted(file, channel.size(), size));
           }
           channel.truncate(size);
         });
@@ -244,7 +245,7 @@ final class FileDisk implements Disk, AutoCloseable {
     LockSupport.unpark(thread);
     try {
       if (!thread.join(Duration.ofSeconds(10))) {
-        events.accept(new Event.DiskFailed("the disk did not answer within 10 s at the end"));
+        events.accept(new Event.DiskFailed("the disk did not respond within 10 s at shutdown"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -253,7 +254,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
   private static String checked(String file) {
     if (file.isEmpty() || file.contains("/") || file.equals(".") || file.equals("..")) {
-      throw new IllegalArgumentException("no name of a file in a flat directory: " + file);
+      throw new IllegalArgumentException("not a plain file name: " + file);
     }
     return file;
   }
@@ -296,8 +297,8 @@ final class FileDisk implements Disk, AutoCloseable {
         work();
       }
     } catch (Throwable e) {
-      LOG.error("the disk's thread failed", e);
-      fail("a fault of the disk's thread: " + e);
+      LOG.error("the disk thread failed", e);
+      fail("the disk thread failed: " + e);
     } finally {
       closeFiles();
     }
@@ -309,7 +310,7 @@ final class FileDisk implements Disk, AutoCloseable {
     if (next == null && waiting.isEmpty()) {
       LockSupport.park(this);
       if (Thread.currentThread().isInterrupted()) {
-        fail("the disk's thread was interrupted");
+        fail("the disk thread was interrupted");
         ended = true;
       }
       return;

@@ -136,7 +136,7 @@ public final class ImageTraining {
     // An answer begins with the request's number, a zxid and an error.
     int error = exchange(socket, request).getInt(Integer.BYTES + Long.BYTES);
     if (error != 0) {
-      throw new IOException("a request was refused with the error " + error);
+      throw new IOException("a request failed with error " + error);
     }
   }
 

@@ -78,7 +78,7 @@ final class Inbox {
     int length = nextLength();
     if (length < 0 || length > maxBytes) {
       throw new CorruptedFrameException(
-          "a frame of %d bytes, but at most %d are allowed".formatted(length, maxBytes));
+          "a frame of %d bytes exceeds the limit of %d".formatted(length, maxBytes));
     }
     if (bytes.readableBytes() - Integer.BYTES < length) {
       return null;

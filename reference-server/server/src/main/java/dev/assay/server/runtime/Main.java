@@ -24,7 +24,7 @@ public final class Main {
       System.err.println(e.getMessage());
       exitCode = e.exitCode();
     } catch (RuntimeException | Error fault) {
-      System.err.println("the server failed itself: " + fault);
+      System.err.println("internal server error: " + fault);
     }
     if (exitCode != 0) {
       System.exit(exitCode);
@@ -40,12 +40,12 @@ public final class Main {
     ServerConfig config = Options.parse(arguments, System.getProperties());
     config.warnings().forEach(warning -> System.err.println("warning: " + warning));
     if (!config.unlikeZooKeeper().isEmpty()) {
-      System.out.println("unlike ZooKeeper, as no key says otherwise: " + config.unlikeZooKeeper());
+      System.out.println("defaults that differ from ZooKeeper's: " + config.unlikeZooKeeper());
     }
     config.core().bugs().forEach(Main::banner);
     ServerProcess process = ServerProcess.start(config, System.out::println);
     System.out.printf(
-        "node %d takes clients on %s%n",
+        "node %d listens for clients on %s%n",
         config.node(), new Address(config.client().host(), process.clientPort()));
     Thread atTheEnd = new Thread(process::close, "shutdown");
     Runtime.getRuntime().addShutdownHook(atTheEnd);
@@ -58,7 +58,7 @@ public final class Main {
     String line = "*".repeat(72);
     System.err.println(line);
     System.err.printf("* SEEDED BUG ON: %s%n* %s%n", bug.word(), bug.change());
-    System.err.printf("* This server breaks a promise on purpose: %s.%n", bug.promise());
+    System.err.printf("* This server deliberately violates a guarantee: %s.%n", bug.promise());
     System.err.println(line);
   }
 }

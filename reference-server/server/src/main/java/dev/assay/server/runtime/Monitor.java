@@ -161,7 +161,7 @@ record Monitor(
         default -> answer(asked.word(), look());
       };
     } catch (CompletionException late) {
-      return "the node does not answer\n";
+      return "the node is not responding\n";
     }
   }
 

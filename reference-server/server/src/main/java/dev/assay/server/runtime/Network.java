@@ -99,7 +99,7 @@ final class Network implements AutoCloseable {
       try {
         each.close();
       } catch (IOException e) {
-        LOG.warn("{} was not closed", each, e);
+        LOG.warn("cannot close {}", each, e);
       }
     }
   }
@@ -110,7 +110,7 @@ final class Network implements AutoCloseable {
       listening.add(opened);
       return new NioServerSocketChannel(opened);
     } catch (IOException e) {
-      throw new UncheckedIOException("no socket can be had", e);
+      throw new UncheckedIOException("cannot open a socket", e);
     }
   }
 
@@ -120,7 +120,7 @@ final class Network implements AutoCloseable {
     Executor inASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
     for (int second = 0; found.isUnresolved() && second < LOOK_UP_SECONDS; second++) {
       if (second == 0) {
-        LOG.warn("the name {} is not known yet, and is looked up again", address.host());
+        LOG.warn("cannot resolve {} yet; retrying", address.host());
       }
       found = CompletableFuture.supplyAsync(address::resolved, inASecond).join();
     }

@@ -12,7 +12,7 @@ final class Options {
       """
       usage: server [zoo.cfg] [--port PORT] [--host HOST] [--data DIR] [--id N] [--heap SIZE]
                     [--bug NAME[,NAME]] [--set KEY=VALUE]... [-Dzookeeper.KEY=VALUE]...
-      An option replaces the same key of the file, and the file that of a -D flag.\
+      Options override the configuration file, which overrides -D flags.\
       """;
 
   private static final Map<String, String> KEYS =
@@ -50,11 +50,11 @@ final class Options {
         String key = name.startsWith(FLAG) ? name.substring(FLAG.length()) : name;
         settings.add(new Setting("-D" + name, key, properties.getProperty(name, "").strip()));
       } else if (ServerConfig.keys().contains(name) && name.matches(SecurityKeys.FAMILIES)) {
-        throw StartFailure.usage("-D" + name + ": write -D" + FLAG + name);
+        throw StartFailure.usage("-D" + name + ": use -D" + FLAG + name);
       }
     }
     if (arguments.isEmpty()) {
-      throw wrong("neither a configuration file nor options");
+      throw wrong("pass a configuration file or options");
     }
     List<Setting> fromOptions = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
@@ -78,7 +78,7 @@ final class Options {
       return new Setting(name, key, value);
     }
     if (name.equals("--heap")) {
-      throw wrong("Java is given its heap before the server starts: say java -Xmx" + value);
+      throw wrong("the heap size must be set when the JVM starts: use java -Xmx" + value);
     }
     int equals = value.indexOf('=');
     if (!name.equals("--set") || equals <= 0) {

@@ -92,7 +92,7 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             .filter(each -> from.contains(each.from()));
     if (hello.isEmpty()) {
       complain(
-          context, "no %s greeting from %s to %d".formatted(peers.purpose(), from, peers.node()));
+          context, "no %s handshake from %s to %d".formatted(peers.purpose(), from, peers.node()));
       in.close();
       var _ = context.close();
       return;
@@ -130,12 +130,12 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
 
   private static void complain(ChannelHandlerContext context, String why) {
     String host = ClientView.host(context.channel());
-    COMPLAINTS.warn("closing a connection between servers, with " + host, why);
+    COMPLAINTS.warn("closing a peer connection from " + host, why);
   }
 
   private void closeUnlessOpen(ChannelHandlerContext context) {
     if (!open && context.channel().isActive()) {
-      complain(context, "no greeting within %d ms".formatted(GREETING_MILLIS));
+      complain(context, "no handshake within %d ms".formatted(GREETING_MILLIS));
       var _ = context.close();
     }
   }

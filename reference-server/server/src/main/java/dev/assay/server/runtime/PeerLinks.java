@@ -34,7 +34,7 @@ final class PeerLinks {
 
   /** Starts to accept links and returns the port; throws {@link StartFailure}. */
   int listen(Address address) {
-    return peers.network().listen(address, "links of other nodes", this::accept);
+    return peers.network().listen(address, "peer connections", this::accept);
   }
 
   /** Opens a link; {@link Event.LinkUp} or {@link Event.LinkDown} follows. */

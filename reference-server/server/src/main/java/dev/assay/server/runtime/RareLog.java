@@ -21,7 +21,7 @@ final class RareLog {
     long now = SystemClock.nanos();
     said.values().removeIf(at -> now - at >= PAUSE_NANOS);
     if (said.size() < MOST && said.putIfAbsent(about, now) == null) {
-      log.warn("{}: {}; the next minute it is not said again", about, what);
+      log.warn("{}: {} (repeats are suppressed for one minute)", about, what);
     }
   }
 }

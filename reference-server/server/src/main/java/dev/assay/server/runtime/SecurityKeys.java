@@ -50,6 +50,6 @@ final class SecurityKeys {
     if (!sasl && (enforced || line.matches("(?i).*(x509|digest|\\." + SCHEMES + "(=|Auth)).*"))) {
       throw setting.wrong("only ZooKeeper's own providers are built in; remove it");
     }
-    return Optional.of(setting.origin() + ": " + line + " has no effect: its scheme is refused");
+    return Optional.of(setting.origin() + ": " + line + " has no effect: its scheme is rejected");
   }
 }

@@ -74,7 +74,7 @@ final class ServerConfigReader {
           setting.parsed(text -> ServerLine.parse(text, settings.host("clientPortAddress")));
       servers.put(new Setting(setting.origin(), key, number).number(0, MANY), line);
     } else if (key.startsWith("group") || key.startsWith("weight")) {
-      throw setting.wrong("groups and weights are not offered: every server has one vote");
+      throw setting.wrong("groups and weights are not supported: every server has one vote");
     } else if (key.startsWith(Settings.PROVIDER)) {
       boolean enforced = settings.flag("enforce.auth.enabled", false);
       SecurityKeys.checkProvider(setting, enforced).ifPresent(warnings::add);
@@ -210,7 +210,7 @@ final class ServerConfigReader {
     Map<Integer, Peer> peers = new HashMap<>();
     servers.forEach((number, server) -> peers.put(number, server.peer()));
     if (!peers.isEmpty() && peers.values().stream().allMatch(Peer::observer)) {
-      throw StartFailure.usage("all servers are observers: one must be a participant");
+      throw StartFailure.usage("all servers are observers: at least one must be a participant");
     }
     return peers;
   }
@@ -219,7 +219,7 @@ final class ServerConfigReader {
     int usual = ClientCodec.MAX_FRAME_BYTES;
     int buffer = settings.numberOrDefault("jute.maxbuffer", usual, 1, Integer.MAX_VALUE);
     if (buffer > StateMachine.MAX_DATA_BYTES) {
-      warnings.add("jute.maxbuffer is above 15 MiB, and no request may be larger than that");
+      warnings.add("jute.maxbuffer is above 15 MiB, but requests are limited to 15 MiB");
     }
     int tick = settings.number("tickTime", 2_000, 2, HOUR_MILLIS);
     int connections = Math.min(MANY, settings.number("maxCnxns", 1_000, -1, Integer.MAX_VALUE));
@@ -254,7 +254,7 @@ final class ServerConfigReader {
         .filter(other -> other != port)
         .ifPresent(other ->
             warnings.add(
-                "the server's own line has port %d for clients, which has no effect: clientPort=%d"
+                "client port %d in this server's line has no effect: clientPort=%d overrides it"
                     .formatted(other, port)));
     return new Address(clientHost(own), port);
   }
@@ -275,11 +275,11 @@ final class ServerConfigReader {
   /** One line on the defaults in effect that differ from ZooKeeper's; empty if none do. */
   private String unlikeZooKeeper(Address client) {
     return Stream.of(
-            "clientPortAddress: only this machine's clients are taken",
+            "clientPortAddress: only local clients are accepted",
             "maxClientCnxns: one host may have any number of connections",
             "maxCnxns: at most 1000 connections are accepted",
             "ssl.quorum.clientHostnameVerification: a connecting server's address is not checked",
-            "tickTime: a tick has 2000 ms instead of 3000")
+            "tickTime: a tick is 2000 ms instead of 3000")
         .filter(line -> settings.find(line.split(":", 2)[0]).isEmpty())
         .filter(line -> !line.startsWith("client") || client.host().equals(Address.LOOPBACK))
         .filter(line -> !line.startsWith("maxCnxns") || !settings.has("maxClients"))
@@ -302,10 +302,11 @@ final class ServerConfigReader {
     Setting setting =
         given.orElseThrow(() ->
             StartFailure.usage(
-                "which of the servers is this one? Give myid, or write " + data.resolve("myid")));
+                "this server's id is unknown: set myid, or write the id to "
+                    + data.resolve("myid")));
     int node = setting.number(0, MANY);
     if (!servers.isEmpty() && !servers.containsKey(node)) {
-      throw setting.wrong("there is no line " + SERVER + node);
+      throw setting.wrong("the configuration has no line " + SERVER + node);
     }
     return node;
   }

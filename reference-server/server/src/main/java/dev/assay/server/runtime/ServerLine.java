@@ -23,10 +23,10 @@ record ServerLine(
   static ServerLine parse(String line, Optional<String> clientHost) {
     String[] parts = line.split(";", -1);
     if (parts.length > 3) {
-      throw new IllegalArgumentException("more than two ; stand in it");
+      throw new IllegalArgumentException("more than two semicolons");
     }
     if (parts[0].contains("|")) {
-      throw new IllegalArgumentException("two addresses of one server are not offered: leave one");
+      throw new IllegalArgumentException("multiple addresses are not supported: keep only one");
     }
     Peer peer = peer(parts[0].replaceAll("\\s*:\\s*", ":").strip());
     String client = parts.length > 1 ? parts[1].strip() : "";
@@ -48,7 +48,7 @@ record ServerLine(
   private static Peer peer(String text) {
     Matcher server = SERVER.matcher(text);
     if (!server.matches()) {
-      throw new IllegalArgumentException("not host:quorumPort:electionPort");
+      throw new IllegalArgumentException("expected host:quorumPort:electionPort");
     }
     boolean observer = observer(server.group("role"));
     String host = Address.host(server.group("host"));
@@ -62,7 +62,7 @@ record ServerLine(
     return switch (role == null ? "participant" : role.toLowerCase(Locale.ROOT)) {
       case "participant" -> false;
       case "observer" -> true;
-      default -> throw new IllegalArgumentException("no role: " + role);
+      default -> throw new IllegalArgumentException("unknown role: " + role);
     };
   }
 }

@@ -141,7 +141,7 @@ public final class ServerProcess implements AutoCloseable {
   /** The node's status; throws {@link IllegalStateException} if the node does not answer. */
   public Status status() {
     return await(_ -> true, ANSWER_DEADLINE)
-        .orElseThrow(() -> new IllegalStateException("the node does not answer"));
+        .orElseThrow(() -> new IllegalStateException("the node is not responding"));
   }
 
   /** Waits until the node serves clients; empty on timeout. */
@@ -177,7 +177,7 @@ public final class ServerProcess implements AutoCloseable {
     try {
       ended.get(CLOSE_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.error("the node did not end within {}", CLOSE_DEADLINE);
+      LOG.error("the node did not stop within {}", CLOSE_DEADLINE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -303,14 +303,14 @@ public final class ServerProcess implements AutoCloseable {
       switch (moment) {
         case "tree-full" ->
             LOG.warn(
-                "the tree takes {} MB, which is its limit, so requests that grow it are refused:"
+                "the tree has reached its limit of {} MB, so requests that grow it are rejected:"
                     + " delete nodes, or raise --heap or treeSizeLimitInKb on all servers",
                 value >> 20);
         case "slow-reader-closed" ->
-            COMPLAINTS.warn("closing a client", "it reads no responses while memory is short");
+            COMPLAINTS.warn("closing a client", "it is not reading responses, and memory is low");
         case "conflicting-history" ->
             LOG.warn(
-                "ignoring server {}: its data are of another ensemble, or of a forked history",
+                "ignoring server {}: its data belongs to another ensemble or to a forked history",
                 value);
         default -> {}
       }
@@ -337,7 +337,7 @@ public final class ServerProcess implements AutoCloseable {
     public void ended(@Nullable Throwable crash) {
       if (crash != null) {
         LOG.error("the node failed", crash);
-        haltReason = "a fault of the server itself: " + crash;
+        haltReason = "internal server error: " + crash;
       }
       adminPorts.forEach(each -> each.stop(0));
       network.close();

@@ -15,9 +15,9 @@ record Setting(String origin, String key, String value) {
         return number;
       }
     } catch (NumberFormatException e) {
-      throw wrong("not a whole number from %d to %d".formatted(least, most));
+      throw wrong("must be an integer from %d to %d".formatted(least, most));
     }
-    throw wrong("not a whole number from %d to %d".formatted(least, most));
+    throw wrong("must be an integer from %d to %d".formatted(least, most));
   }
 
   /** {@code true} or {@code false}, as ZooKeeper requires; throws {@link StartFailure}. */
@@ -25,7 +25,7 @@ record Setting(String origin, String key, String value) {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "true" -> true;
       case "false" -> false;
-      default -> throw wrong("neither true nor false");
+      default -> throw wrong("must be true or false");
     };
   }
 
@@ -41,12 +41,12 @@ record Setting(String origin, String key, String value) {
   /** A file or folder; throws {@link StartFailure}. */
   Path path() {
     if (value.isEmpty()) {
-      throw wrong("the path is empty; write . for the working directory");
+      throw wrong("the path is empty; use . for the working directory");
     }
     try {
       return Path.of(value);
     } catch (InvalidPathException e) {
-      throw wrong("no path of this machine: " + e.getReason());
+      throw wrong("invalid path: " + e.getReason());
     }
   }
 

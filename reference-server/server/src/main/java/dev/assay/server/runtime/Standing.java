@@ -53,7 +53,7 @@ final class Standing {
           .formatted(
               since,
               seen.epoch(),
-              missing.isEmpty() ? "" : "; not reached: " + String.join(", ", missing));
+              missing.isEmpty() ? "" : "; unreachable: " + String.join(", ", missing));
     }
     boolean follows = List.of("follower", "observer").contains(seen.mode());
     return "%s serving as %s%s, epoch %d"

@@ -82,7 +82,7 @@ record Tls(
       return new Tls(accepting, Optional.of(dialling).filter(_ -> dials), unified, addresses);
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw StartFailure.usage(
-          "the keys %s* do not make TLS: %s".formatted(prefix, e.getMessage()));
+          "cannot set up TLS from the %s* settings: %s".formatted(prefix, e.getMessage()));
     }
   }
 
@@ -91,7 +91,7 @@ record Tls(
       case "need", "require", "" -> ClientAuth.REQUIRE;
       case "want", "optional" -> ClientAuth.OPTIONAL;
       case "none" -> ClientAuth.NONE;
-      default -> throw setting.wrong("write need, want or none");
+      default -> throw setting.wrong("must be need, want or none");
     };
   }
 
@@ -152,7 +152,7 @@ record Tls(
     static Store of(Settings settings, String key) throws IOException {
       File file = new File(settings.text(key + ".location").orElse(""));
       if (file.isDirectory() || !file.canRead()) {
-        throw new IOException("cannot read the file of " + key + ".location: '" + file + "'");
+        throw new IOException("cannot read " + key + ".location: '" + file + "'");
       }
       Optional<String> passwordFile = settings.text(key + ".passwordPath");
       String password =

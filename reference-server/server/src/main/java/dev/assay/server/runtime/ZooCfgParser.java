@@ -57,7 +57,7 @@ final class ZooCfgParser {
   }
 
   private static List<String> lines(Path file) {
-    String why = "it is no text; save it as UTF-8";
+    String why = "it is not valid text; save it as UTF-8";
     try {
       String text = text(file);
       if (text.indexOf('\0') < 0) {
@@ -104,8 +104,7 @@ final class ZooCfgParser {
       one.load(new StringReader(text));
     } catch (IOException | IllegalArgumentException e) {
       throw StartFailure.usage(
-          "%s: %s: %s; a backslash is written \\\\"
-              .formatted(origin, text.strip(), e.getMessage()));
+          "%s: %s: %s; write a backslash as \\\\".formatted(origin, text.strip(), e.getMessage()));
     }
     // One property: this line. A word alone is a key without a value, as in ZooKeeper.
     String key = one.stringPropertyNames().stream().findFirst().orElse("");

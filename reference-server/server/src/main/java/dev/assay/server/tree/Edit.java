@@ -58,7 +58,7 @@ class Edit {
           Request.AttachSession _,
           Request.CloseSession _,
           Request.BeginTerm _ ->
-          throw new IllegalStateException("not on nodes: " + request);
+          throw new IllegalStateException("not a node operation: " + request);
     };
   }
 

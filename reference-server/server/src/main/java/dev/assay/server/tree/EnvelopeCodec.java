@@ -125,7 +125,7 @@ public final class EnvelopeCodec {
     int length = bytes.length - CHECK_BYTES;
     if (length < SEAL_OFFSET + SEAL_BYTES
         || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
-      throw new IllegalArgumentException("its checksum is wrong");
+      throw new IllegalArgumentException("checksum mismatch");
     }
     return Arrays.copyOf(bytes, length);
   }
@@ -140,11 +140,11 @@ public final class EnvelopeCodec {
   /** Throws {@link IllegalArgumentException} for bytes that {@link #encode} does not write. */
   public static Envelope decode(byte[] bytes) {
     if (bytes.length > MAX_BYTES + CHECK_BYTES) {
-      throw new IllegalArgumentException("an envelope of " + bytes.length + " bytes");
+      throw new IllegalArgumentException("envelope too large: " + bytes.length + " bytes");
     }
     int version = new ByteReader(bytes).int8();
     if (version != FIRST && version != FULL) {
-      throw new IllegalArgumentException("an envelope of version " + version);
+      throw new IllegalArgumentException("unknown envelope version " + version);
     }
     ByteReader reader = new ByteReader(unchecked(bytes));
     int _ = reader.int8();
@@ -284,7 +284,7 @@ public final class EnvelopeCodec {
       case SET_ACL -> new Request.SetAcl(reader.string(), Acl.read(reader), reader.int32());
       case IMPORT -> new Request.Import(reader.string(), Znode.read(reader));
       case REFUSED -> new Request.Refused(code(reader.int32()));
-      default -> throw new IllegalArgumentException("a request of the kind " + kind);
+      default -> throw new IllegalArgumentException("unknown request kind " + kind);
     };
   }
 
@@ -300,18 +300,18 @@ public final class EnvelopeCodec {
         return code;
       }
     }
-    throw new IllegalArgumentException("an error of the number " + number);
+    throw new IllegalArgumentException("unknown error code " + number);
   }
 
   private static CreateMode mode(int flag) {
     return CreateMode.of(flag)
-        .orElseThrow(() -> new IllegalArgumentException("a create mode of " + flag));
+        .orElseThrow(() -> new IllegalArgumentException("unknown create mode " + flag));
   }
 
   private static boolean flag(ByteReader reader) {
     int value = reader.int8();
     if (value != 0 && value != 1) {
-      throw new IllegalArgumentException("a flag of " + value);
+      throw new IllegalArgumentException("invalid flag " + value);
     }
     return value == 1;
   }

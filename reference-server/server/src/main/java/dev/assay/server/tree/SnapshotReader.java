@@ -35,7 +35,7 @@ class SnapshotReader {
     expect(
         magic.equals(SnapshotWriter.MAGIC)
             && (version == SnapshotWriter.FIRST || version == SnapshotWriter.FULL),
-        "a snapshot of the kind " + magic + " " + version);
+        "unknown format " + magic + " " + version);
     long lastTime = header.int64();
     long nextSession = header.int64();
     int sessionCount = header.int32();
@@ -46,8 +46,7 @@ class SnapshotReader {
     header.expectEnd();
     expect(nextSession > 0 && sessionCount >= 0 && nodeCount >= 0, "a negative count");
     state = new State(state.tree(), sessions(sessionCount), nextSession, lastTime, level, lineage);
-    expect(
-        sessionCount == 0 || state.sessions().lastKey() < nextSession, "a session of the future");
+    expect(sessionCount == 0 || state.sessions().lastKey() < nextSession, "an unissued session id");
     for (int index = 0; index < nodeCount; index++) {
       readNode(new ByteReader(item()), full);
     }
@@ -82,7 +81,7 @@ class SnapshotReader {
           session.id() > (sessions.isEmpty() ? 0 : sessions.lastKey())
               && session.attachment() > 0
               && session.lastSequence() >= 0,
-          "an impossible session " + session.id());
+          "an invalid session " + session.id());
       sessions = sessions.plus(session.id(), session);
     }
     return sessions;
@@ -106,7 +105,7 @@ class SnapshotReader {
         || lastPath.compareTo(path) >= 0
         || node.length() > StateMachine.MAX_DATA_BYTES
         || node.creations() < 0) {
-      throw unsound("an impossible node " + path);
+      throw unsound("an invalid node " + path);
     }
     lastPath = path;
     if (node.ephemeral()) {
@@ -144,7 +143,7 @@ class SnapshotReader {
     int filled = 0;
     while (filled < length) {
       if (offset == chunk.length) {
-        expect(chunks.hasNext(), "an end within an item");
+        expect(chunks.hasNext(), "a truncated item");
         chunk = chunks.next();
         offset = 0;
       } else {
@@ -164,6 +163,6 @@ class SnapshotReader {
   }
 
   private static IllegalArgumentException unsound(String why) {
-    return new IllegalArgumentException("not a sound snapshot: " + why);
+    return new IllegalArgumentException("invalid snapshot: " + why);
   }
 }

@@ -28,7 +28,7 @@ final class StateCheck {
       node(entry.getKey(), entry.getValue());
       footprint += Tree.cost(entry.getKey(), entry.getValue());
     }
-    require(footprint == state.footprint(), "the footprint", " is not that of the nodes");
+    require(footprint == state.footprint(), "the footprint", " does not match the nodes");
     state.sessions().values().forEach(this::session);
     return found;
   }
@@ -41,11 +41,11 @@ final class StateCheck {
     require(
         node.children() == 0 || node.children() == state.tree().children(path).size(),
         path,
-        " counts other children than there are");
+        " has a wrong child count");
     require(
         node.passing() == state.tree().passing().contains(path),
         path,
-        " is not where containers and TTL nodes are looked for, or wrongly so");
+        " is wrongly in, or missing from, the index of containers and TTL nodes");
     if (node.ephemeral()) {
       @Nullable Session owner = state.sessions().get(node.ephemeralOwner());
       require(
@@ -66,7 +66,7 @@ final class StateCheck {
             // An imported node has the times of another ensemble's clock.
             && (node.mtime() <= state.lastTimeMillis() || state.tree().imports().position() > 0),
         path,
-        " has times that run back");
+        " has timestamps out of order");
     require(
         ZnodePath.fixed(path) || node.creations() >= node.children(),
         path,
@@ -75,7 +75,7 @@ final class StateCheck {
 
   private void session(Session session) {
     String name = "session " + session.id();
-    require(session.id() < state.nextSession(), name, " has an id that is not given yet");
+    require(session.id() < state.nextSession(), name, " has an id that was not issued yet");
     for (String path : session.ephemerals()) {
       Znode node = state.tree().find(path);
       require(

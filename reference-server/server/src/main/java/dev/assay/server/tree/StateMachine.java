@@ -57,7 +57,7 @@ public class StateMachine {
   public Applied apply(long at, Envelope envelope) {
     if (envelope.featureLevel() > FEATURE_LEVEL) {
       throw new IllegalStateException(
-          "an entry of feature level %s at position %s; this server knows %s: upgrade it"
+          "an entry of feature level %s at position %s; this server supports %s: upgrade it"
               .formatted(envelope.featureLevel(), at, FEATURE_LEVEL));
     }
     if (at <= position) {

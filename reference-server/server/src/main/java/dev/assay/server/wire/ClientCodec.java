@@ -53,7 +53,7 @@ public final class ClientCodec {
           : new Decoded.Request(connect(in));
     } catch (IllegalArgumentException e) {
       return new Decoded.Malformed(
-          "a frame of %s bytes that is no %s: %s"
+          "a frame of %s bytes is not a valid %s: %s"
               .formatted(
                   frame.length, connectSeen ? "request" : "connect request", e.getMessage()));
     }

@@ -89,7 +89,7 @@ final class MultiCodec {
           case Result.Checked _ -> OpCode.CHECK;
           case Result.Data _ -> OpCode.GET_DATA;
           case Result.Children _ -> OpCode.GET_CHILDREN;
-          default -> throw new IllegalArgumentException("no part of a multi: " + result);
+          default -> throw new IllegalArgumentException("not a multi result: " + result);
         };
     ReplyEncoder.write(out.int32(code.number).int8(0).int32(0), code, result);
   }

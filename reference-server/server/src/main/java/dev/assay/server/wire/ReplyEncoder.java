@@ -41,7 +41,7 @@ final class ReplyEncoder {
       case Result.Identities(List<String> identities) -> identities(out, identities);
       case Result.Synced synced -> out.string(synced.path());
       case Result.SessionCreated _, Result.SessionAttached _ ->
-          throw new IllegalArgumentException("no answer to a client's request: " + result);
+          throw new IllegalArgumentException("not a client response: " + result);
     }
   }
 

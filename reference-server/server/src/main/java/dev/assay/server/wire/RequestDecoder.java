@@ -80,7 +80,7 @@ final class RequestDecoder {
       case SET_DATA -> new Request.SetData(path(path), data, number);
       case SET_ACL -> new Request.SetAcl(path(path), acl, number);
       case CHECK -> new Request.Check(path(path), number);
-      default -> throw new IllegalArgumentException("no change: " + code);
+      default -> throw new IllegalArgumentException("not a write: " + code);
     };
   }
 
@@ -104,7 +104,7 @@ final class RequestDecoder {
       case GET_CHILDREN, GET_CHILDREN2 -> new ReadRequest.GetChildren(path(path), watch);
       case GET_ACL -> new ReadRequest.GetAcl(path(path));
       case GET_ALL_CHILDREN_NUMBER -> new ReadRequest.CountBelow(path(path));
-      default -> throw new IllegalArgumentException("no read of a node: " + code);
+      default -> throw new IllegalArgumentException("not a node read: " + code);
     };
   }
 

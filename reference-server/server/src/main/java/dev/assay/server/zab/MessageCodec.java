@@ -65,7 +65,7 @@ final class MessageCodec {
           case 17 -> new Message.Barrier(in.int64());
           case 18 -> new Message.BarrierDone(in.int64(), in.int64());
           case 19 -> new Message.Aside(in.bytes());
-          default -> throw new IllegalArgumentException("no message type " + type);
+          default -> throw new IllegalArgumentException("unknown message type " + type);
         };
     in.expectEnd();
     return message;

@@ -22,7 +22,7 @@ record Notification(int sender, State state, long round, Vote vote) {
           return state;
         }
       }
-      throw new IllegalArgumentException("no election state " + number);
+      throw new IllegalArgumentException("unknown election state " + number);
     }
   }
 

@@ -64,7 +64,7 @@ public class Zab implements AtomicBroadcast {
 
   /** Halts on damaged data: a node that forgot what it has acknowledged must not vote. */
   void refuse(String damage) {
-    env.halt("the data are damaged: " + damage + "; " + whatToDo());
+    env.halt("the data is corrupt: " + damage + "; " + whatToDo());
   }
 
   void begin(Storage.Opened opened) {
@@ -88,19 +88,19 @@ public class Zab implements AtomicBroadcast {
    */
   private String whatToDo() {
     if (!votes(self())) {
-      return "an observer holds nothing that others lack: move the folder 'state' of this data"
-          + " directory away, and start it again; it fetches all from them";
+      return "an observer has no data that the other servers lack: move the 'state' folder out of"
+                 + " this data directory and restart this server; it will fetch the data from them";
     }
     return switch (settings().voters().size()) {
-      case 1 -> "no other server has them: put a copy of the data directory back";
+      case 1 -> "no other server has the data: restore the data directory from a copy";
       case 2 ->
-          "the other server has all that was acknowledged: if its data are sound, move the folder"
-              + " 'state' of this data directory away, and start both";
+          "the other server has every acknowledged write: if its data is intact, move the 'state'"
+              + " folder out of this data directory and start both servers";
       default ->
-          "if the other servers serve without this one, move the folder 'state' of this data"
-              + " directory away, and start it again while they do: it fetches all from them; if"
-              + " they do not, put a copy of the data directory back, or what was acknowledged may"
-              + " be lost";
+          "if the other servers are serving without this one, move the 'state' folder out of this"
+              + " data directory and restart this server while they serve: it will fetch the data"
+              + " from them; otherwise restore the data directory from a copy, or acknowledged"
+              + " writes may be lost";
     };
   }
 
@@ -125,7 +125,7 @@ public class Zab implements AtomicBroadcast {
       case Event.LinkMessage message -> received(message.link(), message.message());
       case Event.Datagram datagram -> notified(datagram.message());
       case Event.FromClient _, Event.ClientGone _, Event.ClientRead _ ->
-          throw new IllegalArgumentException("not for the broadcast");
+          throw new IllegalArgumentException("not a broadcast event");
     }
     snapshotWhenDue();
   }

@@ -35,7 +35,7 @@ public record ZabSettings(
     if (voters.contains(self) == observers.contains(self)
         || !Collections.disjoint(voters, observers)) {
       throw new IllegalArgumentException(
-          "node %s, the voters %s, the observers %s: each node is one of both"
+          "node %s, voters %s, observers %s: each node must be either a voter or an observer"
               .formatted(self, voters, observers));
     }
     if (tickMillis <= 0 || initLimit <= 0 || syncLimit <= 0 || snapshotEvery <= 0) {

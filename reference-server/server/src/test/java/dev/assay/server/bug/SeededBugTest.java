@@ -18,6 +18,6 @@ final class SeededBugTest {
   void anUnknownWordIsAnsweredWithAllWords() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SeededBug.of("nonsense"))
-        .withMessageStartingWith("no seeded bug 'nonsense'; there are: ack-before-fsync, ");
+        .withMessageStartingWith("unknown seeded bug 'nonsense'; valid names: ack-before-fsync, ");
   }
 }

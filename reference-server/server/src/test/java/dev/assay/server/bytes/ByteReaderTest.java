@@ -45,7 +45,7 @@ final class ByteReaderTest {
     assertThat(reader.int32()).isZero();
     assertThatIllegalArgumentException()
         .isThrownBy(reader::int64)
-        .withMessage("the bytes end at 6, within a long at 4");
+        .withMessage("input ends at offset 6, inside a long at offset 4");
   }
 
   @Test

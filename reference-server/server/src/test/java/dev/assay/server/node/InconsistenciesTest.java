@@ -45,7 +45,7 @@ final class InconsistenciesTest {
     fixture.node.on(new Event.ClientGone(1));
     fixture.pass(5000);
     assertThat(fixture.node.inconsistencies())
-        .containsExactly("session 1 has a deadline, and has ended");
+        .containsExactly("session 1 has ended, but still has a deadline");
   }
 
   @Test
@@ -56,7 +56,7 @@ final class InconsistenciesTest {
     fixture.broadcast.deliverAll();
     assertThat(fixture.node.inconsistencies())
         .containsExactly(
-            "connection 1 is open, and not the connection of its session",
+            "connection 1 is open, but is not its session's connection",
             "connection 1 belongs to a session that has ended or moved");
   }
 
@@ -91,7 +91,7 @@ final class InconsistenciesTest {
     assertThat(connection.miscounts())
         .containsExactly(
             " counts 1 syncs and 0 writes held back; there are 0 and 0",
-            " has an answer that does not go out",
+            " has a response that is ready but not sent",
             " waits for a write that is decided, or was not submitted");
   }
 }

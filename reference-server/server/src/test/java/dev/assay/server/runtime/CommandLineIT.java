@@ -83,7 +83,7 @@ class CommandLineIT {
     String data = directory.resolve("data").toString();
     assertEnds(0, "usage: server", "--help");
     assertEnds(64, "--port", "--port", "many", "--data", data);
-    assertEnds(64, "no seeded bug 'none'", "--bug", "none", "--data", data);
+    assertEnds(64, "unknown seeded bug 'none'", "--bug", "none", "--data", data);
     assertEnds(66, "nowhere.cfg", directory.resolve("nowhere.cfg").toString());
     Path file = Files.createFile(directory.resolve("file"));
     assertEnds(73, file.toString(), "--port", "0", "--data", file.resolve("data").toString());
@@ -103,7 +103,7 @@ class CommandLineIT {
     }
     corruptTheLog();
 
-    assertEnds(70, "damaged", "--data", directory.toString(), "--port", "0");
+    assertEnds(70, "corrupt", "--data", directory.toString(), "--port", "0");
   }
 
   private void corruptTheLog() throws IOException {

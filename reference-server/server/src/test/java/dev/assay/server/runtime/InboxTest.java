@@ -81,7 +81,7 @@ final class InboxTest {
 
     assertThatThrownBy(() -> in.next(MOST))
         .isInstanceOf(CorruptedFrameException.class)
-        .hasMessage("a frame of 701 bytes, but at most 700 are allowed");
+        .hasMessage("a frame of 701 bytes exceeds the limit of 700");
   }
 
   @Test

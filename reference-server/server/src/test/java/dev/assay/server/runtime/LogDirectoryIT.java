@@ -70,7 +70,7 @@ final class LogDirectoryIT {
     for (Path log : files("data", "log.")) {
       Files.copy(log, target.resolve(log.getFileName()));
     }
-    assertThatThrownBy(() -> start("fast")).hasMessageContaining("keep it in one");
+    assertThatThrownBy(() -> start("fast")).hasMessageContaining("keep only one of them");
     for (Path log : files("data", "log.")) {
       Files.delete(log);
     }

@@ -109,12 +109,12 @@ class OperatorsIT {
             "server.2=127.0.0.1:%d:%d".formatted(ports.get(2), ports.get(3)))) {
       assertThat(lines.poll(30, TimeUnit.SECONDS)).contains(" not serving: looking for a leader");
       assertThat(lines.poll(30, TimeUnit.SECONDS))
-          .contains("not reached: server 2 (Connection refused")
+          .contains("unreachable: server 2 (Connection refused")
           .contains(":" + ports.get(3));
       int port = process.adminPorts().getFirst();
       assertThat(get(port, "/health").statusCode()).isEqualTo(200);
       assertThat(get(port, "/ready").statusCode()).isEqualTo(503);
-      assertThat(get(port, "/ready").body()).contains("not reached: server 2");
+      assertThat(get(port, "/ready").body()).contains("unreachable: server 2");
     }
   }
 

@@ -21,18 +21,18 @@ class SecuritySettingsTest {
       value = {
         "enforce.auth.enabled=true -> schemes is empty",
         "enforce.auth.enabled=true enforce.auth.schemes=, -> schemes is empty",
-        "enforce.auth.enabled=true enforce.auth.schemes=digets -> some of [digest]",
-        "enforce.auth.enabled=true enforce.auth.schemes=digest,ip -> some of [digest]",
-        "enforce.auth.enabled=true enforce.auth.schemes=x509 -> some of [digest]",
-        "enforce.auth.enabled=true enforce.auth.schemes=sasl -> some of [digest]",
-        "enforce.auth.enabled=yes enforce.auth.schemes=digest -> neither true nor false",
-        "enforce.auth.enabled= enforce.auth.schemes=digest -> neither true nor false",
+        "enforce.auth.enabled=true enforce.auth.schemes=digets -> one or more of [digest]",
+        "enforce.auth.enabled=true enforce.auth.schemes=digest,ip -> one or more of [digest]",
+        "enforce.auth.enabled=true enforce.auth.schemes=x509 -> one or more of [digest]",
+        "enforce.auth.enabled=true enforce.auth.schemes=sasl -> one or more of [digest]",
+        "enforce.auth.enabled=yes enforce.auth.schemes=digest -> must be true or false",
+        "enforce.auth.enabled= enforce.auth.schemes=digest -> must be true or false",
         "enforce.auth.enable=true -> unknown security setting",
         "zookeeper.enforce.auth.enabled=true -> unknown security setting",
-        "enforceQuota=ture -> neither true nor false",
-        "DigestAuthenticationProvider.enabled=no -> neither true nor false",
+        "enforceQuota=ture -> must be true or false",
+        "DigestAuthenticationProvider.enabled=no -> must be true or false",
         "sessionRequireClientSASLAuth=true -> SASL is not supported",
-        "sessionRequireClientSASLAuth=ture -> neither true nor false",
+        "sessionRequireClientSASLAuth=ture -> must be true or false",
         "sessionRequireClientSaslAuth=true -> unknown security setting",
         "requireClientAuthScheme=sasl -> not supported",
         "quorum.auth.serverRequireSasl=true -> not supported",
@@ -55,14 +55,14 @@ class SecuritySettingsTest {
         "ssl.crl=true -> revoked",
         "ssl.ocsp=true -> revoked",
         "ssl.quorum.crl=true -> revoked",
-        "ssl.quorum.ocsp=ture -> neither true nor false",
+        "ssl.quorum.ocsp=ture -> must be true or false",
         "ssl.cipherSuites=TLS_AES_256_GCM_SHA384 -> unknown security setting",
-        "sslQuorum=ture -> neither true nor false",
+        "sslQuorum=ture -> must be true or false",
         "sslquorum=true -> unknown security setting",
         "sslQuorum=true -> ssl.quorum.keyStore.location",
         "portUnification=true -> ssl.quorum.keyStore.location",
         "client.portUnification=true -> ssl.keyStore.location",
-        "client.portUnification=1 -> neither true nor false",
+        "client.portUnification=1 -> must be true or false",
         "secureClientport=2281 -> unknown security setting",
         "secureClientPortAddress=127.0.0.1 -> set secureClientPort",
         "secureClientPort=0 ssl.clientAuth=needed -> need, want or none",
@@ -118,7 +118,7 @@ class SecuritySettingsTest {
 
     assertThatThrownBy(() -> Options.parse(List.of("--data", "/d"), flags))
         .isInstanceOf(StartFailure.class)
-        .hasMessageContaining("write -Dzookeeper.enforce.auth.enabled");
+        .hasMessageContaining("use -Dzookeeper.enforce.auth.enabled");
   }
 
   private static ServerConfig parse(String settings) {

@@ -89,8 +89,8 @@ class ServerConfigTest {
                 assertThat(purge)
                     .endsWith(
                         "line 2: autopurge.purgeInterval has no effect: old logs and snapshots are"
-                            + " deleted as soon as nobody needs them"),
-            sync -> assertThat(sync).contains("line 3: forceSync has no effect: no write is"));
+                            + " deleted as soon as they are no longer needed"),
+            sync -> assertThat(sync).contains("line 3: forceSync has no effect: a write is"));
   }
 
   @Test
@@ -117,7 +117,7 @@ class ServerConfigTest {
     assertWrong(StartFailure.USAGE, "dataDir=/nowhere", "server.1=a:1:2", "server.2=b:1:2")
         .hasMessageContaining("myid");
     assertWrong(StartFailure.USAGE, "dataDir=/nowhere", "server.1=a:1:2", "myid=2")
-        .hasMessageContaining("there is no line server.2");
+        .hasMessageContaining("the configuration has no line server.2");
   }
 
   @Test
@@ -175,8 +175,8 @@ class ServerConfigTest {
                 .warnings())
         .containsExactly(
             "-Dznode.container.maxNeverUsedIntervalMs: znode.container.maxNeverUsedIntervalMs has"
-                + " no effect: a container that never had a child stays",
-            "--set: leaderServes has no effect: the leader takes clients, too");
+                + " no effect: a container that never had a child is not deleted",
+            "--set: leaderServes has no effect: the leader always serves clients");
   }
 
   @Test

@@ -149,7 +149,7 @@ class ServerProcessIT {
     Files.createDirectory(directory.resolve("version-2"));
 
     assertFailure(StartFailure.USAGE, () -> start(this::listening).close())
-        .hasMessageContaining(directory + " holds data of ZooKeeper")
+        .hasMessageContaining(directory + " contains ZooKeeper data")
         .hasMessageNotContaining("\n");
     assertThat(directory.resolve("state")).doesNotExist();
   }

@@ -47,7 +47,7 @@ class SmallHeapIT {
     server = new ProcessBuilder(call).redirectErrorStream(true).start();
     BufferedReader output = server.inputReader(StandardCharsets.UTF_8);
     String line =
-        output.lines().filter(each -> each.contains("takes clients on")).findFirst().get();
+        output.lines().filter(each -> each.contains("listens for clients on")).findFirst().get();
     port = Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
     Watching watching = new Watching();
     client = new ZooKeeper("127.0.0.1:" + port, 40_000, watching);

@@ -129,20 +129,20 @@ class ZooKeeperConfigTest {
   @CsvSource(
       delimiterString = " -> ",
       value = {
-        "server.1=a:1:2|b:1:2 -> two addresses of one server are not offered",
+        "server.1=a:1:2|b:1:2 -> multiple addresses are not supported",
         "group.1=1:2:3 -> every server has one vote",
         "weight.1=2 -> every server has one vote",
-        "sslQuorum=yes -> neither true nor false",
-        "server.1=a:1:2:leader -> no role: leader",
-        "server.1=a:1:2;3;4;5 -> more than two ;",
-        "server.1=a:1:2;many -> no port: many",
-        "server.1=a:1:2;b:70000 -> no port: 70000",
-        "server.1=a:1 -> not host:quorumPort:electionPort",
-        "server.1=a:1:70000 -> no port: 70000",
+        "sslQuorum=yes -> must be true or false",
+        "server.1=a:1:2:leader -> unknown role: leader",
+        "server.1=a:1:2;3;4;5 -> more than two semicolons",
+        "server.1=a:1:2;many -> invalid port: many",
+        "server.1=a:1:2;b:70000 -> invalid port: 70000",
+        "server.1=a:1 -> expected host:quorumPort:electionPort",
+        "server.1=a:1:70000 -> invalid port: 70000",
         "dataDir= -> the path is empty",
         "dataLogDir= -> the path is empty",
-        "jute.maxbuffer=0x -> not a whole number",
-        "znode.container.checkIntervalMs=soon -> not a whole number",
+        "jute.maxbuffer=0x -> must be an integer",
+        "znode.container.checkIntervalMs=soon -> must be an integer",
         "dataDir=\\u12 -> backslash"
       })
   void saysWhatIsNotOfferedInOneLine(String line, String why) {

@@ -98,7 +98,7 @@ final class EnvelopeCodecTest {
     newer[0] = 3;
     assertThatIllegalArgumentException()
         .isThrownBy(() -> EnvelopeCodec.decode(newer))
-        .withMessage("an envelope of version 3");
+        .withMessage("unknown envelope version 3");
     assertThatIllegalArgumentException().isThrownBy(() -> EnvelopeCodec.sealed(newer, 1, 1));
   }
 
@@ -131,7 +131,7 @@ final class EnvelopeCodecTest {
       changed[at] ^= 4;
       assertThatIllegalArgumentException()
           .isThrownBy(() -> EnvelopeCodec.decode(changed))
-          .withMessage("its checksum is wrong");
+          .withMessage("checksum mismatch");
     }
   }
 

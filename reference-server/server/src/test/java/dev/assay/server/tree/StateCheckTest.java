@@ -62,7 +62,7 @@ final class StateCheckTest {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
         new Spoilt("/p/child has no parent that counts it", s -> without(s, "/p")),
-        new Spoilt("/p counts other children than there are", s -> without(s, "/p/child")),
+        new Spoilt("/p has a wrong child count", s -> without(s, "/p/child")),
         new Spoilt(
             "/p/child has no parent that counts it",
             s -> with(s, "/p", node(s, "/p").withChildDeleted(3))),
@@ -79,7 +79,7 @@ final class StateCheckTest {
             "/p/child was changed before it was created, or later than now",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 99, 1003))),
         new Spoilt(
-            "/p/child has times that run back",
+            "/p/child has timestamps out of order",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 4, 7))),
         new Spoilt(
             "/p has more children than were created",
@@ -92,7 +92,7 @@ final class StateCheckTest {
                     s.sessions()
                         .plus(1L, SESSION.withEphemerals(TreePSet.from(List.of("/e", "/p")))))),
         new Spoilt(
-            "session 7 has an id that is not given yet",
+            "session 7 has an id that was not issued yet",
             s ->
                 withSessions(s, s.sessions().plus(7L, Session.opened(7, 4000, Replica.PASSWORD)))));
   }

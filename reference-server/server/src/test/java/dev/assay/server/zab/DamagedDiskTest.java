@@ -71,7 +71,7 @@ class DamagedDiskTest {
       ScriptedEnv env = damaged(whole.rebooted(), log, offset);
       ScriptedNode node = booted(env);
       assertThat(env.halts).as("byte %d", offset).hasSize(1);
-      assertThat(env.halts.getFirst()).contains(log).contains("damaged");
+      assertThat(env.halts.getFirst()).contains(log).contains("corrupt");
       assertThat(node.zab.status().mode()).isEqualTo("looking");
       assertThat(env.notifications).as("it does not vote").isEmpty();
     }
@@ -81,10 +81,10 @@ class DamagedDiskTest {
   @Test
   void theAdviceDependsOnWhoElseHasTheData() {
     assertThat(adviceAmong(1))
-        .contains("put a copy of the data directory back")
+        .contains("restore the data directory from a copy")
         .doesNotContain("move");
-    assertThat(adviceAmong(1, 2)).contains("the other server has all");
-    assertThat(adviceAmong(1, 2, 3)).contains("if the other servers serve without this one");
+    assertThat(adviceAmong(1, 2)).contains("the other server has every acknowledged write");
+    assertThat(adviceAmong(1, 2, 3)).contains("if the other servers are serving without this one");
   }
 
   private static String adviceAmong(Integer... voters) {
@@ -116,7 +116,7 @@ class DamagedDiskTest {
       env.files.put(log, whole.read(log, 0, length));
       booted(env);
       assertThat(env.halts).as("cut to %d bytes", length).hasSize(1);
-      assertThat(env.halts.getFirst()).containsAnyOf("missing", "damaged at byte");
+      assertThat(env.halts.getFirst()).containsAnyOf("missing", "corrupt at byte");
     }
   }
 
@@ -155,7 +155,7 @@ class DamagedDiskTest {
     booted(damaged(env, log, 60));
     assertThat(size).isGreaterThan(60);
     assertThat(env.halts).hasSize(1);
-    assertThat(env.halts.getFirst()).contains("safely on disk");
+    assertThat(env.halts.getFirst()).contains("had been synced");
   }
 
   @Test
