@@ -56,7 +56,7 @@ class OtherServersIT {
                 "assay init all --kind kv,queue,lock --language "
                     + language
                     + " && sh all/test.sh --faults none --time-limit 1s"))
-        .contains("Of 8 runs 8 valid");
+        .contains("8 runs: 8 valid");
     for (var kind :
         Map.of(
                 "registers",
@@ -117,7 +117,7 @@ class OtherServersIT {
   void oneRedisKeepsEveryPromise() throws Exception {
     need("redis-server");
     assertThat(typed(0, "assay suite --system redis --nodes 1 --faults none --time-limit 1s"))
-        .contains("Of 10 runs 10 valid");
+        .contains("10 runs: 10 valid");
   }
 
   @Test
@@ -139,7 +139,7 @@ class OtherServersIT {
   void oneNatsKeepsEveryPromiseAndThreeCanBePartitioned() throws Exception {
     need("nats-server");
     assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
-        .contains("Of 5 runs 5 valid");
+        .contains("5 runs: 5 valid");
     String output =
         typed(
             0,

@@ -36,6 +36,7 @@ class ReleaseIT {
             mv assay-1-linux-*.tar.gz whole.tar.gz
             tar -xzf assay-1.tar.gz
             test ! -e assay-1/runtime
+            ls assay-1/docs/tutorial/README.md assay-1/examples/tutorial/store.py
             """,
             Map.of("ROOT", SourceTree.ofProject().root().toString(), "JAVA", AssayProcess.java()));
     assertThat(said.exitCode()).as(said.text()).isZero();

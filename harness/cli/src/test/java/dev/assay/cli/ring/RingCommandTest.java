@@ -81,7 +81,7 @@ final class RingCommandTest {
     assertThat(said("ring", "--view", file.toString()).out())
         .isEqualTo("view 9, 16 virtual nodes for each weight\n  only         100.00 %\n");
     Files.writeString(file, "ring 1\nversion 9\n");
-    refused(ExitCode.NO_INPUT, "it begins with 'ring 1'", "ring", "--view", file.toString());
+    refused(ExitCode.NO_INPUT, "line 1 must be 'ring 1'", "ring", "--view", file.toString());
     refused(ExitCode.NO_INPUT, "it does not exist", "ring", "--view", folder + "/none");
   }
 
@@ -90,12 +90,12 @@ final class RingCommandTest {
     refused(ExitCode.USAGE, "which ring?", "ring");
     refused(ExitCode.USAGE, "the name a", "ring", "--ensembles", "a,a");
     refused(ExitCode.USAGE, "'x' is no weight", "ring", "--ensembles", "a=x");
-    refused(ExitCode.USAGE, "'b c' is no name", "ring", "--ensembles", "a,b c");
+    refused(ExitCode.USAGE, "invalid ensemble name 'b c'", "ring", "--ensembles", "a,b c");
     refused(ExitCode.USAGE, "no ensemble b", "ring", "--ensembles", "a", "--leave", "b");
     refused(ExitCode.USAGE, "it begins with /", "ring", "--ensembles", "a", "--path", "x");
     refused(
         ExitCode.USAGE, "one change", "ring", "--ensembles", "a,b", "--leave", "b", "--join", "c");
-    refused(ExitCode.USAGE, "the fewest", "ring", "--ensembles", "a", "--virtual-nodes", "1");
+    refused(ExitCode.USAGE, "the minimum", "ring", "--ensembles", "a", "--virtual-nodes", "1");
     refused(ExitCode.USAGE, "which ring?", "ring", "--ensembles", "a", "--view", "file");
     refused(ExitCode.USAGE, "the view says", "ring", "--view", "file", "--virtual-nodes", "8");
     refused(ExitCode.USAGE, "it is not host:port", "ring", "--at", "here");

@@ -47,7 +47,7 @@ class HuntParserTest {
   @ParameterizedTest
   @CsvSource({
     "bog no-trunc 7 a:b set, unknown entry bog",
-    "bug no-such 7 a:b set, no seeded bug",
+    "bug no-such 7 a:b set, unknown seeded bug",
     "bug no-trunc 7 a:b set kil, unknown kind of fault: kil",
     "bug no-trunc 7 lost set, guarantee:anomaly",
     "bug no-trunc 7 $lost set, lost is missing",
