@@ -62,7 +62,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
     private long unknown;
 
     public Range(long from, long seeds, @Nullable Shard shard, Path out) {
-      String whole = command("simulate", "--seeds", "" + seeds, "--from", "" + from);
+      String whole = command("simulate", "--seeds", "" + seeds, "--first-seed", "" + from);
       part = new PartFile(out, shard, whole, "", seeds, "seed");
       first = from + part.shard().before(seeds);
       count = part.shard().share(seeds);
