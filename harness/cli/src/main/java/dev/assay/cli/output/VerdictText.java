@@ -34,9 +34,6 @@ public final class VerdictText {
     Judgement judgement = judged.judgement();
     String bug = judged.spec().bug();
     out.println();
-    if (!bug.isEmpty()) {
-      out.println("THE SEEDED BUG " + bug + " IS ON");
-    }
     String word = judgement.verdict().word();
     String shown = judgement.verdict() == Verdict.INVALID ? word.toUpperCase(Locale.ROOT) : word;
     boolean thin = judgement.worth().map(Worth::thin).orElse(false);
@@ -45,6 +42,9 @@ public final class VerdictText {
             + (thin ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
             + ": "
             + TerminalText.line(judgement.reason()));
+    if (!bug.isEmpty()) {
+      out.println("  the seeded bug " + bug + " is enabled");
+    }
     judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
     for (Guarantee each : judgement.guarantees()) {
       boolean repeats = each.reason().equals(judgement.reason());
@@ -68,7 +68,7 @@ public final class VerdictText {
     out.println(
         "  again:  " + TerminalText.line(judged.replayCommand().orElse(judged.repeatCommand())));
     if (judged.replayCommand().isPresent()) {
-      out.println("  anew:   " + TerminalText.line(judged.repeatCommand()));
+      out.println("  or:     " + TerminalText.line(judged.repeatCommand()));
     }
     stillBroken(judged.stillBroken(), out);
   }

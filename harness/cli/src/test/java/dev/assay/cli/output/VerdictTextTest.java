@@ -10,14 +10,17 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
+import dev.assay.nemesis.FaultKinds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The end of a run on a terminal. */
@@ -46,6 +49,36 @@ final class VerdictTextTest {
         .doesNotContain("seeded bugs");
   }
 
+  @Test
+  void theSummaryLeadsWithTheVerdictAndFitsOneScreen() {
+    List<Guarantee> guarantees =
+        Stream.of("linearizable", "survives", "recovers", "progress", "exercised")
+            .map(name -> Guarantee.valid(name, "The check of " + name + " passed.", Map.of()))
+            .toList();
+    String reason = guarantees.getFirst().reason();
+    Judgement judgement =
+        new Judgement(
+            Verdict.VALID, reason, guarantees, List.of(), List.of(), List.of(), List.of());
+    Map<String, String> unavailable = new HashMap<>();
+    FaultKinds.known().forEach(kind -> unavailable.put(kind, "no time for it in 1s"));
+    unavailable.put("clock-jump", "libfaketime is missing");
+    String text = text(judgement, "", unavailable);
+    assertThat(text).startsWith("\nvalid: " + reason).containsOnlyOnce(reason);
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(12).allMatch(line -> line.length() <= 100);
+    assertThat(text.lines().filter(line -> line.contains("left out")))
+        .containsExactly(
+            "  left out: clock-jump: libfaketime is missing",
+            "  left out: %d fault kinds that did not fit into 1s (see the report); another seed"
+                    .formatted(unavailable.size() - 1)
+                + " selects others");
+  }
+
+  @Test
+  void aSeededBugIsNamedBelowTheVerdict() {
+    assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10)), "stale-read", Map.of()))
+        .startsWith("\nvalid: Fine.\n  the seeded bug stale-read is enabled\n");
+  }
+
   private static Judgement worth(Worth worth) {
     return new Judgement(
         Verdict.VALID,
@@ -59,11 +92,15 @@ final class VerdictTextTest {
   }
 
   private static String text(Judgement judgement) {
+    return text(judgement, "", Map.of());
+  }
+
+  private static String text(Judgement judgement, String bug, Map<String, String> unavailable) {
     RunSpec spec =
-        new RunSpec("reference", "sim", 3, "set", List.of(), 2, 0, 1_000, 7, "", Map.of());
+        new RunSpec("reference", "sim", 3, "set", List.of(), 2, 0, 1_000, 7, bug, Map.of());
     ChosenRun chosen = new ChosenRun(spec, List.of());
     JudgedRun judged =
-        new JudgedRun(chosen, new RunFiles(Path.of("run")), judgement, 1, true, Map.of());
+        new JudgedRun(chosen, new RunFiles(Path.of("run")), judgement, 1, true, unavailable);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     VerdictText.text(
         judged, new PrintStream(bytes, true, StandardCharsets.UTF_8), new Screen(false, false));
