@@ -245,7 +245,8 @@ class OwnServerIT {
   void aProgramThatGoesWrongNeverMakesAFalseVerdict(String habit)
       throws IOException, InterruptedException {
     Path place = place();
-    AssayProcess run = byProgram(place, program(habit), "--time-limit", "8s", "--faults", "none");
+    String client = program(habit) + " '" + place.resolve("first-cas") + "'";
+    AssayProcess run = byProgram(place, client, "--time-limit", "8s", "--faults", "none");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(place.resolve("results/latest/history.jsonl"))
         .content()

@@ -1,6 +1,7 @@
 package dev.assay.cli;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -16,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client program for the example's server, on nothing but the JDK: docs/clients.md says what it
- * reads and writes. Its argument is a habit; but for {@code good} it goes wrong at the 40th
- * operation.
+ * A client program (docs/clients.md) for the example's server. Unless its habit is {@code good}, it
+ * misbehaves at its 40th operation, and at the run's first cas. A valid run needs a successful cas,
+ * so the program misbehaves at least once, however slow the machine is.
  */
 final class RegisterProgram {
   private static final Pattern OPERATION =
@@ -31,7 +32,7 @@ final class RegisterProgram {
 
   private RegisterProgram() {}
 
-  /** What is said of a program of this habit. */
+  /** The error that Assay records for a program with this habit. */
   static String reason(String habit) {
     return switch (habit) {
       case "dies" -> "ended with exit status 9";
@@ -40,7 +41,7 @@ final class RegisterProgram {
     };
   }
 
-  /** Argument: the habit. */
+  /** Arguments: the habit, and a file that the first cas of a run creates. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     BufferedReader in =
@@ -52,7 +53,8 @@ final class RegisterProgram {
         throw new IOException("no operation: " + line);
       }
       String completion = completion(operation);
-      if (++operations < GOOD_OPERATIONS || arguments[0].equals("good")) {
+      if (arguments[0].equals("good")
+          || (++operations < GOOD_OPERATIONS && !isFirstCas(operation, arguments[1]))) {
         out.println("{\"id\":" + operation.group(1) + "," + completion + "}");
       } else if (arguments[0].equals("dies")) {
         System.exit(9);
@@ -60,6 +62,10 @@ final class RegisterProgram {
         out.println(arguments[0].equals("rubbish") ? "oops" : "{\"id\":4711,\"type\":\"ok\"}");
       }
     }
+  }
+
+  private static boolean isFirstCas(Matcher operation, String marker) throws IOException {
+    return operation.group(2).equals("cas") && new File(marker).createNewFile();
   }
 
   private static String completion(Matcher operation) throws InterruptedException {
