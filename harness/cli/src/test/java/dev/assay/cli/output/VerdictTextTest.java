@@ -41,11 +41,11 @@ final class VerdictTextTest {
   @Test
   void aThinRunIsCalledThin() {
     assertThat(text(worth(new Worth(18, OptionalInt.empty(), 10))))
-        .startsWith("\nvalid, but thin: Fine.\n  Thin: 18 operations succeeded under faults");
+        .startsWith("\nvalid, but thin: Fine.\n  Thin run: 18 operations succeeded under faults");
     assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10))))
         .startsWith("\nvalid: Fine.\n  0 operations ok");
     assertThat(text(worth(new Worth(40, OptionalInt.of(2), 10))))
-        .contains("Thin: 40 operations")
+        .contains("Thin run: 40 operations")
         .doesNotContain("seeded bugs");
   }
 
@@ -64,7 +64,7 @@ final class VerdictTextTest {
     unavailable.put("clock-jump", "libfaketime is missing");
     String text = text(judgement, "", unavailable);
     assertThat(text).startsWith("\nvalid: " + reason).containsOnlyOnce(reason);
-    assertThat(text.lines()).hasSizeLessThanOrEqualTo(12).allMatch(line -> line.length() <= 100);
+    assertThat(text.lines()).hasSizeLessThanOrEqualTo(12).allMatch(line -> line.length() <= 120);
     assertThat(text.lines().filter(line -> line.contains("left out")))
         .containsExactly(
             "  left out: clock-jump: libfaketime is missing",

@@ -85,7 +85,7 @@ public final class HuntPage {
             .toList();
     return bad.isEmpty()
         ? "Every verdict is based on run histories alone, without access to the server's internal"
-            + " state."
+              + " state."
         : "Unexpected results: " + String.join(", ", bad) + ".";
   }
 
