@@ -45,7 +45,15 @@ public record SocketTransport(EventLoop loop, UnaryOperator<String> addresses)
     var _ =
         CompletableFuture.supplyAsync(
                 () -> address(addresses.apply(server)), Thread::startVirtualThread)
-            .thenAcceptAsync(address -> connect(address, receiver), loop);
+            .whenCompleteAsync(
+                (address, failure) -> {
+                  if (failure == null) {
+                    connect(address, receiver);
+                  } else {
+                    receiver.closed("'" + server + "' is not a valid host:port");
+                  }
+                },
+                loop);
   }
 
   private static InetSocketAddress address(String server) {
