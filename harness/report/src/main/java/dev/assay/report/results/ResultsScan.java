@@ -1,5 +1,9 @@
 package dev.assay.report.results;
 
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.AccessDeniedException;
+import java.util.stream.Stream;
 import dev.assay.report.results.ResultsScan.Results.Batch;
 import dev.assay.report.results.RunSummary.LeanJson;
 import dev.assay.report.results.RunSummary.Standing;
@@ -20,8 +24,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Scans a results folder: runs are two levels deep; suites, hunts and the committed sample run are
- * one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by one
+ * Scans a results folder: runs are two levels deep; suites, seeded-bug searches and the sample run
+ * are one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by one
  * thread at a time.
  */
 public final class ResultsScan {
@@ -38,7 +42,7 @@ public final class ResultsScan {
     this.lives = lives;
   }
 
-  /** Scans now, listing an unreadable run with the reason. Throws if a folder is unreadable. */
+  /** Lists an unreadable run with the reason. Throws only if the results folder is unreadable. */
   public Results look() throws IOException {
     Map<Path, Known> seen = new HashMap<>();
     List<Batch> suites = new ArrayList<>();
@@ -52,7 +56,7 @@ public final class ResultsScan {
       } else if (regular(kind.resolve("run.json"))) {
         seen.put(kind, run(kind));
       } else {
-        for (Path folder : folders(kind)) {
+        for (Path folder : subfolders(kind)) {
           if (regular(folder.resolve("run.json"))) {
             seen.put(folder, run(folder));
           }
@@ -155,24 +159,27 @@ public final class ResultsScan {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private static List<Path> folders(Path parent) throws IOException {
-    List<Path> folders = new ArrayList<>();
-    try (DirectoryStream<Path> children = Files.newDirectoryStream(parent)) {
-      for (Path child : children) {
-        if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
-          folders.add(child);
-        }
-      }
-    } catch (DirectoryIteratorException e) {
-      throw e.getCause();
+  /** Empty if another command has just pruned the folder, or if it belongs to another user. */
+  private static List<Path> subfolders(Path kind) throws IOException {
+    try {
+      return folders(kind);
+    } catch (NoSuchFileException | AccessDeniedException _) {
+      return List.of();
     }
-    return folders;
   }
 
-  /** The runs, suites and seeded-bug hunts in a results folder, each newest first. */
+  private static List<Path> folders(Path parent) throws IOException {
+    try (Stream<Path> children = Files.list(parent)) {
+      return children.filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)).toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** The runs, suites and seeded-bug searches in a results folder, each newest first. */
   public record Results(List<RunSummary> runs, List<Batch> suites, List<Batch> hunts) {
     /**
-     * A suite or hunt: many runs with one page.
+     * A suite or a seeded-bug search: many runs with one page.
      *
      * @param page its path relative to the results folder
      * @param verdict {@code valid}, {@code invalid} or {@code unknown}

@@ -2,6 +2,9 @@ package dev.assay.report.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Predicate;
+import dev.assay.core.run.OutputException;
+import dev.assay.core.run.RunFiles;
 import dev.assay.report.SampleRuns;
 import dev.assay.report.Samples;
 import dev.assay.report.results.ResultsScan.Results;
@@ -62,6 +65,18 @@ final class ResultsPageTest {
     assertThat(judged.standing()).isEqualTo(Standing.INVALID);
     assertThat(judged.findings().anomalies()).containsExactly("lost");
     assertThat(judged.okPerSecond()).isEqualTo(100);
+  }
+
+  @Test
+  void skipsAFolderThatIsPrunedDuringTheScan() throws IOException {
+    List<Path> runs = List.of(run(1, "valid", "set"), run(2, "valid", "queue"));
+    Predicate<Path> pruneTheOther =
+        reading -> {
+          Path other = runs.get(1 - runs.indexOf(reading)).resolveSibling("");
+          OutputException.unlessWritten(other, () -> RunFiles.delete(other));
+          return false;
+        };
+    assertThat(new ResultsScan(results, pruneTheOther).look().runs()).hasSize(1);
   }
 
   @Test
