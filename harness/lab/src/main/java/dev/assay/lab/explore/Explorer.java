@@ -1,6 +1,5 @@
 package dev.assay.lab.explore;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
@@ -129,20 +128,9 @@ public final class Explorer {
       return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
     } catch (NotStartedException failed) {
       // Some servers do not start with the library that fakes their clock.
-      boolean clocks =
-          job.script().kinds().stream()
-              .anyMatch(kind -> FaultKind.named(kind).track() == FaultKind.Track.CLOCK);
-      return new Outcome(
-          job,
-          Status.ERROR,
-          false,
-          "",
-          "",
-          String.valueOf(failed.getMessage()),
-          new Seen(List.of(), List.of(), "", 0, clocks),
-          "",
-          watch.millis(),
-          0);
+      Seen seen = new Seen(List.of(), List.of(), "", 0, !job.script().clockKinds().isEmpty());
+      String reason = String.valueOf(failed.getMessage());
+      return new Outcome(job, Status.ERROR, false, "", "", reason, seen, "", watch.millis(), 0);
     }
   }
 

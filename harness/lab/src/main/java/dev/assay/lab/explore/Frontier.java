@@ -47,6 +47,9 @@ final class Frontier {
   /** A crash that costs more than this resembles one that was already tried. */
   private static final double FAMILIAR = 6;
 
+  /** A clock fault is dropped once it was unproven in this many trials in a row. */
+  private static final int MOST_CLOCK_MISSES = 2;
+
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
 
   private final Target target;
@@ -61,6 +64,7 @@ final class Frontier {
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
   private long electionMillis = Long.MAX_VALUE;
   private double lastCost;
+  private boolean clockProven;
 
   /** A point, and the script that reached it. */
   private record Reachable(CrashPoint point, Script script, boolean basic) {}
@@ -83,7 +87,7 @@ final class Frontier {
         electionMillis == Long.MAX_VALUE
             ? LEAST_OUTAGE_MILLIS
             : Math.clamp(electionMillis * 5 / 4, LEAST_OUTAGE_MILLIS, 20_000);
-    Mutations mutations = new Mutations(target, outage, this::uses, random);
+    Mutations mutations = new Mutations(target, outage, this::ignored, this::uses, random);
     long all =
         spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
     boolean familiar = lastCost > FAMILIAR;
@@ -222,7 +226,7 @@ final class Frontier {
         basic && seen.electionMillis() > 0
             ? Math.min(electionMillis, seen.electionMillis())
             : electionMillis;
-    uses.merge(Mutations.CLOCKS_IGNORED, seen.ignoresClocks() ? 1 : 0, Integer::sum);
+    noteClocks(outcome);
     if (job.purpose() == Purpose.CRASH) {
       noteCrash(job.features(), outcome);
     }
@@ -245,6 +249,24 @@ final class Frontier {
       kept.subList(0, Math.max(0, kept.size() - MOST_KEPT)).clear();
     }
     return new Seen(newPoints, newLines, seen.roles(), seen.electionMillis(), seen.ignoresClocks());
+  }
+
+  /** All clock faults are dropped if none was ever proven, or if one kept a node from starting. */
+  private void noteClocks(Outcome outcome) {
+    for (String kind : outcome.job().script().clockKinds()) {
+      if (outcome.seen().ignoresClocks()) {
+        int all = outcome.status() == Status.ERROR ? MOST_CLOCK_MISSES : clockProven ? 0 : 1;
+        uses.merge("missed clocks", all, Integer::sum);
+        uses.merge("missed " + kind, 1, Integer::sum);
+      } else if (outcome.proven()) {
+        clockProven = true;
+        uses.remove("missed " + kind);
+      }
+    }
+  }
+
+  private boolean ignored(String clockKind) {
+    return Math.max(uses("missed clocks"), uses("missed " + clockKind)) >= MOST_CLOCK_MISSES;
   }
 
   private void noteCrash(List<String> features, Outcome outcome) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -26,10 +27,15 @@ import java.util.stream.Stream;
  * Random scripts, and variations of scripts that reached something new.
  *
  * @param outageMillis a time that outlasts a leader election
+ * @param ignored whether the server appears to ignore a kind of clock fault
  * @param uses how often a workload was run with a kind of fault, by {@link #pair}
  */
 record Mutations(
-    Target target, long outageMillis, ToIntFunction<String> uses, RandomGenerator random) {
+    Target target,
+    long outageMillis,
+    Predicate<String> ignored,
+    ToIntFunction<String> uses,
+    RandomGenerator random) {
   /** The faults of a mix. Those that restart no node are cheap, so there are more of them. */
   private static final List<Track> MIX =
       List.of(NETWORK, NETWORK, NETWORK, CLOCK, PROCESS, PROCESS, DISK);
@@ -39,9 +45,6 @@ record Mutations(
 
   /** The length of a fault that need not outlast an election. */
   private static final long BRIEF_MILLIS = 1_200;
-
-  /** A feature that is set once a clock fault was not proven: the server probably ignores all. */
-  static final String CLOCKS_IGNORED = "clocks ignored";
 
   /** These need steps around them, which {@link Scenarios} and {@link Crash} provide. */
   private static final List<FaultKind> UNMIXED =
@@ -90,7 +93,7 @@ record Mutations(
     return shuffled(List.of(FaultKind.values())).stream()
         .filter(kind -> kind.track() == track && target.can(kind) && !kind.rolls())
         .filter(kind -> !UNMIXED.contains(kind) && !script.kinds().contains(kind.word()))
-        .filter(_ -> track != CLOCK || uses.applyAsInt(CLOCKS_IGNORED) == 0)
+        .filter(kind -> track != CLOCK || !ignored.test(kind.word()))
         .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
         .min(
             Comparator.comparingInt(

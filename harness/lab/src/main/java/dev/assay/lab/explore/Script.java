@@ -1,5 +1,7 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlanStep;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +126,10 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
 
   Set<String> kinds() {
     return faults().stream().map(Step::kind).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  List<String> clockKinds() {
+    return kinds().stream().filter(kind -> FaultKind.named(kind).track() == Track.CLOCK).toList();
   }
 
   /** The schedule file's lines for the duration and the faults. All faults must have ended. */

@@ -7,9 +7,11 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Script.Step;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,21 +135,47 @@ class FrontierTest {
   }
 
   @Test
-  void aServerThatIgnoresAClockFaultGetsNoMore() {
+  void aServerThatIgnoresItsFirstTwoClockFaultsGetsNoMore() {
+    assertThat(clockFaults(Status.VALID, _ -> true)).hasSize(2);
+  }
+
+  @Test
+  void aServerThatDoesNotStartWithAClockFaultGetsNoMore() {
+    assertThat(clockFaults(Status.ERROR, _ -> true)).hasSize(1);
+  }
+
+  @Test
+  void oneUnprovenClockFaultEndsNoKind() {
+    assertThat(clockFaults(Status.VALID, soFar -> soFar.size() == 1).stream().skip(1))
+        .contains("clock-jump", "clock-skew", "clock-drift");
+  }
+
+  @Test
+  void aClockFaultThatIsNeverProvenEndsOnlyItsOwnKind() {
+    List<String> kinds = clockFaults(Status.VALID, soFar -> soFar.getLast().equals("clock-drift"));
+    assertThat(kinds).filteredOn("clock-drift"::equals).hasSize(2);
+    assertThat(kinds.subList(kinds.lastIndexOf("clock-drift"), kinds.size()))
+        .contains("clock-jump", "clock-skew");
+  }
+
+  /** The clock faults of a search. {@code fails} sees those so far, and decides on the last. */
+  private static List<String> clockFaults(Status failure, Predicate<List<String>> fails) {
     Target target = Searches.target(3, true);
     Frontier frontier = new Frontier(target, new Shard(1, 1));
     RandomGenerator random = new SplittableRandom(SEED);
-    int withClocks = 0;
+    Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
+    List<String> kinds = new ArrayList<>();
     for (int trial = 0; trial < 200; trial++) {
       Job job = frontier.next(random);
       frontier.started(job);
-      boolean clock = job.script().kinds().stream().anyMatch(kind -> kind.startsWith("clock-"));
-      withClocks += clock ? 1 : 0;
-      Outcome valid = Searches.valid(job, target);
-      Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
-      var _ = frontier.ended(clock ? valid.with(ignored, 0) : valid);
+      boolean failed = kinds.addAll(job.script().clockKinds()) && fails.test(kinds);
+      var _ =
+          frontier.ended(
+              failed
+                  ? new Outcome(job, failure, false, "", "", "", ignored, "", 1_000, 0)
+                  : Searches.valid(job, target));
     }
-    assertThat(withClocks).isOne();
+    return kinds;
   }
 
   @Test
