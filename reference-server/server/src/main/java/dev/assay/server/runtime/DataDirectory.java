@@ -87,7 +87,7 @@ final class DataDirectory implements AutoCloseable {
     if (Files.exists(directory.resolve(ZOOKEEPERS))) {
       throw StartFailure.usage(
           ("the data directory %s contains ZooKeeper data (%s), which this server cannot read and"
-               + " will not ignore: set another dataDir")
+                  + " will not ignore: set another dataDir")
               .formatted(directory, ZOOKEEPERS));
     }
     Path state = Files.createDirectories(directory.resolve("state"));

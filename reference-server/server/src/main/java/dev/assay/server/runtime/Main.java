@@ -33,8 +33,8 @@ public final class Main {
 
   /** Runs until the server ends, and returns the exit code. */
   private static int run(List<String> arguments) {
-    if (arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"))) {
-      System.out.println(Options.USAGE);
+    if (arguments.contains("--help") || arguments.contains("-h")) {
+      System.out.print(Options.HELP);
       return 0;
     }
     ServerConfig config = Options.parse(arguments, System.getProperties());

@@ -8,11 +8,31 @@ import java.util.Set;
 
 /** The command line of {@link Main}: a configuration file, options, or both. */
 final class Options {
-  static final String USAGE =
+  static final String HELP =
       """
-      usage: server [zoo.cfg] [--port PORT] [--host HOST] [--data DIR] [--id N] [--heap SIZE]
-                    [--bug NAME[,NAME]] [--set KEY=VALUE]... [-Dzookeeper.KEY=VALUE]...
-      Options override the configuration file, which overrides -D flags.\
+      Usage: assay server [OPTIONS] [zoo.cfg]
+      Start one node of the reference server. Options override the file, which overrides -D flags.
+
+      Node:
+        --data DIR             The data directory (dataDir). Required unless the file sets it.
+        --id N                 This node's N in the server.N lines. Default: DIR/myid, else 1.
+        --heap SIZE            The maximum heap size, such as 4g. Default: the JVM's.
+      Clients:
+        --port PORT            The client port; 0 picks a free one. Default: 2181.
+        --host HOST            The address to listen on; 0.0.0.0 means all. Default: 127.0.0.1.
+      Other settings:
+        --set KEY=VALUE        Set any zoo.cfg key (see docs/server.md). Repeatable.
+        -Dzookeeper.KEY=VALUE  Set a key with a ZooKeeper system property. Repeatable.
+        --bug NAME[,NAME]      Enable seeded bugs (see "assay bugs list"). Default: none.
+        -h, --help             Print this help and exit.
+
+      Examples:
+        # Start a single node without a file
+        assay server --port 2181 --data data
+        # Start node 2 of the ensemble that zoo.cfg describes
+        assay server zoo.cfg --id 2 --heap 4g
+        # Accept remote clients, and serve /health and /metrics on local port 8080
+        assay server --data data --host 0.0.0.0 --set admin.serverPort=8080
       """;
 
   private static final Map<String, String> KEYS =
@@ -88,6 +108,6 @@ final class Options {
   }
 
   private static StartFailure wrong(String why) {
-    return StartFailure.usage(why + "\n" + USAGE);
+    return StartFailure.usage(why + "; see 'assay server --help'");
   }
 }

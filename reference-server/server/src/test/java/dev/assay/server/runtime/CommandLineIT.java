@@ -81,7 +81,8 @@ class CommandLineIT {
   @Test
   void mistakesEndInOneLineAndAnExitCode() throws Exception {
     String data = directory.resolve("data").toString();
-    assertEnds(0, "usage: server", "--help");
+    assertEnds(0, "Usage: assay server", "--help");
+    assertEnds(0, "Examples:", "--data", data, "-h");
     assertEnds(64, "--port", "--port", "many", "--data", data);
     assertEnds(64, "unknown seeded bug 'none'", "--bug", "none", "--data", data);
     assertEnds(66, "nowhere.cfg", directory.resolve("nowhere.cfg").toString());
