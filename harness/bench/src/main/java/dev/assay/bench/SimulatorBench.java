@@ -78,7 +78,7 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
     }
     if (number > 0) {
       listener.report(
-          "%d runs, %d with enough acknowledged writes: %.1f of those per CPU second",
+          "%d runs, %d with enough acknowledged operations: %.1f of those per CPU second",
           all.seeds(), counted, counted / cpu);
     }
     return List.of(

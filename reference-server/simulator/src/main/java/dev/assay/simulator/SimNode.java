@@ -419,7 +419,7 @@ final class SimNode implements Env {
       return bytes <= most
           ? ""
           : ("%d bytes over the limit: %d of entries, %d of unwritten log, %d of unwritten"
-                 + " snapshots, %d of unread messages")
+                  + " snapshots, %d of unread messages")
               .formatted(bytes - most, history, log, snapshots, unread);
     }
   }

@@ -8,18 +8,18 @@ import dev.assay.checker.verdict.Verdict;
 
 /** The result of the search for a target, from one base seed or from all. */
 public enum HuntResult {
-  CAUGHT("caught", VALID), // a run was invalid, in a declared class; with the bug off it is not
+  CAUGHT("caught", VALID), // a run was invalid, in a declared class; without the bug it is not
   EQUIVALENT("not visible", VALID), // as declared, no run was invalid
   CLEAN("clean", VALID), // no run was invalid
-  NOT_DONE("not done", UNKNOWN), // time was up before
-  UNAVAILABLE("not available here", UNKNOWN), // this machine lacks what its faults need
-  IDLE("idle", UNKNOWN), // too many runs exercised too little to be judged
+  NOT_DONE("not done", UNKNOWN), // the time budget ran out first
+  UNAVAILABLE("not available here", UNKNOWN), // this machine does not support its faults
+  IDLE("idle", UNKNOWN), // too many runs exercised too little for a verdict
   MISSED("missed", INVALID), // no run within the budget was invalid
   OTHER_CLASS("other class", INVALID), // a run was invalid, but in no declared class
   NOT_CLEAN("not clean", INVALID), // the run that caught it is invalid with the bug off, too
   NOT_EQUIVALENT("visible", INVALID), // a run was invalid, though it is declared as equivalent
-  FLAGGED("flagged", INVALID), // a run was called invalid, though nothing is wrong
-  BROKEN("broken", INVALID); // a run could not be brought to its end
+  FLAGGED("flagged", INVALID), // a negative control had an invalid run
+  BROKEN("broken", INVALID); // a run ended with an error
 
   private final String word;
   private final Verdict verdict;

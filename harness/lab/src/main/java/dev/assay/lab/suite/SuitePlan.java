@@ -27,7 +27,7 @@ import java.util.TreeMap;
 public final class SuitePlan {
   private static final int CLIENTS = 8;
 
-  /** In the simulator, operations a second over all clients. */
+  /** In the simulator, operations per second over all clients. */
   private static final double SIMULATED_RATE = 100;
 
   /** The minimum number of fault kinds paired with each workload. */

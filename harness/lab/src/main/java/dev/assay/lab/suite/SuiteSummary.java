@@ -98,7 +98,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     return asked == 0 ? "." : " (%d of %d faults proven%s).".formatted(proven, asked, never);
   }
 
-  /** One line for each reason: {@code not run 3 runs: set kill, lock pause (2): It did not ...}. */
+  /** One line for each reason: {@code not run 3 runs: set kill, lock pause (2): Not enough ...}. */
   public List<String> notRunLines() {
     Map<String, List<String>> reasons = new LinkedHashMap<>();
     for (SuiteRun run : runs) {

@@ -131,7 +131,7 @@ public final class CounterexampleDiagram {
         leftOut == 0 ? "" : " Showing the last " + SHOWN + " of " + (SHOWN + leftOut) + ".";
     boolean events = operations.stream().anyMatch(CounterexampleDiagram::event);
     return "Each bar runs from an operation's invocation to its completion. An open end means that"
-               + " it is unknown whether and when the operation took effect."
+        + " it is unknown whether and when the operation took effect."
         + (notes.values().stream().allMatch(List::isEmpty)
             ? ""
             : " The text below a bar is the state known at that point; ✕ marks the contradiction.")

@@ -25,7 +25,7 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
 
   /** How far a fault got, in ascending order. */
   public enum Standing {
-    ASKED("requested, not applied"),
+    ASKED("asked, not applied"),
     APPLIED("applied, not proven"),
     PROVEN("proven");
 

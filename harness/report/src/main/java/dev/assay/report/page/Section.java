@@ -219,7 +219,7 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     private static void table(Html html, List<Entry> events) {
       html.open("div", "class", "scroll").open("table", "class", "events");
-      html.headings("When", "Who", "What");
+      html.headings("Time", "Source", "Event");
       for (Entry event : events) {
         html.open("tr", "class", unprovoked(event) ? "alarm" : "");
         html.open("td", "class", "number");

@@ -66,7 +66,7 @@ public final class ResultsPage {
       html.open("section", "id", "live").leaf("h2", "In progress");
       boolean busy = results.runs().stream().anyMatch(run -> run.standing() == Standing.RUNNING);
       html.open("div", "id", "live-runs", "class", busy ? "busy" : "");
-      html.note("Asking…").close(2);
+      html.note("Loading…").close(2);
     }
     runs();
     new TrendsSection(results.runs(), this::link).write(html);

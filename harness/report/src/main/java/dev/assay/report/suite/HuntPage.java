@@ -85,7 +85,7 @@ public final class HuntPage {
             .toList();
     return bad.isEmpty()
         ? "Every verdict is based on run histories alone, without access to the server's internal"
-              + " state."
+            + " state."
         : "Unexpected results: " + String.join(", ", bad) + ".";
   }
 
@@ -149,7 +149,7 @@ public final class HuntPage {
             + " visible if other parts of the server compensate for it: none of its runs may be"
             + " invalid either.");
     html.open("dl", "class", "details");
-    html.fact("Began", table.began());
+    html.fact("Started", table.began());
     html.fact(
         "Base seeds", String.join(", ", table.bases().stream().map(String::valueOf).toList()));
     table.versions().forEach((name, value) -> html.fact("version of " + name, value));

@@ -56,7 +56,7 @@ public record HuntTable(
   }
 
   /**
-   * One bug or negative control (benign twin).
+   * One bug or negative control.
    *
    * @param verdict whether the result is the expected one
    * @param word the result, in a word or two

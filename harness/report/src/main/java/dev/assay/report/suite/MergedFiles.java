@@ -42,7 +42,7 @@ public final class MergedFiles {
     VerdictBadge.openHeadline(html.open("main"), verdict, Wording.title(verdict))
         .text(" " + merged.reason())
         .close(3);
-    html.repeat("Again", merged.command()).close();
+    html.repeat("Repeat all parts", merged.command()).close();
     html.open("section", "id", "results").leaf("h2", "Results").open("table", "class", "runs");
     html.headings("Outcome", "Name", "Result", "Details");
     cases.forEach(this::row);

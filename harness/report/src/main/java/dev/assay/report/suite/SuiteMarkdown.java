@@ -84,6 +84,6 @@ public final class SuiteMarkdown {
         "### " + Markdown.text(row.workload() + ": " + String.join(", ", row.anomalies())));
     row.violations().forEach(out::story);
     out.line("");
-    out.paragraph("Again: " + Markdown.code(row.command()));
+    out.paragraph("To repeat: " + Markdown.code(row.command()));
   }
 }

@@ -67,7 +67,7 @@ public final class SuitePage {
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Time budget", table.budget());
     html.fact("Seed", Long.toString(table.seed()));
-    html.close().repeat("Again", table.command()).close();
+    html.close().repeat("Repeat this suite", table.command()).close();
   }
 
   private long proven() {
@@ -128,7 +128,8 @@ public final class SuitePage {
     if (row.command().isEmpty()) {
       return;
     }
-    html.open("details").leaf("summary", row.violations().isEmpty() ? "Again" : "Story");
+    String title = row.violations().isEmpty() ? "Repeat this run" : "Counterexample";
+    html.open("details").leaf("summary", title);
     for (Guarantee violation : row.violations()) {
       html.open("ol", "class", "story");
       violation.story().forEach(sentence -> html.leaf("li", sentence));

@@ -163,7 +163,7 @@ final class Ephemerals {
     EnsembleClient client = ensembles.as(to, Login.fresh(timeout));
     Login login = client.login();
     long whose = Long.parseUnsignedLong(stored.path.substring(RingNodes.SESSIONS.length() + 1), 16);
-    client.require("name a session", Changes.naming(whose, login.session()));
+    client.require("register a session", Changes.naming(whose, login.session()));
     stored.entry.add(to.name(), login);
     byte[] note = OwnRequests.setData(stored.path, stored.entry.write(), stored.version);
     ensembles.at(view.first()).require("record a session at " + to.name(), note);

@@ -88,7 +88,7 @@ public final class RingAdministration {
                 stopped.getMessage()
                     + (relocation.changing()
                         ? "; run 'ring resume' to continue, or 'ring abort' to undo it before the"
-                              + " flip"
+                            + " flip"
                         : "; this command has changed nothing"));
           }
         });

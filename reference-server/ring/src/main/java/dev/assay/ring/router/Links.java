@@ -235,7 +235,7 @@ final class Links {
         .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
         .thenCompose(answer -> {
           if (Frames.error(answer) != Code.NO_NODE.number()) {
-            require(answer, "a session was extended while closing");
+            require(answer, "a closing session was opened at another ensemble");
           }
           return ended(home);
         });
@@ -298,7 +298,7 @@ final class Links {
         .thenAccept(answer ->
             require(
                 Changes.Outcome.of(Answer.of(answer)).error(),
-                "cannot name a session at " + link.ensemble()));
+                "cannot register a session at " + link.ensemble()));
   }
 
   private CompletableFuture<Void> proven(Link link) {

@@ -89,7 +89,7 @@ public class Zab implements AtomicBroadcast {
   private String whatToDo() {
     if (!votes(self())) {
       return "an observer has no data that the other servers lack: move the 'state' folder out of"
-                 + " this data directory and restart this server; it will fetch the data from them";
+          + " this data directory and restart this server; it will fetch the data from them";
     }
     return switch (settings().voters().size()) {
       case 1 -> "no other server has the data: restore the data directory from a copy";
