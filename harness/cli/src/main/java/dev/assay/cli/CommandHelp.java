@@ -1,23 +1,29 @@
 package dev.assay.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.system.Versions;
 import dev.assay.server.bug.SeededBug;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Completes the help of every command: labels and valid values of options, groups of options and of
@@ -25,10 +31,15 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  */
 final class CommandHelp implements IModelTransformer {
   static final String BUNDLE = "dev.assay.cli.help";
-  static final int WIDTH = 100;
+  static final int WIDTH = 80;
 
-  /** The longest option that has its description on the same line. */
-  private static final int OPTION_WIDTH = 26;
+  /** The column in which the descriptions of options and arguments start. */
+  private static final int OPTION_COLUMN = 25;
+
+  private static final int COMMAND_COLUMN = 14;
+
+  /** Lines break only at spaces. Picocli's own layout also breaks them inside paths and names. */
+  private static final String LINE = "(\\S.{0,%d})(?<!Default:)(?: +|\\n|\\z)";
 
   @Override
   public CommandSpec transform(CommandSpec command) {
@@ -37,18 +48,15 @@ final class CommandHelp implements IModelTransformer {
         OptionSpec.Builder completed = option.toBuilder().paramLabel(label(option));
         Iterable<String> values = values(command.name(), option.longestName());
         if (values != null) {
-          completed.completionCandidates(values);
+          // Picocli's completion script keeps the values in a variable named after the label.
+          String own = option.longestName().substring(2).toUpperCase(Locale.ROOT);
+          completed.completionCandidates(values).paramLabel(own);
         }
         command.remove(option).addOption(completed.build());
       }
     }
-    UsageMessageSpec usage = command.usageMessage();
-    usage.width(WIDTH).longOptionsMaxWidth(OPTION_WIDTH).abbreviateSynopsis(true);
-    usage.commandListHeading("");
-    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST, CommandHelp::parameters);
-    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::options);
-    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandHelp::commands);
-    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, CommandHelp::footer);
+    command.versionProvider(() -> new String[] {"assay " + Versions.assay()});
+    command.usageMessage().sectionKeys(List.of("all")).sectionMap().put("all", CommandHelp::text);
     command.subcommands().values().forEach(below -> transform(below.getCommandSpec()));
     return command;
   }
@@ -106,55 +114,85 @@ final class CommandHelp implements IModelTransformer {
     return texts.containsKey(key) ? texts.getString(key).lines().toList() : List.of();
   }
 
-  private static String parameters(Help help) {
-    return section("Arguments", help.parameterList());
-  }
-
-  private static String options(Help help) {
+  private static String text(Help help) {
     CommandSpec command = help.commandSpec();
+    List<PositionalParamSpec> arguments =
+        command.positionalParameters().stream().filter(each -> !each.hidden()).toList();
+    StringBuilder text = new StringBuilder("Usage: " + command.qualifiedName() + " [OPTIONS]");
+    arguments.forEach(each -> text.append(' ').append(name(each)));
+    text.append(command.subcommands().isEmpty() ? "\n\n" : " [COMMAND]\n\n")
+        .append(row("", 0, description(command)))
+        .append(section("Arguments", table(arguments)));
     List<OptionSpec> rest = new ArrayList<>(command.options());
-    StringBuilder text = new StringBuilder();
-    if (command.subcommands().isEmpty()) {
-      groups(command)
-          .forEach((heading, names) -> {
+    groups(command)
+        .forEach((heading, names) -> {
+          if (command.subcommands().isEmpty()) {
             List<OptionSpec> group = names.stream().map(command::findOption).toList();
             rest.removeAll(group);
-            text.append(section(heading, table(help, group)));
-          });
-    }
+            text.append(section(heading, table(group)));
+          } else {
+            text.append(section(heading, commands(command, names)));
+          }
+        });
     rest.sort(
         Comparator.comparing((OptionSpec each) -> each.usageHelp() || each.versionHelp())
             .thenComparing(OptionSpec::longestName));
-    return text + section(text.isEmpty() ? "Options" : "Other options", table(help, rest));
+    boolean all = rest.size() == command.options().size();
+    // Examples are not wrapped, so that they can be pasted.
+    return text
+        + section(all ? "Options" : "Other options", table(rest))
+        + section("Examples", String.join("\n", examples(command)).indent(2));
   }
 
-  private static String table(Help help, List<OptionSpec> options) {
-    Help.Layout layout = help.createDefaultLayout();
-    layout.addOptions(options, help.parameterLabelRenderer());
-    return layout.toString();
+  private static String description(CommandSpec command) {
+    return String.join("\n", command.usageMessage().description()).replace("%n", "\n");
   }
 
-  private static String commands(Help help) {
-    Map<String, Help> all = help.subcommands();
-    Map<String, List<String>> groups = groups(help.commandSpec());
-    if (all.isEmpty() || groups.isEmpty()) {
-      return section("Commands", help.commandList());
+  private static String name(ArgSpec argument) {
+    String label = argument.paramLabel() + (argument.splitRegex().isEmpty() ? "" : ",...");
+    if (argument instanceof OptionSpec option) {
+      String letter = option.shortestName().length() == 2 ? option.shortestName() + ", " : "";
+      return letter + option.longestName() + (option.arity().max() > 0 ? "=" + label : "");
     }
-    StringBuilder text = new StringBuilder();
-    groups.forEach((heading, names) -> {
-      StringBuilder rows = new StringBuilder();
-      for (String name : names.stream().filter(all::containsKey).toList()) {
-        String description = all.get(name).description().lines().findFirst().orElse("");
-        rows.append("  %-12s%s\n".formatted(name, description));
-      }
-      text.append(section(heading, rows.toString()));
-    });
-    return text.toString();
+    if (argument.hideParamSyntax() || !argument.isMultiValue() || label.endsWith("...")) {
+      return label;
+    }
+    return (argument.required() ? "%s..." : "[%s...]").formatted(label);
   }
 
-  /** Examples are not wrapped, so that they can be pasted. */
-  private static String footer(Help help) {
-    return section("Examples", String.join("\n", examples(help.commandSpec())).indent(2));
+  private static String table(List<? extends ArgSpec> arguments) {
+    return arguments.stream()
+        .map(each -> row("  " + name(each), OPTION_COLUMN, explanation(each)))
+        .collect(joining());
+  }
+
+  private static String explanation(ArgSpec argument) {
+    boolean required = argument.isOption() && argument.required();
+    return String.join(" ", argument.description()) + (required ? " Required." : "");
+  }
+
+  private static String commands(CommandSpec parent, List<String> names) {
+    StringBuilder rows = new StringBuilder();
+    for (String name : names) {
+      CommandLine below = parent.subcommands().get(name);
+      if (below != null) {
+        rows.append(
+            row(
+                "  " + name,
+                COMMAND_COLUMN,
+                description(below.getCommandSpec()).split("\n", 2)[0]));
+      }
+    }
+    return rows.toString();
+  }
+
+  /** The name, and the wrapped text from the column on: beside the name if it fits, else below. */
+  private static String row(String name, int column, String text) {
+    String line = LINE.formatted(WIDTH - column - 1);
+    String lines = text.replaceAll(line, "$1\n").indent(column);
+    return name.isEmpty() || name.length() + 2 <= column
+        ? name + lines.substring(name.length())
+        : name + "\n" + lines;
   }
 
   private static String section(String heading, String body) {

@@ -25,10 +25,12 @@ import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Versions;
 import dev.assay.lab.Shard;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,6 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,7 +54,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
     resourceBundle = CommandHelp.BUNDLE,
     mixinStandardHelpOptions = true,
     modelTransformer = CommandHelp.class,
-    versionProvider = Commands.Version.class,
     subcommands = {
       RunCommand.class,
       TryCommand.class,
@@ -87,16 +87,8 @@ public final class Commands implements Runnable {
       name = "assay",
       resourceBundle = CommandHelp.BUNDLE,
       modelTransformer = CommandHelp.class,
-      versionProvider = Version.class,
       subcommands = CheckCommand.class)
   private static final class CheckOnly {}
-
-  static final class Version implements IVersionProvider {
-    @Override
-    public String[] getVersion() {
-      return new String[] {"assay " + Versions.assay()};
-    }
-  }
 
   @Override
   public void run() {
@@ -191,20 +183,23 @@ public final class Commands implements Runnable {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
       System.out.print(AutoComplete.bash("assay", spec.root().commandLine()));
+      try (InputStream addition = Commands.class.getResourceAsStream("completion.bash")) {
+        Objects.requireNonNull(addition).transferTo(System.out);
+      }
       return ExitCode.VALID;
     }
   }
 
   /** Listed for the help only: the launcher starts the server's own program. */
   @Command(name = "server")
-  public static final class ServerCommand implements Runnable {
+  public static final class ServerCommand extends Subcommand {
     @Parameters(arity = "0..*", hidden = true)
     private List<String> arguments = List.of();
 
     @Override
-    public void run() {
+    public Integer call() {
       throw new UsageException(
           "the server has its own entry point; start it with "
               + new PastedCommand("server").words(arguments));

@@ -60,7 +60,7 @@ final class ListCommand extends Subcommand.WithJson {
         case "faults" -> FaultKinds.known();
         case "systems" -> Systems.names();
         case "models" -> ModelCheckers.names();
-        default -> throw UsageException.unknown("list", catalogue, CATALOGUES);
+        default -> throw UsageException.unknown("argument", catalogue, CATALOGUES);
       };
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

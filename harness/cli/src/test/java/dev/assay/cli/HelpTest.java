@@ -3,44 +3,22 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.Commands.WrongUsage;
+import dev.assay.cli.compatibility.AssayCall;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** What the command line says of itself, and to somebody who mistypes a word. */
+/** The help of every command, and the messages for mistyped words. */
 final class HelpTest {
-  @Test
-  void whatTheListsOfCommandsAndOptionsSayEndsWithItsSentence() {
-    List<CommandLine> all = withAllBelow(new CommandLine(new Commands())).toList();
-    assertThat(all).hasSizeGreaterThan(15);
-    for (CommandLine command : all) {
-      String name = command.getCommandSpec().qualifiedName();
-      // Lists show this line, and none of those that follow.
-      assertThat(command.getCommandSpec().usageMessage().description()[0]).as(name).endsWith(".");
-      for (ArgSpec argument : command.getCommandSpec().args()) {
-        if (!argument.hidden()) {
-          assertThat(String.join(" ", argument.description()))
-              .as(name + " " + argument)
-              .matches(".*[.)…]");
-        }
-      }
-    }
-  }
-
-  @Test
-  void theValueOfEveryOptionHasALabel() {
-    CommandLine assay = new CommandLine(new Commands());
-    assertThat(withAllBelow(assay).flatMap(each -> each.getCommandSpec().options().stream()))
-        .filteredOn(option -> option.arity().max() > 0)
-        .allSatisfy(option -> assertThat(option.paramLabel()).matches("[A-Z].*"));
-    assertThat(Objects.requireNonNull(assay.getSubcommands().get("suite")).getUsageMessage())
-        .contains(
-            "--seeds=N", "--time-limit=TIME", "--waivers=FILE", "--set=KEY=VALUE", "--out=DIR");
-  }
+  private final CommandLine assay = TypedCommand.parser();
+  private final List<CommandSpec> all =
+      withAllBelow(assay).map(CommandLine::getCommandSpec).toList();
 
   private static Stream<CommandLine> withAllBelow(CommandLine command) {
     return Stream.concat(
@@ -49,32 +27,123 @@ final class HelpTest {
   }
 
   @Test
-  void whoMistypesIsToldWhatIsLikeIt() {
-    assertThat(told("rnu")).startsWith("unknown command rnu (did you mean run?); known are run, ");
-    assertThat(told("bugs", "hnt")).startsWith("unknown command hnt (did you mean hunt?)");
-    assertThat(told("run", "--wrkload=set")).endsWith(" (did you mean --workload?)");
-    assertThat(told("run", "--nonsense")).contains("--nonsense").doesNotContain("did you mean");
+  void everyCommandOptionAndArgumentIsExplainedInWholeSentences() {
+    assertThat(all).hasSizeGreaterThan(15);
+    for (CommandSpec command : all) {
+      String name = command.qualifiedName();
+      assertThat(command.usageMessage().description()[0]).as(name).endsWith(".");
+      // A word that was broken at the end of a line would come back with a space in it.
+      String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
+      for (ArgSpec argument : command.args()) {
+        if (!argument.hidden()) {
+          String description = String.join(" ", argument.description());
+          assertThat(description).as(name + " " + argument).matches("[A-Z].*[.)…]");
+          assertThat(help).as(name).contains(description).doesNotContain("${", "%n");
+        }
+      }
+      for (OptionSpec option : command.options()) {
+        assertThat(help).as(name).contains(option.names());
+      }
+    }
   }
 
   @Test
-  void whoGivesNoNumberIsToldWhatTheOptionIs() {
-    assertThat(told("run", "--seed", "abc"))
-        .isEqualTo(
-            "Invalid value for option '--seed': 'abc' is no whole number. --seed: A whole number"
-                + " that all randomness comes from; the same one repeats a run.");
-    assertThat(told("run", "--seed", "99999999999999999999")).contains("is too large");
-    assertThat(told("run", "--nodes", "3.5")).contains("'3.5' is no whole number", "How many");
-    assertThat(told("run", "--rate", "fast")).contains("'fast' is no number");
-    assertThat(told("run", "--seed")).contains("A whole number that all randomness comes from");
+  void onlyExamplesAreWiderThanATerminal() {
+    for (CommandSpec command : all) {
+      assertThat(command.commandLine().getUsageMessage().lines())
+          .filteredOn(line -> !line.startsWith("  assay "))
+          .allMatch(line -> line.length() <= CommandHelp.WIDTH);
+    }
   }
 
-  private static String told(String... words) {
-    CommandLine command = WrongUsage.withConverters(new CommandLine(new Commands()));
+  @Test
+  void groupsListEverySubcommandOrOptionOnce() {
+    for (CommandSpec command : all) {
+      List<String> grouped =
+          CommandHelp.groups(command).values().stream().flatMap(List::stream).toList();
+      if (!command.subcommands().isEmpty()) {
+        assertThat(grouped).containsExactlyInAnyOrderElementsOf(command.subcommands().keySet());
+      } else if (!grouped.isEmpty() || command.options().size() > 10) {
+        assertThat(Stream.concat(grouped.stream(), Stream.of("help", "version")).map("--"::concat))
+            .as(command.qualifiedName())
+            .containsExactlyInAnyOrderElementsOf(
+                command.options().stream().map(OptionSpec::longestName).toList());
+      }
+    }
+  }
+
+  @Test
+  void everyCommandHasTwoOrThreeExamplesThatParse() {
+    for (CommandSpec command : all) {
+      List<String> lines = CommandHelp.examples(command);
+      List<TypedCommand> examples = TypedCommand.in(String.join("\n", lines));
+      assertThat(examples).as(command.qualifiedName()).hasSizeBetween(2, 3);
+      assertThat(lines).filteredOn(line -> line.startsWith("# ")).hasSameSizeAs(examples);
+      assertThat(examples).allSatisfy(example -> assertThat(example.problem(assay)).isEmpty());
+      assertThat(command.commandLine().getUsageMessage()).contains(lines);
+    }
+  }
+
+  @Test
+  void theValueOfEveryOptionHasALabel() {
+    assertThat(all.stream().flatMap(each -> each.options().stream()))
+        .filteredOn(option -> option.arity().max() > 0)
+        .allSatisfy(option -> assertThat(option.paramLabel()).matches("[A-Z].*"));
+    assertThat(Objects.requireNonNull(assay.getSubcommands().get("suite")).getUsageMessage())
+        .contains(
+            "--seeds=N", "--time-limit=TIME", "--waivers=FILE", "--set=KEY=VALUE", "--out=DIR");
+  }
+
+  @Test
+  void theOldNamesOfOptionsAreAliases() {
+    assertThat(value("--replay", "run", "--from", "a")).isEqualTo("a");
+    assertThat(value("--first-seed", "simulate", "--from", "7")).isEqualTo("7");
+    assertThat(value("--input-format", "convert", "a", "b", "--from", "edn")).isEqualTo("edn");
+    assertThat(value("--output-format", "convert", "a", "b", "--to", "edn")).isEqualTo("edn");
+  }
+
+  private String value(String option, String... words) {
+    Object value = assay.parseArgs(words).subcommand().matchedOption(option).getValue();
+    return value.toString();
+  }
+
+  @Test
+  void subcommandsPrintTheVersionToo() throws ReflectiveOperationException {
+    String version = AssayCall.of("--version").out();
+    assertThat(version).startsWith("assay ");
+    assertThat(AssayCall.of("bugs", "list", "-V").out()).isEqualTo(version);
+    assertThat(AssayCall.of("check", "-V").out()).isEqualTo(version);
+  }
+
+  @Test
+  void aMistypedWordGetsASuggestion() {
+    assertThat(error("rnu"))
+        .startsWith("unknown command rnu (did you mean run?); expected one of: run, ");
+    assertThat(error("bugs", "hnt")).startsWith("unknown command hnt (did you mean hunt?)");
+    assertThat(error("run", "--wrkload=set")).endsWith(" (did you mean --workload?)");
+    assertThat(error("run", "--nonsense")).contains("--nonsense").doesNotContain("did you mean");
+  }
+
+  @Test
+  void aWrongNumberGetsTheDescriptionOfItsOption() {
+    assertThat(error("run", "--seed", "abc"))
+        .isEqualTo(
+            "Invalid value for option '--seed': 'abc' is not an integer. --seed: The integer from"
+                + " which all random choices are derived. The same seed gives the same fault plan."
+                + " Default: random.");
+    assertThat(error("run", "--seed", "99999999999999999999")).contains("is too large");
+    assertThat(error("run", "--nodes", "3.5"))
+        .contains("'3.5' is not an integer", "The number of nodes");
+    assertThat(error("run", "--rate", "fast")).contains("'fast' is not a number");
+    assertThat(error("run", "--seed")).contains("The integer from which all random choices");
+  }
+
+  private String error(String... words) {
     try {
-      command.parseArgs(words);
+      assay.parseArgs(words);
     } catch (ParameterException wrong) {
       return WrongUsage.text(wrong);
     }
-    throw new AssertionError("taken: " + List.of(words));
+    throw new AssertionError("accepted: " + List.of(words));
   }
 }

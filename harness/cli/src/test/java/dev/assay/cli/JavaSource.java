@@ -5,6 +5,7 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param packageName empty for the package without a name
  * @param mentions everything that is named with a dot or by itself, as it is written: {@code
  *     System.nanoTime}, {@code @Disabled}
+ * @param strings the string literals, each named by its value
  */
 record JavaSource(
     Path file,
@@ -38,7 +40,8 @@ record JavaSource(
     List<Named> types,
     List<Named> methods,
     List<Named> mentions,
-    List<Named> annotations) {
+    List<Named> annotations,
+    List<Named> strings) {
 
   /** Something with a name, from its first line to its last. */
   record Named(String name, long first, long last) {
@@ -52,6 +55,7 @@ record JavaSource(
     methods = List.copyOf(methods);
     mentions = List.copyOf(mentions);
     annotations = List.copyOf(annotations);
+    strings = List.copyOf(strings);
   }
 
   /** Whether it is part of the product, and not a test of it. */
@@ -93,6 +97,7 @@ record JavaSource(
     private final List<Named> methods = new ArrayList<>();
     private final List<Named> mentions = new ArrayList<>();
     private final List<Named> annotations = new ArrayList<>();
+    private final List<Named> strings = new ArrayList<>();
 
     Reader(CompilationUnitTree unit, SourcePositions positions) {
       this.unit = unit;
@@ -101,7 +106,7 @@ record JavaSource(
 
     JavaSource source(Path file) {
       String name = unit.getPackageName() == null ? "" : unit.getPackageName().toString();
-      return new JavaSource(file, name, types, methods, mentions, annotations);
+      return new JavaSource(file, name, types, methods, mentions, annotations, strings);
     }
 
     private Named named(String name, Tree tree) {
@@ -151,6 +156,14 @@ record JavaSource(
     public @Nullable Void visitIdentifier(IdentifierTree identifier, @Nullable Void nothing) {
       mentions.add(named(identifier.getName().toString(), identifier));
       return super.visitIdentifier(identifier, null);
+    }
+
+    @Override
+    public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void nothing) {
+      if (literal.getValue() instanceof String text) {
+        strings.add(named(text, literal));
+      }
+      return super.visitLiteral(literal, null);
     }
 
     @Override

@@ -99,7 +99,7 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--znodes")
     private int znodes = 1_000_000;
 
-    @Option(names = "--peer", paramLabel = "SYSTEM")
+    @Option(names = "--peer")
     private String peer = "zookeeper";
 
     @Option(names = "--ensembles")

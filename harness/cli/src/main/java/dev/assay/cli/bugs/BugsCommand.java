@@ -46,18 +46,18 @@ public final class BugsCommand extends Subcommand {
       switch (target) {
         case Hunt hunt -> {
           out.printf("%s%n  %s%n", hunt.name(), hunt.bug().change());
-          line(out, "breaks", hunt.bug().promise());
+          line(out, "violates", hunt.bug().promise());
           line(out, "known from", hunt.bug().origin());
           if (hunt.isEquivalent()) {
             line(out, "not visible", hunt.equivalent());
           } else {
-            line(out, "caught as", String.join(", ", hunt.declared()));
+            line(out, "anomalies", String.join(", ", hunt.declared()));
           }
         }
         case Twin twin -> {
           out.printf("%s (negative control)%n  %s%n", twin.name(), twin.unusual());
           line(out, "holds", twin.promise());
-          line(out, "flagged by", twin.origin());
+          line(out, "suspicious", twin.origin());
         }
       }
       List<String> faults = target.scene().faults();

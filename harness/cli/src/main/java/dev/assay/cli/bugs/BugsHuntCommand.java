@@ -55,7 +55,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
   @Option(names = "--paxos")
   private boolean paxos;
 
-  @Option(names = "--cluster", paramLabel = "KIND")
+  @Option(names = "--cluster")
   private String cluster = Backends.SIMULATOR.name();
 
   @Option(names = "--time-limit")

@@ -79,7 +79,7 @@ final class CheckOptions implements Cloneable {
   @Option(names = "--fail-on-stale")
   private boolean failOnStale;
 
-  @Option(names = "--consistency", paramLabel = "MODEL")
+  @Option(names = "--consistency")
   private @Nullable String consistency;
 
   @Option(names = "--timeout")

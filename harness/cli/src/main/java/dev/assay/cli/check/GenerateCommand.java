@@ -141,7 +141,7 @@ public final class GenerateCommand extends Subcommand {
     for (String plant : plants) {
       if (!known.contains(plant)) {
         String wrong = of.word() + " has no violation " + plant + KnownNames.guess(plant, known);
-        throw new UsageException(wrong + "; known are " + String.join(", ", known));
+        throw new UsageException(wrong + "; expected one of: " + String.join(", ", known));
       }
     }
     long from = givenOrRandom(seed);

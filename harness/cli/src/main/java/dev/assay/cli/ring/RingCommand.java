@@ -125,7 +125,8 @@ public final class RingCommand extends Subcommand.WithJson {
   }
 
   private void print(View view, View next, PrintStream out) {
-    out.printf("view %d, %d virtual nodes for each weight%n", view.version(), view.virtualNodes());
+    out.printf(
+        "view %d, %d virtual nodes per unit of weight%n", view.version(), view.virtualNodes());
     SortedMap<String, Double> before = view.shares();
     SortedMap<String, Double> after = next.shares();
     Stream<Ensemble> both = Stream.concat(view.ensembles().stream(), next.ensembles().stream());
@@ -135,7 +136,7 @@ public final class RingCommand extends Subcommand.WithJson {
     }
     if (next != view) {
       List<Movement> movements = Movement.between(view, next);
-      out.printf("moves in all   %s%n", percent(Movement.total(movements)));
+      out.printf("total moved    %s%n", percent(Movement.total(movements)));
       movements.forEach(
           each -> out.printf("  %s -> %s %s%n", each.from(), each.to(), percent(each.share())));
     }

@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
 /** Searches for bugs at the crash points of a server. */
 @Command(name = "explore")
 public final class ExploreCommand extends Subcommand.WithResults {
-  private static final int MOST_PARALLEL = 64;
   private static final int MOST_FINDINGS = 100;
 
   @Option(names = "--system")
@@ -65,7 +64,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    int _ = parallel();
+    int atOnce = target.parallel(parallel, Trials.CORES / 2);
     int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
     UsageException.refuse(
         target.times().paced(),
@@ -74,19 +73,11 @@ public final class ExploreCommand extends Subcommand.WithResults {
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
     Target explored = Target.of(target.place(system).withSeed(from), workloads, faults);
-    return explore(explored, from);
+    return explore(explored, from, atOnce);
   }
 
-  private int parallel() {
-    if (!target.own().given().hosts().isEmpty()) {
-      return UsageException.within(
-          "with --hosts, --parallel", parallel == null ? 1 : parallel, 1, 1);
-    }
-    int asked = parallel == null ? Math.max(1, Trials.CORES / 2) : parallel;
-    return UsageException.within("--parallel", asked, 1, MOST_PARALLEL);
-  }
-
-  private int explore(Target explored, long from) throws IOException, InterruptedException {
+  private int explore(Target explored, long from, int atOnce)
+      throws IOException, InterruptedException {
     String command =
         explored
             .command()
@@ -112,7 +103,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
             command + (shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts()));
     Explorer explorer = new Explorer(explored, part.shard(), files);
     notice("explore " + folder + ", seed " + from);
-    Trials trials = new Trials(parallel(), budget);
+    Trials trials = new Trials(atOnce, budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       ExploreTable table = explorer.run(trials, mostFindings, new ExploreProgress(), _ -> {});
       print(table, files.page());

@@ -45,7 +45,6 @@ import picocli.CommandLine.Option;
 public final class SuiteCommand extends Subcommand.WithResults {
   private static final int MOST_KEPT = 1_000_000;
   private static final int MOST_SEEDS = 1_000;
-  private static final int MOST_PARALLEL = 64;
 
   /** The servers and clients of a real cluster use all the CPU time that they can get. */
   private static final int CORES_OF_A_RUN = 4;
@@ -99,7 +98,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
   public Integer call() throws IOException, InterruptedException {
     int _ = UsageException.within("--keep-runs", keepRuns == null ? 0 : keepRuns, 0, MOST_KEPT);
     int _ = UsageException.within("--keep-days", keepDays == null ? 0 : keepDays, 0, MOST_KEPT);
-    int atOnce = parallel();
+    int atOnce = target.parallel(parallel, Trials.CORES / (simulated() ? 1 : CORES_OF_A_RUN));
     Shard.requireSeed(shard, seed);
     long from = givenOrRandom(seed);
     SuiteRequest request = request(from);
@@ -125,22 +124,6 @@ public final class SuiteCommand extends Subcommand.WithResults {
       suite.writePart(summary.runs(), code(summary));
       return code(summary);
     }
-  }
-
-  /** The number of concurrent runs. */
-  private int parallel() {
-    if (!target.own().given().faultCommands().isEmpty()) {
-      // Concurrent runs would break more nodes than either of them planned.
-      return UsageException.within(
-          "with fault commands, --parallel", parallel == null ? 1 : parallel, 1, 1);
-    }
-    if (!target.own().given().hosts().isEmpty()) {
-      return UsageException.within(
-          "with --hosts, --parallel", parallel == null ? 1 : parallel, 1, 1);
-    }
-    int usual = Math.max(1, simulated() ? Trials.CORES : Trials.CORES / CORES_OF_A_RUN);
-    return UsageException.within(
-        "--parallel", parallel == null ? usual : parallel, 1, MOST_PARALLEL);
   }
 
   private boolean simulated() {

@@ -19,7 +19,9 @@ import picocli.CommandLine.Option;
 
 /** The options that select the cluster, and the user's own server, client and fault commands. */
 final class TargetOptions {
-  @Option(names = "--cluster", paramLabel = "KIND")
+  private static final int MOST_PARALLEL = 64;
+
+  @Option(names = "--cluster")
   @Nullable String cluster;
 
   @Option(names = "--nodes")
@@ -58,7 +60,7 @@ final class TargetOptions {
   @Option(names = "--plugin", paramLabel = "JAR")
   private @Nullable Path plugin;
 
-  @Option(names = "--consistency", paramLabel = "MODEL")
+  @Option(names = "--consistency")
   private @Nullable String consistency;
 
   @Option(names = "--fault-command", paramLabel = "NAME=COMMAND")
@@ -129,6 +131,17 @@ final class TargetOptions {
         !seeded.isEmpty() && !base.system().equals(RunRequest.DEFAULTS.system()),
         "the system " + base.system() + " has no seeded bugs: omit --bug " + seeded);
     return base.withBug(seeded);
+  }
+
+  /** The number of concurrent runs: one on shared machines, where runs would break each other. */
+  int parallel(@Nullable Integer asked, int usual) {
+    boolean commands = !own().given().faultCommands().isEmpty();
+    if (commands || hosts != null) {
+      String option = commands ? "with fault commands, --parallel" : "with --hosts, --parallel";
+      return UsageException.within(option, asked == null ? 1 : asked, 1, 1);
+    }
+    int count = asked == null ? Math.max(1, usual) : asked;
+    return UsageException.within("--parallel", count, 1, MOST_PARALLEL);
   }
 
   FaultPolicy times() {

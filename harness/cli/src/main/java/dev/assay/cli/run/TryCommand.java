@@ -45,7 +45,7 @@ public final class TryCommand extends Subcommand {
   @Option(names = "--file", required = true)
   private Path file = Path.of("");
 
-  @Option(names = "--cluster", paramLabel = "KIND")
+  @Option(names = "--cluster")
   private @Nullable String cluster;
 
   @Option(names = "--workload", split = ",")

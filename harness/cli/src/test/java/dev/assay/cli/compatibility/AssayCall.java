@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
  * @param exitCode how it ended
  * @param out what it wrote to stdout
  */
-record AssayCall(int exitCode, String out) {
-  static AssayCall of(String... words) throws ReflectiveOperationException {
+public record AssayCall(int exitCode, String out) {
+  public static AssayCall of(String... words) throws ReflectiveOperationException {
     Method execute = Main.class.getDeclaredMethod("execute", String[].class);
     execute.setAccessible(true);
     PrintStream before = System.out;

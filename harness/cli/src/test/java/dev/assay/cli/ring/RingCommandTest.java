@@ -53,8 +53,8 @@ final class RingCommandTest {
         said("ring", "--ensembles", "east,north,south,west", "--join", "new", "--path", "/key-0");
     assertThat(said.exitCode()).isEqualTo(ExitCode.VALID);
     assertThat(said.out())
-        .startsWith("view 1, 1024 virtual nodes for each weight\n  east")
-        .contains("  east -> new ", "  west -> new ", "moves in all")
+        .startsWith("view 1, 1024 virtual nodes per unit of weight\n  east")
+        .contains("  east -> new ", "  west -> new ", "total moved")
         .containsPattern("/key-0: east( -> new)?\n");
   }
 
@@ -79,7 +79,7 @@ final class RingCommandTest {
     Files.writeString(
         file, "ring 1\nversion 9\nvirtual-nodes 16\nensemble only weight 1 at 127.0.0.1:2181\n");
     assertThat(said("ring", "--view", file.toString()).out())
-        .isEqualTo("view 9, 16 virtual nodes for each weight\n  only         100.00 %\n");
+        .isEqualTo("view 9, 16 virtual nodes per unit of weight\n  only         100.00 %\n");
     Files.writeString(file, "ring 1\nversion 9\n");
     refused(ExitCode.NO_INPUT, "line 1 must be 'ring 1'", "ring", "--view", file.toString());
     refused(ExitCode.NO_INPUT, "it does not exist", "ring", "--view", folder + "/none");
