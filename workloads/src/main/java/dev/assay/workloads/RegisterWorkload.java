@@ -88,7 +88,7 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
     if (value instanceof Long number) {
       return number;
     }
-    throw new IllegalArgumentException("a register holds a number, not " + value);
+    throw new IllegalArgumentException("a register must hold a number, not " + value);
   }
 
   private static void compareAndSet(

@@ -118,8 +118,10 @@ final class TutorialIT {
   private String run(String command) throws IOException, InterruptedException {
     Map<String, String> environment =
         Map.of(
-            "PATH", installation + ":" + System.getenv("PATH"),
-            "ASSAY_HOME", SourceTree.ofProject().root().toString());
+            "PATH",
+            installation + ":" + System.getenv("PATH"),
+            "ASSAY_HOME",
+            SourceTree.ofProject().root().toString());
     Checkout.Said said = Checkout.type(folder, command, environment);
     String transcript = command + "\n" + said.text();
     Matcher announced = VIOLATION.matcher(command);

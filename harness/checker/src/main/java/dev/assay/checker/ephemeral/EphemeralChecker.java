@@ -115,7 +115,7 @@ public final class EphemeralChecker implements Checker {
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
           ("All %d lists show the nodes of live sessions and none of ended sessions (%d nodes of %d"
-               + " sessions).")
+                  + " sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 

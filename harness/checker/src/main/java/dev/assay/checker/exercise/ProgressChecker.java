@@ -328,7 +328,7 @@ public final class ProgressChecker implements Checker {
       String why =
           longest <= declared
               ? ("the fault ended, another began or the harness stalled before any response, after"
-                     + " at most %d ms")
+                      + " at most %d ms")
                   .formatted(longest)
               : "the majority's clients sent requests too rarely or too late for a verdict";
       return served.isEmpty()
@@ -422,7 +422,7 @@ public final class ProgressChecker implements Checker {
               NAME,
               "no-progress",
               ("During %s, the nodes %s were up and reachable by each other and by clients, but"
-                   + " answered none of %d operations for %d ms, the declared failover time.")
+                      + " answered none of %d operations for %d ms, the declared failover time.")
                   .formatted(wrong, majority, asked.size(), millis),
               List.of(
                   "Let only %s be healthy from %s on, during %s."

@@ -296,14 +296,14 @@ final class Explainer<S, C> {
           return new Shape(
               "future-read",
               ("However, the first operation that could have written %s was invoked later, by"
-                   + " process %s.")
+                      + " process %s.")
                   .formatted(value, operation.invoke().actor()));
         }
         if (operation.outcome() == EntryType.FAIL && model.wouldHaveMade(operation, wanted)) {
           return new Shape(
               "failed-write",
               ("However, %s comes only from an operation of process %s that the system reported as"
-                   + " failed.")
+                      + " failed.")
                   .formatted(value, operation.invoke().actor()));
         }
       }
@@ -326,7 +326,7 @@ final class Explainer<S, C> {
           return new Shape(
               "double-cas",
               ("However, both %s and %s claim to have replaced the value %s, which was written only"
-                   + " once.")
+                      + " once.")
                   .formatted(other.name(), last.name(), model.describeState(wanted)));
         }
       }

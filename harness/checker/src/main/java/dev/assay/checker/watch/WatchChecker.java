@@ -76,7 +76,7 @@ public final class WatchChecker implements Checker {
       tally.doubtIf(
           looks == 0,
           ("Nothing was tested: no session read again after a notification (%d registrations, %d"
-               + " events).")
+                  + " events).")
               .formatted(registered, events));
       tally.add("registrations", registered);
       tally.add("events", events);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * The user's commands by name. {@code kill} injects the fault and {@code kill.heal} undoes it.
  * {@code kill.proof} exits with 0 while the fault is in effect, with 1 while it is not, and with
- * another status if it cannot tell. {@code kill.id} prints something that changes when the server
+ * another status if it is undecided. {@code kill.id} prints something that changes when the server
  * restarts, such as its pid.
  */
 public record FaultCommands(Map<String, String> commands) {

@@ -73,7 +73,7 @@ public final class NodeDisk implements AutoCloseable {
    */
   public static String lack(boolean others) {
     if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-      return "it needs " + DEVICE + ", which is missing or to which access is not allowed";
+      return "it needs " + DEVICE + ", but the device is missing or access is not allowed";
     }
     if (library().isEmpty()) {
       return "it needs the library libfuse 3 (package fuse3)";
@@ -189,7 +189,11 @@ public final class NodeDisk implements AutoCloseable {
       access.close();
       putBack(mount);
     } catch (IOException | TimeoutException e) {
-      LOG.warn("the data of {} stays in sibling folder {}: {}", mount, BACKING, e.toString());
+      LOG.warn(
+          "cannot move the data of {} back from its sibling folder {}: {}",
+          mount,
+          BACKING,
+          e.toString());
     }
   }
 

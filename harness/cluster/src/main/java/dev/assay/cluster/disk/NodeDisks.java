@@ -258,7 +258,7 @@ public final class NodeDisks implements AutoCloseable {
         proven &= now >= nanos && usual < nanos;
         details.put(name, now / NANOS_PER_MILLI);
         seen.add(
-            "a sync on the disk of %s took %s before the fault, and takes %s"
+            "a sync on the disk of %s took %s before the fault, and now takes %s"
                 .formatted(name, millis(usual), millis(now)));
       }
       return new Evidence(proven, String.join(", ", seen), details);

@@ -51,6 +51,8 @@ public final class LinkFaults implements FaultFamily {
   /** The number of measurements, of which the shortest counts. */
   private static final int ROUNDS = 3;
 
+  private static final String STILL_CUT = "all these links are still cut by another fault";
+
   private final LinkProxy proxy;
   private final LinkProbes trials;
   private final LossyLinks lossy = new LossyLinks();
@@ -168,7 +170,7 @@ public final class LinkFaults implements FaultFamily {
     boolean alive = results.stream().allMatch(LinkProbes.Result::arrived);
     String proof =
         open.isEmpty()
-            ? "all these links are still cut by another fault"
+            ? STILL_CUT
             : "%s %s%s"
                 .formatted(
                     EvidenceText.links(open),
@@ -205,7 +207,7 @@ public final class LinkFaults implements FaultFamily {
         EvidenceText.links(open) + " is no longer delayed" + EvidenceText.slowest(results);
     return new Evidence(
         LinkProbes.below(results, bound),
-        open.isEmpty() ? "cut" : proof,
+        open.isEmpty() ? STILL_CUT : proof,
         EvidenceText.matrix(results));
   }
 

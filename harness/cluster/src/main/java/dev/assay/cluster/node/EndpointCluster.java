@@ -122,7 +122,7 @@ public final class EndpointCluster extends RealCluster {
       socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_MILLIS);
       socket.setSoTimeout(HANG_UP_MILLIS);
       try {
-        return socket.getInputStream().read() < 0 ? problem.formatted("it hangs up at once") : "";
+        return socket.getInputStream().read() < 0 ? problem.formatted("closed at once") : "";
       } catch (SocketTimeoutException _) {
         return "";
       }

@@ -185,7 +185,7 @@ public final class HostStack extends LocalStack {
         .collect(Collectors.toSet());
   }
 
-  /** The ARP table of a host says nothing about its server. */
+  /** The ARP table of a host shows nothing about its server. */
   @Override
   public List<String> neighbours(long pid) {
     return List.of();

@@ -113,7 +113,8 @@ final class BridgeWiring implements Wiring {
     if (!Deadline.in(LIMIT).poll(() -> !holder.isAlive() || ready.holds()) || !holder.isAlive()) {
       holder.toHandle().destroyForcibly();
       String said = new String(holder.getInputStream().readNBytes(200), StandardCharsets.UTF_8);
-      throw new EnvironmentException("no network namespace for " + name + ": " + said.strip());
+      throw new EnvironmentException(
+          "cannot create a network namespace for " + name + ": " + said.strip());
     }
     return holder.pid();
   }

@@ -36,7 +36,7 @@ final class NodeProcess implements FaultyNode {
   private static final Duration LOOK = Duration.ofMillis(50);
   private static final String LAUNCHER = "setsid";
 
-  /** The environment variable that tells apart the processes of a run's nodes. */
+  /** The environment variable that distinguishes the processes of a run's nodes. */
   static final String NODE_VARIABLE = "ASSAY_NODE";
 
   private final SystemUnderTest system;

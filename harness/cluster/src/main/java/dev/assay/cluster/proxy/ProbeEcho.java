@@ -44,7 +44,7 @@ final class ProbeEcho implements AutoCloseable {
   Receipt receipt(long token) {
     Receipt receipt = expected.get(token);
     if (receipt == null) {
-      throw new IllegalArgumentException("not expected: " + token);
+      throw new IllegalArgumentException("unexpected probe token: " + token);
     }
     return receipt;
   }

@@ -102,7 +102,7 @@ final class Agent implements AgentCalls {
   @Override
   public synchronized void open(Order order) throws IOException {
     if (closed || !stopped) {
-      throw new IOException("another run is using it");
+      throw new IOException("another run is using this host");
     }
     RunFiles.empty(Files.createDirectories(directory.resolve(RUNS)));
     prune(order.bundles());
@@ -184,7 +184,7 @@ final class Agent implements AgentCalls {
       hosted().reporter().flush();
       return evidence;
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the fault did not end", e);
+      throw new IOException("the fault timed out on this host", e);
     }
   }
 

@@ -61,7 +61,7 @@ public final class AgentMain {
   private static @Nullable Socket lock(InetAddress address)
       throws IOException, InterruptedException {
     if (NetworkInterface.getByInetAddress(address) == null) {
-      System.err.println(address.getHostAddress() + " is not one of its addresses");
+      System.err.println(address.getHostAddress() + " is not an address of this host");
       return null;
     }
     AtomicReference<@Nullable Socket> held = new AtomicReference<>();
@@ -77,7 +77,7 @@ public final class AgentMain {
           return socket.isBound();
         };
     if (!Deadline.in(LOCK_LIMIT).poll(bound)) {
-      System.err.println("another run is using it (port " + LOCK_PORT + "): wait for its end");
+      System.err.println("another run is using this host (port " + LOCK_PORT + "): try later");
     }
     return held.get();
   }
@@ -97,7 +97,7 @@ public final class AgentMain {
   }
 
   private static void shutDown(RpcChannel channel, Agent agent) {
-    channel.close("the agent exits");
+    channel.close("the agent is exiting");
     FutureTask<Boolean> closing =
         new FutureTask<>(() -> {
           agent.close();

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * An element of {@code --hosts}: a destination for {@code ssh}, and the IPv4 address at which the
- * other hosts reach it. An empty address stands for the one at which {@code ssh} arrives.
+ * other hosts reach it. An empty address means the address that {@code ssh} connects to.
  */
 public record Host(String name, String address) {
   private static final Pattern FORM =

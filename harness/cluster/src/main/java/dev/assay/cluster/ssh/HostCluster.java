@@ -210,7 +210,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
                 () -> {
                   boolean silent = tunnel.errors().contains("not responding");
                   Duration since = silent ? SSH_SILENCE : Duration.ofSeconds(1);
-                  lost(node, "the tunnel for its clients has ended", since);
+                  lost(node, "the SSH tunnel for its clients has closed", since);
                 },
                 Thread::startVirtualThread);
   }
@@ -250,7 +250,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     try {
       Parallel.each(nodes.values(), node -> node.host.stop(kill));
     } catch (IOException e) {
-      LOG.warn("nodes not stopped in order: {}", e.toString());
+      LOG.warn("cannot stop the nodes cleanly: {}", e.toString());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -263,7 +263,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       try {
         tunnel.close();
       } catch (IOException e) {
-        LOG.warn("a port is not freed: {}", e.toString());
+        LOG.warn("cannot release a port: {}", e.toString());
       }
     }
   }

@@ -102,7 +102,7 @@ final class HostConnection {
     } catch (IOException e) {
       String why = ssh.failure(String.valueOf(e.getMessage()));
       ssh.close();
-      throw host().problem("the agent does not start: " + why);
+      throw host().problem("the agent did not start: " + why);
     }
     var _ = channel.closed().thenAccept(this::lost);
   }

@@ -61,7 +61,7 @@ record HostSurvey(
     String address = found.getOrDefault("address", "");
     String directory = found.getOrDefault("directory", "");
     if (!machine.equals("Linux " + arch)) {
-      throw host.problem("it is " + machine + ", and the programs to copy are for Linux " + arch);
+      throw host.problem("it runs " + machine + ", but the programs to copy need Linux " + arch);
     }
     if (found.containsKey("missing")) {
       throw host.problem("the program " + found.get("missing") + " is missing: install it");
@@ -72,7 +72,7 @@ record HostSurvey(
               .formatted(address, host.name()));
     }
     if (!directory.matches("/[\\w./@+-]+")) {
-      throw host.problem("its directory may have only letters, digits and ./@+-_: " + directory);
+      throw host.problem("its directory may contain only letters, digits and ./@+-_: " + directory);
     }
     String port = found.getOrDefault("port", "");
     return new HostSurvey(
@@ -101,7 +101,7 @@ record HostSurvey(
       }
       late.complete(false);
       if (!found.containsKey("end")) {
-        String why = late.join() ? "no answer in " + LIMIT.toSeconds() + " s" : "no shell ran";
+        String why = late.join() ? "no answer in " + LIMIT.toSeconds() + " s" : "no shell started";
         throw host.problem(ssh.failure(why) + " (try: ssh " + host.name() + " true)");
       }
     }

@@ -40,7 +40,7 @@ public final class Hosts {
           .forEach((kind, why) ->
               lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
-    lacking.put(ActionKind.MEMBERSHIP, "members are not removed and added on --hosts");
+    lacking.put(ActionKind.MEMBERSHIP, "membership changes are not supported with --hosts");
     return connected.getFirst().capabilities.without(lacking);
   }
 
@@ -75,7 +75,7 @@ public final class Hosts {
       Host other = byAddress.put(each.address(), each.host());
       if (other != null) {
         throw each.host()
-            .problem("its address %s is that of %s too".formatted(each.address(), other.name()));
+            .problem("its address %s is also used by %s".formatted(each.address(), other.name()));
       }
     }
   }
@@ -111,7 +111,7 @@ public final class Hosts {
           } catch (IOException e) {
             Path runs = each.survey.directory().resolve(Agent.RUNS);
             left.add(
-                "host %s keeps its node's files in %s until its next run: %s"
+                "cannot collect the node's files from host %s; they stay in %s until its next run: %s"
                     .formatted(each.host().name(), runs, e.getMessage()));
           }
         });

@@ -63,7 +63,7 @@ final class NodeReporter implements AutoCloseable {
           try {
             harness.changed(event, view);
           } catch (IOException e) {
-            LOG.debug("{} is not reported: {}", event, e.toString());
+            LOG.debug("cannot report {}: {}", event, e.toString());
           }
         };
     try {
@@ -78,7 +78,7 @@ final class NodeReporter implements AutoCloseable {
     try {
       thread.submit(this::logs).get(FLUSH_LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the node's events do not reach the harness", e);
+      throw new IOException("cannot send the node's events to the harness", e);
     }
   }
 
@@ -86,7 +86,7 @@ final class NodeReporter implements AutoCloseable {
     try {
       sendLogs(MOST_AT_ONCE);
     } catch (IOException e) {
-      LOG.debug("logs are not sent: {}", e.toString());
+      LOG.debug("cannot send the logs: {}", e.toString());
     }
   }
 

@@ -184,7 +184,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   @Override
   public Life start() throws IOException, InterruptedException {
     host.agent.start();
-    return latest().orElseThrow(() -> new IOException(name() + " reported no start"));
+    return latest().orElseThrow(() -> new IOException(name() + " did not report its start"));
   }
 
   @Override
@@ -199,7 +199,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public void renew() {
-    throw new UnsupportedOperationException("the members on hosts are fixed");
+    throw new UnsupportedOperationException("membership is fixed with --hosts");
   }
 
   /** A process as the agent last reported it. */
@@ -229,7 +229,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
       try {
         agent.served();
       } catch (IOException e) {
-        LOG.warn("the agent does not know that its node has served: {}", e.toString());
+        LOG.warn("cannot notify the agent that its node is serving: {}", e.toString());
       }
     }
 

@@ -184,7 +184,7 @@ final class RpcChannel {
       while (!closed.isDone()) {
         int length = in.readInt();
         if (length < 0 || length > MOST_FRAME_BYTES) {
-          throw new IOException("a frame of " + length + " bytes");
+          throw new IOException("invalid frame length: " + length);
         }
         byte[] frame = new byte[length];
         in.readFully(frame);

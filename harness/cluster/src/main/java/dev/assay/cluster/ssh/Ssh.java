@@ -92,7 +92,7 @@ final class Ssh implements AutoCloseable {
         errors = all.substring(Math.max(0, all.length() - KEPT_CHARACTERS));
       }
     } catch (IOException e) {
-      LOG.debug("no more errors of {}: {}", host.name(), e.toString());
+      LOG.debug("stopped reading the stderr of ssh to {}: {}", host.name(), e.toString());
     }
   }
 

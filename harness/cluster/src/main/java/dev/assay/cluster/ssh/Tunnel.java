@@ -37,10 +37,10 @@ final class Tunnel implements AutoCloseable {
     try (Socket _ = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
       var _ = deadline.poll(() -> !ssh.process().isAlive() || ssh.errors().contains(REFUSED));
     } catch (IOException _) {
-      throw host.problem("no port is forwarded: " + ssh.failure("no answer"));
+      throw host.problem("port forwarding failed: " + ssh.failure("no answer"));
     }
     if (ssh.errors().contains(REFUSED + "administratively")) {
-      throw host.problem("its SSH server forwards no ports: set AllowTcpForwarding local");
+      throw host.problem("its SSH server forbids port forwarding: set AllowTcpForwarding local");
     }
   }
 

@@ -68,7 +68,8 @@ class EndpointTest {
       Thread.ofPlatform().daemon().start(() -> hangUp(forwarder));
       CompletableFuture<Evidence> healed = new CompletableFuture<>();
       cluster.inject(kill, _ -> cluster.heal(kill, healed::complete));
-      assertThat(healed.get(1, TimeUnit.MINUTES).proof()).contains("hangs up at once");
+      assertThat(healed.get(1, TimeUnit.MINUTES).proof())
+          .contains("is unreachable (closed at once)");
       CompletableFuture<Evidence> next = new CompletableFuture<>();
       cluster.inject(kill, next::complete);
       assertThat(next.get(1, TimeUnit.MINUTES).proof()).contains("an earlier heal failed");

@@ -18,7 +18,7 @@ public record FaultAction(
     parameters = new TreeMap<>(parameters);
   }
 
-  /** A directed link; {@link #CLIENTS} stands for all clients. */
+  /** A directed link; {@link #CLIENTS} means all clients. */
   public record Link(String from, String to) {}
 
   /** The same action on these nodes, and on no links. */
@@ -44,6 +44,6 @@ public record FaultAction(
     return PlannedFault.texts(parameters.getOrDefault(name, List.of()));
   }
 
-  /** The name that stands for all clients in a {@link Link}. */
+  /** The name that represents all clients in a {@link Link}. */
   public static final String CLIENTS = "clients";
 }

@@ -270,7 +270,7 @@ public final class Runner {
     journal.event("phase", "set-up");
     watch.awaitHealth(this::setUp);
     watch.start();
-    turns.after(settings.startNanos(), () -> tooLate(Stage.SETTING_UP, "nodes did not serve"));
+    turns.after(settings.startNanos(), () -> tooLate(Stage.SETTING_UP, "the nodes did not serve"));
   }
 
   private void setUp() {

@@ -111,7 +111,7 @@ public interface Backend {
         spec.faultPolicy());
   }
 
-  /** The faults available for a system here; null stands for the default reference server. */
+  /** The faults available for a system here; null means the default reference server. */
   default FaultKinds.Means means(
       @Nullable SystemUnderTest tested, Map<String, String> settings, RunSpec.Own own) {
     Capabilities can =

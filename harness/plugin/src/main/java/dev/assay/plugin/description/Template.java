@@ -79,7 +79,7 @@ record Template(String text) {
       // Some shells evaluate the text of a variable in arithmetic.
       command.require(
           !open.contains(ARITHMETIC) || NUMERIC.matcher(name).matches(),
-          "{{%s}} is not allowed in $((...)), because it may not be a number".formatted(name));
+          "{{%s}} is not allowed in $((...)), because it might not be a number".formatted(name));
       if (open.contains(ARITHMETIC) || "\"".equals(open.peek())) {
         return variable;
       }
