@@ -1,7 +1,5 @@
 package dev.assay.cli;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.txn.Consistency;
@@ -37,9 +35,6 @@ final class CommandHelp implements IModelTransformer {
   private static final int OPTION_COLUMN = 25;
 
   private static final int COMMAND_COLUMN = 14;
-
-  /** Lines break only at spaces. Picocli's own layout also breaks them inside paths and names. */
-  private static final String LINE = "(\\S.{0,%d})(?<!Default:)(?: +|\\n|\\z)";
 
   @Override
   public CommandSpec transform(CommandSpec command) {
@@ -103,11 +98,6 @@ final class CommandHelp implements IModelTransformer {
     return groups;
   }
 
-  /** Alternating lines: a comment, and the command that it explains. */
-  static List<String> examples(CommandSpec command) {
-    return lines(command, "examples");
-  }
-
   private static List<String> lines(CommandSpec command, String section) {
     ResourceBundle texts = ResourceBundle.getBundle(BUNDLE);
     String key = command.qualifiedName(".") + "." + section;
@@ -121,7 +111,7 @@ final class CommandHelp implements IModelTransformer {
     StringBuilder text = new StringBuilder("Usage: " + command.qualifiedName() + " [OPTIONS]");
     arguments.forEach(each -> text.append(' ').append(name(each)));
     text.append(command.subcommands().isEmpty() ? "\n\n" : " [COMMAND]\n\n")
-        .append(row("", 0, description(command)))
+        .append(wrapped(String.join("\n", command.usageMessage().description()), 0))
         .append(section("Arguments", table(arguments)));
     List<OptionSpec> rest = new ArrayList<>(command.options());
     groups(command)
@@ -141,11 +131,7 @@ final class CommandHelp implements IModelTransformer {
     // Examples are not wrapped, so that they can be pasted.
     return text
         + section(all ? "Options" : "Other options", table(rest))
-        + section("Examples", String.join("\n", examples(command)).indent(2));
-  }
-
-  private static String description(CommandSpec command) {
-    return String.join("\n", command.usageMessage().description()).replace("%n", "\n");
+        + section("Examples", String.join("\n", lines(command, "examples")).indent(2));
   }
 
   private static String name(ArgSpec argument) {
@@ -161,14 +147,12 @@ final class CommandHelp implements IModelTransformer {
   }
 
   private static String table(List<? extends ArgSpec> arguments) {
-    return arguments.stream()
-        .map(each -> row("  " + name(each), OPTION_COLUMN, explanation(each)))
-        .collect(joining());
-  }
-
-  private static String explanation(ArgSpec argument) {
-    boolean required = argument.isOption() && argument.required();
-    return String.join(" ", argument.description()) + (required ? " Required." : "");
+    StringBuilder rows = new StringBuilder();
+    for (ArgSpec each : arguments) {
+      String required = each.isOption() && each.required() ? " Required." : "";
+      rows.append(row(name(each), OPTION_COLUMN, String.join(" ", each.description()) + required));
+    }
+    return rows.toString();
   }
 
   private static String commands(CommandSpec parent, List<String> names) {
@@ -176,11 +160,8 @@ final class CommandHelp implements IModelTransformer {
     for (String name : names) {
       CommandLine below = parent.subcommands().get(name);
       if (below != null) {
-        rows.append(
-            row(
-                "  " + name,
-                COMMAND_COLUMN,
-                description(below.getCommandSpec()).split("\n", 2)[0]));
+        String summary = below.getCommandSpec().usageMessage().description()[0];
+        rows.append(row(name, COMMAND_COLUMN, summary));
       }
     }
     return rows.toString();
@@ -188,11 +169,15 @@ final class CommandHelp implements IModelTransformer {
 
   /** The name, and the wrapped text from the column on: beside the name if it fits, else below. */
   private static String row(String name, int column, String text) {
-    String line = LINE.formatted(WIDTH - column - 1);
-    String lines = text.replaceAll(line, "$1\n").indent(column);
-    return name.isEmpty() || name.length() + 2 <= column
-        ? name + lines.substring(name.length())
-        : name + "\n" + lines;
+    String lines = wrapped(text, column);
+    int end = name.length() + 2;
+    return "  " + name + (end + 2 <= column ? lines.substring(end) : "\n" + lines);
+  }
+
+  /** Breaks lines only at spaces. Picocli's own layout also breaks them inside paths and names. */
+  private static String wrapped(String text, int column) {
+    String line = "(\\S.{0,%d})(?<!Default:)(?: +|\\n|\\z)".formatted(WIDTH - column - 1);
+    return text.replaceAll(line, "$1\n").indent(column);
   }
 
   private static String section(String heading, String body) {

@@ -194,12 +194,12 @@ public final class Commands implements Runnable {
 
   /** Listed for the help only: the launcher starts the server's own program. */
   @Command(name = "server")
-  public static final class ServerCommand extends Subcommand {
+  public static final class ServerCommand implements Runnable {
     @Parameters(arity = "0..*", hidden = true)
     private List<String> arguments = List.of();
 
     @Override
-    public Integer call() {
+    public void run() {
       throw new UsageException(
           "the server has its own entry point; start it with "
               + new PastedCommand("server").words(arguments));

@@ -60,24 +60,24 @@ class EndpointOptionsTest {
       delimiter = '|',
       textBlock =
           """
-          --endpoints a:1 --cluster process | --cluster says how to start
-          --endpoints a:1 --nodes 1         | --nodes says how to start
-          --endpoints a:1 --bug sync-skipped | --bug says how to start
-          --endpoints a:1 --set x=y         | --set says how to start
+          --endpoints a:1 --cluster process | --cluster does not apply
+          --endpoints a:1 --nodes 1         | --nodes does not apply
+          --endpoints a:1 --bug sync-skipped | --bug does not apply
+          --endpoints a:1 --set x=y         | --set does not apply
           --endpoints a:1 --faults kill     | the fault kill is not possible here
-          --endpoints a:1,b:1 --faults partition | the links between the nodes are out of reach
+          --endpoints a:1,b:1 --faults partition | faults can affect only client links here
           --endpoints a                     | host:port
           --endpoints a:1,a:1               | names a node twice
           --endpoints a:1,,b:2              | not nothing
-          --cluster endpoints               | which endpoints
-          --fault-set docker                | go with --endpoints
+          --cluster endpoints               | no endpoints
+          --fault-set docker                | need --endpoints
           --endpoints a:1 --fault-set ssh   | docker, kubectl or ssh:PROGRAM
           --endpoints a:1 --fault-command kill=x | needs --fault-command kill.heal=
           --endpoints a:1 --fault-command kil=x | kill
           --endpoints a:1,a:2 --fault-set docker | give --node-names
           --endpoints a:1 --fault-set docker --node-names a;b | not 'a;b'
-          --server x                        | --server goes with --client
-          --server x --client y --endpoints a:1 | --server says how to start
+          --server x                        | --server needs --client
+          --server x --client y --endpoints a:1 | --server does not apply
           --client=                         | --client is empty
           --cluster sim --workload list-append | no transactions
           --endpoints a:1 --consistency nice | unknown consistency
@@ -96,8 +96,8 @@ class EndpointOptionsTest {
       textBlock =
           """
           --endpoints a:1 --client x --fault-set kubectl --faults kill | a graceful stop
-          --endpoints a:1 --fault-timeout 1m | goes with --fault-command
-          --connect tls=true                | goes with --endpoints
+          --endpoints a:1 --fault-timeout 1m | needs --fault-command
+          --connect tls=true                | needs --endpoints
           --endpoints a:1 --connect tls=no  | tls can only be true
           --endpoints a:1 --connect password=x | give password-file=FILE
           --endpoints a:1 --connect cacert=x | cacert

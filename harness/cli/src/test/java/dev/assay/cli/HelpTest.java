@@ -75,12 +75,13 @@ final class HelpTest {
   @Test
   void everyCommandHasTwoOrThreeExamplesThatParse() {
     for (CommandSpec command : all) {
-      List<String> lines = CommandHelp.examples(command);
+      boolean server = command.qualifiedName().equals("assay server");
+      String help = server ? TypedCommand.serverHelp() : command.commandLine().getUsageMessage();
+      List<String> lines = help.split("\nExamples:\n", 2)[1].lines().map(String::strip).toList();
       List<TypedCommand> examples = TypedCommand.in(String.join("\n", lines));
       assertThat(examples).as(command.qualifiedName()).hasSizeBetween(2, 3);
       assertThat(lines).filteredOn(line -> line.startsWith("# ")).hasSameSizeAs(examples);
       assertThat(examples).allSatisfy(example -> assertThat(example.problem(assay)).isEmpty());
-      assertThat(command.commandLine().getUsageMessage()).contains(lines);
     }
   }
 

@@ -168,7 +168,7 @@ class LauncherTest {
       throws IOException, InterruptedException {
     String limited = "ulimit -v 8000000; exec project/assay ";
     assertThat(exit(begin(List.of("bash", "-c", limited + "check crashes")))).isEqualTo(70);
-    assertThat(messages()).contains("assay: Java itself ran out of the memory");
+    assertThat(messages()).contains("assay: the JVM ran out of memory");
     assertThat(exit(begin(List.of("bash", "-c", limited + "check violated")))).isEqualTo(1);
     assertThat(exit(begin(List.of("bash", "-c", limited + "check")))).isZero();
   }

@@ -2,10 +2,10 @@ package dev.assay.cli;
 
 import dev.assay.cli.Commands.WrongUsage;
 import dev.assay.lab.Shard;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,11 +53,22 @@ record TypedCommand(List<String> words) {
         .registerConverter(Shard.class, text -> Shard.of(text, CI_JOB));
   }
 
+  /** The text of {@code assay server --help}, which picocli does not print. */
+  static String serverHelp() {
+    try {
+      Field help = Class.forName("dev.assay.server.runtime.Options").getDeclaredField("HELP");
+      help.setAccessible(true);
+      return String.valueOf(help.get(null));
+    } catch (ReflectiveOperationException moved) {
+      throw new LinkageError("the server's help has moved", moved);
+    }
+  }
+
   /** Why the parser refuses the command, if it does. */
   Optional<String> problem(CommandLine parser) {
     if (words.getFirst().equals("server")) {
       // The server parses its own options, so compare them with its help.
-      String help = Objects.requireNonNull(parser.getSubcommands().get("server")).getUsageMessage();
+      String help = serverHelp();
       return words.stream()
           .filter(word -> word.startsWith("--") && !help.contains(" " + word + " "))
           .map(word -> words + ": the server's help has no " + word)

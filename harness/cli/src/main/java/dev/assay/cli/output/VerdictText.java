@@ -63,6 +63,10 @@ public final class VerdictText {
             ? "none"
             : TerminalText.line(String.join(", ", judgement.kindsProven())),
         judgement.leaders().size());
+    printNotes(judged, out);
+  }
+
+  private static void printNotes(JudgedRun judged, PrintStream out) {
     judged.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
     out.println("  report: " + judged.files().report());
     out.println(

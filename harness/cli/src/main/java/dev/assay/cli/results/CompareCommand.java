@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Compares two runs. */
-@Command(
-    name = "compare")
+@Command(name = "compare")
 public final class CompareCommand extends Subcommand.WithJson {
   @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "first")
   private Path first = Path.of("");

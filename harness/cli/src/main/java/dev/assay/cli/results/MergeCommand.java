@@ -20,17 +20,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Joins the parts of a sharded command. */
-@Command(
-    name = "merge")
+@Command(name = "merge")
 public final class MergeCommand extends Subcommand.WithJson {
   private static final int MOST_PRINTED = 50;
 
   @Parameters(paramLabel = "DIR", descriptionKey = "folders")
   private List<Path> folders = List.of(Path.of("results"));
 
-  @Option(
-      names = "--out",
-      paramLabel = "DIR")
+  @Option(names = "--out", paramLabel = "DIR")
   private @Nullable Path out;
 
   @Override

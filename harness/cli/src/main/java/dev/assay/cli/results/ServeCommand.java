@@ -13,10 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Serves all runs to a browser on this machine. */
-@Command(
-    name = "serve")
+@Command(name = "serve")
 public final class ServeCommand extends Subcommand {
-
   @Option(names = "--port", paramLabel = "P")
   private int port = 7878;
 

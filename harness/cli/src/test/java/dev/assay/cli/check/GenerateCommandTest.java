@@ -122,9 +122,9 @@ final class GenerateCommandTest {
     words.addAll(List.of("--independent", "--seed", "1"));
     Stream.of(keys).filter(word -> !word.isEmpty()).forEach(words::add);
     String printed = printed(() -> Main.execute(words.toArray(String[]::new)));
-    String command = printed.lines().filter(line -> line.startsWith("judge it: ")).toList().get(0);
+    String command = printed.lines().filter(line -> line.startsWith("check it: ")).toList().get(0);
     assertThat(command.contains("--independent")).isEqualTo(!keys.isEmpty());
-    String[] check = command.substring(command.indexOf("check")).split(" ");
+    String[] check = command.substring(command.indexOf("check --")).split(" ");
     assertThat(Main.execute(check)).as(command).isEqualTo(ExitCode.VALID);
   }
 

@@ -31,6 +31,7 @@ final class OutputPromisesTest {
     suite();
     checks();
     outputs.addJson("bugs list --json", AssayCall.of("bugs", "list", "--json").out());
+    outputs.addJson("list --json", AssayCall.of("list", "models", "--json").out());
     outputs.addJson("bugs hunt --json", call(0, "bugs", "hunt", BUG, "--seed", "1"));
     outputs.addFolder("hunt", Outputs.newest(results, "hunt-"));
     String[] bench = {"bench", "runner", "--seconds", "1", "--rounds", "1", "--json"};

@@ -86,19 +86,26 @@ final class RingCommandTest {
   }
 
   @Test
-  void wrongUsageIsToldInOneLine() {
-    refused(ExitCode.USAGE, "which ring?", "ring");
+  void wrongUsageIsReportedInOneLine() {
+    refused(ExitCode.USAGE, "give exactly one of", "ring");
     refused(ExitCode.USAGE, "the name a", "ring", "--ensembles", "a,a");
-    refused(ExitCode.USAGE, "'x' is no weight", "ring", "--ensembles", "a=x");
+    refused(ExitCode.USAGE, "'x' is not a weight", "ring", "--ensembles", "a=x");
     refused(ExitCode.USAGE, "invalid ensemble name 'b c'", "ring", "--ensembles", "a,b c");
     refused(ExitCode.USAGE, "no ensemble b", "ring", "--ensembles", "a", "--leave", "b");
-    refused(ExitCode.USAGE, "it begins with /", "ring", "--ensembles", "a", "--path", "x");
+    refused(ExitCode.USAGE, "it must begin with /", "ring", "--ensembles", "a", "--path", "x");
     refused(
         ExitCode.USAGE, "one change", "ring", "--ensembles", "a,b", "--leave", "b", "--join", "c");
     refused(ExitCode.USAGE, "the minimum", "ring", "--ensembles", "a", "--virtual-nodes", "1");
-    refused(ExitCode.USAGE, "which ring?", "ring", "--ensembles", "a", "--view", "file");
-    refused(ExitCode.USAGE, "the view says", "ring", "--view", "file", "--virtual-nodes", "8");
-    refused(ExitCode.USAGE, "it is not host:port", "ring", "--at", "here");
+    refused(ExitCode.USAGE, "give exactly one of", "ring", "--ensembles", "a", "--view", "file");
+    refused(
+        ExitCode.USAGE,
+        "a view has its own number",
+        "ring",
+        "--view",
+        "file",
+        "--virtual-nodes",
+        "8");
+    refused(ExitCode.USAGE, "expected HOST:PORT", "ring", "--at", "here");
     refused(ExitCode.USAGE, "--port must be", "ring", "route", "--at", "a:1", "--port", "-1");
     refused(ExitCode.USAGE, "--sets must be", "ring", "measure", "--sets", "0");
   }
