@@ -160,7 +160,7 @@ final class CommandHelp implements IModelTransformer {
     for (String name : names) {
       CommandLine below = parent.subcommands().get(name);
       if (below != null) {
-        String summary = below.getCommandSpec().usageMessage().description()[0];
+        String summary = below.getCommandSpec().usageMessage().description()[0].split("\n", 2)[0];
         rows.append(row(name, COMMAND_COLUMN, summary));
       }
     }

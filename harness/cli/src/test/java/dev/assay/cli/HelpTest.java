@@ -31,7 +31,10 @@ final class HelpTest {
     assertThat(all).hasSizeGreaterThan(15);
     for (CommandSpec command : all) {
       String name = command.qualifiedName();
-      assertThat(command.usageMessage().description()[0]).as(name).endsWith(".");
+      // Lists of commands show only the first line.
+      assertThat(command.usageMessage().description()[0].lines())
+          .as(name)
+          .allMatch(line -> line.endsWith("."));
       // A word that was broken at the end of a line would come back with a space in it.
       String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
       for (ArgSpec argument : command.args()) {

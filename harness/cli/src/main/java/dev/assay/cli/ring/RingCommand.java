@@ -41,7 +41,6 @@ import picocli.CommandLine.Parameters;
       RingLoadCommand.class
     })
 public final class RingCommand extends Subcommand.WithJson {
-
   @Option(names = "--ensembles", split = ",", paramLabel = "NAME[=WEIGHT]")
   private List<String> ensembles = List.of();
 

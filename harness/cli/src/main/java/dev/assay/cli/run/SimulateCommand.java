@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
 /** Deterministic runs of the reference server on virtual time. */
 @Command(name = "simulate")
 public final class SimulateCommand extends Subcommand.WithResults {
-
   @Option(names = "--seeds")
   private long seeds = 100;
 
