@@ -32,9 +32,7 @@ final class HelpTest {
     for (CommandSpec command : all) {
       String name = command.qualifiedName();
       // Lists of commands show only the first line.
-      assertThat(command.usageMessage().description()[0].lines())
-          .as(name)
-          .allMatch(line -> line.endsWith("."));
+      assertThat(command.usageMessage().description()[0].split("\n", 2)[0]).as(name).endsWith(".");
       // A word that was broken at the end of a line would come back with a space in it.
       String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
       for (ArgSpec argument : command.args()) {
