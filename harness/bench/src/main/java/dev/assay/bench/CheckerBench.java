@@ -31,8 +31,8 @@ import dev.assay.checker.zones.Zones;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
+import dev.assay.lab.Trials;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,13 +169,13 @@ public record CheckerBench(
       throws IOException, InterruptedException {
     Rounds.Round round =
         _ -> {
-          long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+          long cpu = Trials.cpuNanos();
           Stopwatch watch = new Stopwatch();
           if (!check.getAsBoolean()) {
             throw new IllegalStateException(name + ": the checker returned the wrong verdict");
           }
           long wall = watch.nanos();
-          cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu;
+          cpu = Trials.cpuNanos() - cpu;
           return List.of(
               new Reading(name, "ms", wall / 1e6), new Reading(name + ".cpu", "ms", cpu / 1e6));
         };

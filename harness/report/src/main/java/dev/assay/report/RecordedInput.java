@@ -118,12 +118,10 @@ public final class RecordedInput {
    * renumbers a crashed process by adding the number of clients.
    */
   static int rows(List<Entry> history) {
-    int highest = 0;
-    for (Entry entry : history) {
-      if (entry.actor() instanceof Actor.Client(int process)) {
-        highest = Math.max(highest, process);
-      }
-    }
+    int highest =
+        history.stream()
+            .mapToInt(entry -> entry.actor() instanceof Actor.Client(int process) ? process : 0)
+            .reduce(0, Math::max);
     for (int rows = 1; rows < MOST_ROWS && rows <= highest; rows++) {
       if (fits(history, rows)) {
         return rows;

@@ -82,12 +82,10 @@ public final class ReportWriter {
   }
 
   private static String title(ReportInput input) {
-    return Wording.title(input.verdict())
-        + " · "
-        + input.spec().workload()
-        + (input.recorded() ? " · " : " on ")
-        + input.system().name()
-        + (input.recorded() ? "" : " · seed " + input.spec().seed());
+    String name = input.system().name();
+    String where =
+        input.recorded() ? " · " + name : " on " + name + " · seed " + input.spec().seed();
+    return Wording.title(input.verdict()) + " · " + input.spec().workload() + where;
   }
 
   private static String body(PageModel picture) {

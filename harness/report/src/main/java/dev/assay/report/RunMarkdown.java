@@ -17,18 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A run as Markdown: {@code summary.md}, for the page of a CI job or a message. */
-public final class RunMarkdown {
+public record RunMarkdown(ReportInput input, Markdown out) {
   private static final int LONGEST_ASKED = 60;
 
-  private final ReportInput input;
-  private final Markdown out = new Markdown();
-
-  private RunMarkdown(ReportInput input) {
-    this.input = input;
-  }
-
   public static String of(ReportInput input) {
-    return new RunMarkdown(input).written();
+    return new RunMarkdown(input, new Markdown()).written();
   }
 
   private String written() {
@@ -41,10 +34,8 @@ public final class RunMarkdown {
     }
     out.paragraph(Markdown.text(input.reason()));
     input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
-    out.paragraph(
-        Markdown.text(about(input.spec()))
-            + ". To repeat: "
-            + Markdown.code(input.repeatCommand()));
+    String repeat = Markdown.code(input.repeatCommand());
+    out.paragraph(Markdown.text(about(input.spec())) + ". To repeat: " + repeat);
     out.line("| | guarantee | result |");
     out.line("|---|---|---|");
     input.guarantees().forEach(this::row);
@@ -58,15 +49,11 @@ public final class RunMarkdown {
   private String about(RunSpec spec) {
     String faults = spec.faults().isEmpty() ? "no faults" : String.join(", ", spec.faults());
     String bug = spec.bug().isEmpty() ? "" : "; the seeded bug " + spec.bug() + " was enabled";
-    return "%s on %s (%s, %s) under %s; seed %d%s"
-        .formatted(
-            spec.workload(),
-            input.system().name(),
-            spec.cluster(),
-            Wording.count(spec.nodes(), "node"),
-            faults,
-            spec.seed(),
-            bug);
+    String where =
+        "%s (%s, %s)"
+            .formatted(input.system().name(), spec.cluster(), Wording.count(spec.nodes(), "node"));
+    return "%s on %s under %s; seed %d%s"
+        .formatted(spec.workload(), where, faults, spec.seed(), bug);
   }
 
   private void row(Guarantee guarantee) {

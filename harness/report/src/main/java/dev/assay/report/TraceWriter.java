@@ -98,7 +98,7 @@ public final class TraceWriter {
     try {
       try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished), 1 << 16);
           JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
-        new TraceWriter(PageModel.of(input), json).all();
+        new TraceWriter(PageModel.of(input, List.of()), json).all();
       }
       Files.move(unfinished, traceJson, StandardCopyOption.REPLACE_EXISTING);
     } finally {

@@ -190,7 +190,7 @@ final class TraceFormatTest {
     ReportInput sample = sample();
     String json = written(sample);
     assertThat(json).doesNotContainPattern("\"(ts|dur)\":[0-9.]*[^0-9.,}]");
-    Operation first = PageModel.of(sample).history().operations().getFirst();
+    Operation first = PageModel.of(sample, List.of()).history().operations().getFirst();
     assertThat(json)
         .contains(
             "\"ts\":%d.%03d,\"dur\":".formatted(first.start() / 1_000, first.start() % 1_000));

@@ -139,7 +139,7 @@ final class ClientFrames {
           : new ClientReply.Connected(in.int64(), timeout, in.bytes());
     }
     long position = in.int64();
-    Code code = code(in.int32());
+    Code code = Code.of(in.int32());
     return switch (xid) {
       case PING_XID -> new ClientReply.Pong(position);
       case AUTH_XID -> new ClientReply.Authenticated(code == Code.OK);
@@ -165,13 +165,6 @@ final class ClientFrames {
     };
   }
 
-  private static Code code(int number) {
-    return Arrays.stream(Code.values())
-        .filter(code -> code.number() == number)
-        .findFirst()
-        .orElseThrow();
-  }
-
   private static Result result(Operation operation, ByteReader in) {
     return switch (operation) {
       case CREATE2, CREATE_CONTAINER, CREATE_TTL -> new Result.Created(in.string(), stat(in), true);
@@ -181,7 +174,7 @@ final class ClientFrames {
       case GET_CHILDREN2 -> new Result.Children(Frames.texts(in), stat(in));
       case MULTI -> {
         int error = Changes.Outcome.of(new OwnRequests.Answer(0, in)).error();
-        yield error == 0 ? new Result.Checked() : new Result.Failed(code(error));
+        yield error == 0 ? new Result.Checked() : new Result.Failed(Code.of(error));
       }
       default -> new Result.Checked();
     };

@@ -39,10 +39,6 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   private final TreeMap<Integer, Program> programs = new TreeMap<>();
   private final TreeMap<Long, String> leaders = new TreeMap<>();
 
-  public Invariants() {
-    this(true);
-  }
-
   /** Checks nothing unless {@code on}. */
   public Invariants(boolean on) {
     this.on = on;

@@ -10,7 +10,7 @@ final class Storing {
   private static final long SECOND = 1_000_000_000L;
   final World world;
   final Ensemble ensemble;
-  final Invariants invariants = new Invariants();
+  final Invariants invariants = new Invariants(true);
   private final TreeMap<Integer, StoringProgram> programs = new TreeMap<>();
 
   Storing(int nodes, long segmentBytes) {

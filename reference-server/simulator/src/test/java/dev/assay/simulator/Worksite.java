@@ -28,7 +28,7 @@ final class Worksite {
   final World world;
   final Ensemble ensemble;
   final SimCluster cluster;
-  final Invariants invariants = new Invariants();
+  final Invariants invariants = new Invariants(true);
   final List<NodeEvent> events = new ArrayList<>();
   private final List<Coordination> sessions = new ArrayList<>();
   private int acknowledged;

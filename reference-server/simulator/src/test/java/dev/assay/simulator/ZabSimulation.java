@@ -27,7 +27,7 @@ final class ZabSimulation implements Ensemble.Observer {
   private final Ensemble ensemble;
   private final RandomGenerator plan;
   private final RandomGenerator load;
-  private final Invariants invariants = new Invariants();
+  private final Invariants invariants = new Invariants(true);
   private final TreeMap<Integer, RecordingProgram> programs = new TreeMap<>();
   private final List<Delivery> order = new ArrayList<>();
   private final TreeMap<Long, Integer> leaders = new TreeMap<>();

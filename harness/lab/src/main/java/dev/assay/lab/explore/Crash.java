@@ -124,8 +124,7 @@ enum Crash {
    * outlasts the repair of the file. The nodes that are down hold an intact copy of every write.
    */
   private Script damage(CrashPoint point, Script start, Target target, RandomGenerator random) {
-    List<String> others = new ArrayList<>(target.roles(false));
-    others.remove(point.node());
+    List<String> others = target.without(List.of(point.node()));
     List<String> away = others.subList(0, target.minority());
     List<String> behind = others.subList(others.size() - target.minority(), others.size());
     Script lagging =

@@ -53,21 +53,20 @@ public final class ExploreFiles {
   /** The seed of the search in a folder. */
   public static long seed(Path folder) {
     Path file = folder.resolve(JOURNAL);
-    return NoInputException.unlessRead(
-        file,
-        () -> {
-          try (BufferedReader lines = Files.newBufferedReader(file)) {
-            return parse(Objects.requireNonNullElse(lines.readLine(), ""), Head.class).seed();
-          }
-        });
+    try (BufferedReader lines = Files.newBufferedReader(file)) {
+      return parse(file, Objects.requireNonNullElse(lines.readLine(), ""), Head.class).seed();
+    } catch (IOException unreadable) {
+      throw NoInputException.of(file, unreadable);
+    }
   }
 
-  private static <T> T parse(String line, Class<T> type) throws IOException {
+  private static <T> T parse(Path file, String line, Class<T> type) {
+    String cannot = "cannot read " + file + ": the journal ";
     try {
       return Optional.ofNullable(JSON.readValue(line, type))
-          .orElseThrow(() -> new IOException("the journal has an empty line"));
+          .orElseThrow(() -> new NoInputException(cannot + "has an empty line", null));
     } catch (JacksonException damaged) {
-      throw new IOException("the journal is corrupt; start a new search", damaged);
+      throw new NoInputException(cannot + "is corrupt; start a new search", damaged);
     }
   }
 
@@ -78,23 +77,15 @@ public final class ExploreFiles {
       ResultFiles.write(file, JSON.writeValueAsString(head) + "\n");
       return;
     }
-    String text =
-        NoInputException.unlessRead(
-            file, () -> Files.readString(file, StandardCharsets.ISO_8859_1));
-    byte[] whole =
-        text.substring(0, text.lastIndexOf('\n') + 1).getBytes(StandardCharsets.ISO_8859_1);
-    List<String> lines = new String(whole, StandardCharsets.UTF_8).lines().toList();
-    Head earlier =
-        NoInputException.unlessRead(
-            file, () -> parse(lines.isEmpty() ? "" : lines.getFirst(), Head.class));
+    byte[] bytes = NoInputException.unlessRead(file, () -> Files.readAllBytes(file));
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    Head earlier = parse(file, lines.isEmpty() ? "" : lines.getFirst(), Head.class);
     UsageException.refuse(
         !head.equals(earlier),
         "--resume needs the options of the search in %s: %s --seed %d"
             .formatted(folder, earlier.command(), earlier.seed()));
-    lines.stream()
-        .skip(1)
-        .forEach(line ->
-            each.accept(NoInputException.unlessRead(file, () -> parse(line, Outcome.class))));
+    lines.stream().skip(1).forEach(line -> each.accept(parse(file, line, Outcome.class)));
     ResultFiles.write(file, String.join("\n", lines) + "\n");
   }
 

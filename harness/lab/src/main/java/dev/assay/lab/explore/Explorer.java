@@ -81,10 +81,7 @@ public final class Explorer {
       loop.run(
           () -> next(loop, mostFindings),
           (Numbered trial) -> trial(trial, listener, watcher),
-          (_, outcome) ->
-              ended(
-                  outcome.with(outcome.seen(), before + loop.elapsedNanos() / 1_000_000),
-                  listener));
+          (_, outcome) -> ended(outcome, before + loop.elapsedNanos() / 1_000_000, listener));
     } catch (InterruptedRunException _) {
       loop.cancel();
     }
@@ -134,7 +131,8 @@ public final class Explorer {
     }
   }
 
-  private void ended(Outcome outcome, Listener listener) {
+  private void ended(Outcome result, long endMillis, Listener listener) {
+    Outcome outcome = result.with(result.seen(), endMillis);
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
     if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
       String hint = target.watchesDisks() ? "; if it cannot run on FUSE, use --faults mixed" : "";
@@ -142,19 +140,15 @@ public final class Explorer {
     }
     files.append(record(outcome));
     Set<String> evidence = new HashSet<>();
-    findings
-        .distinct()
-        .forEach(each -> evidence.addAll(List.of(each.first.folder(), each.smallest.folder())));
+    for (Finding each : findings.distinct()) {
+      evidence.addAll(List.of(each.first.folder(), each.smallest.folder()));
+    }
     files.prune(outcome.folder(), evidence, outcome.status());
     var _ = write();
-    listener.ended(
-        "%4d %4d s  %-7s %s%s"
-            .formatted(
-                trials.size(),
-                outcome.endMillis() / 1_000,
-                outcome.status().name().toLowerCase(Locale.ROOT),
-                title(outcome.job()),
-                outcome.status() == Status.VALID ? "" : ": " + outcome.reason()));
+    String status = outcome.status().name().toLowerCase(Locale.ROOT);
+    String what =
+        title(outcome.job()) + (outcome.status() == Status.VALID ? "" : ": " + outcome.reason());
+    listener.ended("%4d %4d s  %-7s %s".formatted(trials.size(), endMillis / 1_000, status, what));
   }
 
   /** Records an outcome, and returns it reduced to its new coverage. */

@@ -149,12 +149,9 @@ final class Frontier {
   /** Describes a crash trial. */
   static String describe(Job job) {
     String[] parts = job.features().getFirst().split("[@|]", -1);
-    return "%s: the %s %s (%s)"
-        .formatted(
-            Crash.valueOf(parts[0]).word,
-            parts[2],
-            parts[3].isEmpty() ? "at the end of the phase" : "at " + parts[3],
-            parts[1]);
+    String when = parts[3].isEmpty() ? "the end of the phase" : parts[3];
+    return "%s: the %s at %s (%s)"
+        .formatted(Crash.valueOf(parts[0]).word, parts[2], when, parts[1]);
   }
 
   /** The cheapest crash trial; null once every crash of this shard was tried twice. */
@@ -189,13 +186,11 @@ final class Frontier {
       }
     }
     lastCost = least;
-    return best == null
-        ? null
-        : new Job(
-            Purpose.CRASH,
-            how.at(best.point(), best.script(), target, random),
-            features(best.point(), how),
-            0);
+    if (best == null) {
+      return null;
+    }
+    Script script = how.at(best.point(), best.script(), target, random);
+    return new Job(Purpose.CRASH, script, features(best.point(), how), 0);
   }
 
   /**
@@ -222,23 +217,20 @@ final class Frontier {
     }
     spentMillis.merge(job.purpose(), outcome.millis(), Long::sum);
     boolean basic = job.purpose() == Purpose.LEARN;
-    electionMillis =
-        basic && seen.electionMillis() > 0
-            ? Math.min(electionMillis, seen.electionMillis())
-            : electionMillis;
+    if (basic && seen.electionMillis() > 0) {
+      electionMillis = Math.min(electionMillis, seen.electionMillis());
+    }
     noteClocks(outcome);
     if (job.purpose() == Purpose.CRASH) {
       noteCrash(job.features(), outcome);
     }
-    List<CrashPoint> newPoints =
-        seen.points().stream()
-            .filter(point ->
-                points.size() < MOST_POINTS
-                    && points.putIfAbsent(
-                            point.key(),
-                            new Reachable(point, job.script(), basic || point.step() < 0))
-                        == null)
-            .toList();
+    List<CrashPoint> newPoints = new ArrayList<>();
+    for (CrashPoint point : seen.points()) {
+      Reachable reachable = new Reachable(point, job.script(), basic || point.step() < 0);
+      if (points.size() < MOST_POINTS && points.putIfAbsent(point.key(), reachable) == null) {
+        newPoints.add(point);
+      }
+    }
     List<Integer> newLines =
         seen.templates().stream()
             .filter(line -> templates.size() < MOST_TEMPLATES && templates.add(line))

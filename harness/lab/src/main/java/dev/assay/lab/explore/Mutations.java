@@ -148,12 +148,8 @@ record Mutations(
     Map<String, String> parameters = new TreeMap<>(covered.parameters());
     parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
     Script varied = script.first(at).plus(begin(script, kind).steps().getLast());
-    varied =
-        varied
-            .plus(covered.with(parameters, ""))
-            .work(outageMillis)
-            .end(script.next())
-            .work(outageMillis);
+    varied = varied.plus(covered.with(parameters, "")).work(outageMillis);
+    varied = varied.end(script.next()).work(outageMillis);
     return varied.withSteps(
         Stream.concat(varied.steps().stream(), steps.stream().skip(at + 1)).toList());
   }

@@ -53,11 +53,15 @@ final class Observer {
   private final JudgedRun run;
   private final List<Entry> history;
   private final List<Entry> steps;
-  private final long originMillis;
   private final Map<String, NodeLog> logs = new TreeMap<>();
   private final Map<String, List<Call>> calls = new TreeMap<>();
 
-  private record Call(long millis, String name) {}
+  private record Call(long millis, String name) {
+    static Call of(String line, long originMillis) {
+      String[] pair = line.split(" ", 2);
+      return new Call(Long.parseLong(pair[0]) - originMillis, pair[1]);
+    }
+  }
 
   /** The interval after one step, in milliseconds of history time. */
   private record Phase(String name, int step, long from, long to) {}
@@ -68,19 +72,14 @@ final class Observer {
     this.run = run;
     this.history = History.read(run.files().history()).entries();
     this.steps = nemesis(history, EntryType.INVOKE).toList();
-    this.originMillis = Instant.parse(RunSpecJson.read(run.files().run()).started()).toEpochMilli();
+    long originMillis = Instant.parse(RunSpecJson.read(run.files().run()).started()).toEpochMilli();
     for (String node : run.spec().nodeNames()) {
       Path folder = run.files().nodes().resolve(node);
       logs.put(node, NodeLog.read(folder.resolve("server.log")));
       Path file = folder.resolve(CallLog.FILE);
       List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
       long origin = originMillis + HostClock.aheadMillis(folder);
-      calls.put(
-          node,
-          lines.stream()
-              .map(line -> line.split(" ", 2))
-              .map(pair -> new Call(Long.parseLong(pair[0]) - origin, pair[1]))
-              .toList());
+      calls.put(node, lines.stream().map(line -> Call.of(line, origin)).toList());
     }
   }
 
@@ -95,6 +94,7 @@ final class Observer {
 
   Outcome outcome(Job job, String folder) {
     Judgement judgement = run.judgement();
+    long millis = run.millis();
     boolean proven = judgement.faultsProven() == script.faults().size();
     List<Guarantee> broken =
         RunFindings.violations(judgement).stream()
@@ -103,23 +103,15 @@ final class Observer {
     if (broken.isEmpty()) {
       Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
       return new Outcome(
-          job, status, proven, "", "", judgement.reason(), seen(proven), folder, run.millis(), 0);
+          job, status, proven, "", "", judgement.reason(), seen(proven), folder, millis, 0);
     }
     // A node that exits by itself explains a failed recovery, but not lost or stale data.
     Guarantee first = broken.stream().min(Comparator.comparing(Observer::ofLiveness)).orElseThrow();
     String cause = ofLiveness(first) ? exited().map(logs::get).map(NodeLog::cause).orElse("") : "";
     String anomaly = cause.isEmpty() ? RunFindings.classOf(first) : "survives: node-exits";
+    String reason = first.reason();
     return new Outcome(
-        job,
-        Status.INVALID,
-        proven,
-        anomaly,
-        cause,
-        first.reason(),
-        Seen.NOTHING,
-        folder,
-        run.millis(),
-        0);
+        job, Status.INVALID, proven, anomaly, cause, reason, Seen.NOTHING, folder, millis, 0);
   }
 
   private static boolean ofLiveness(Guarantee guarantee) {

@@ -34,15 +34,8 @@ record Scenarios(Target target, List<String> roles) {
     if (target.minority() > 0) {
       all.add(
           rejoin(start.begin(KILL, follower()).work(WORK_MILLIS).end(), "catch-up from the log"));
-      all.add(
-          rejoin(
-              start
-                  .begin(KILL, leader())
-                  .set(SERVE, followers())
-                  .phase("leader change")
-                  .work(WORK_MILLIS)
-                  .end(),
-              "return of the leader"));
+      Script changed = start.begin(KILL, leader()).set(SERVE, followers()).phase("leader change");
+      all.add(rejoin(changed.work(WORK_MILLIS).end(), "return of the leader"));
       if (target.can(FaultKind.PARTITION_ONE)) {
         // Writes that were never committed are best detected by comparing replicas.
         all.add(deposedLeader(start.withWorkload(target.prefer("replicas", "set", "register"))));
@@ -53,12 +46,8 @@ record Scenarios(Target target, List<String> roles) {
     }
     // Sustained writes lead to snapshots and new log files.
     Script busy = new Script(start.workload(), true, false, start.steps());
-    all.add(
-        rejoin(
-            busy.work(LONG_ABSENCE_MILLIS / 2)
-                .begin(KILL, roles.subList(roles.size() - 1, roles.size()))
-                .end(),
-            ""));
+    List<String> last = List.of(roles.getLast());
+    all.add(rejoin(busy.work(LONG_ABSENCE_MILLIS / 2).begin(KILL, last).end(), ""));
     all.add(rejoin(start.begin(KILL, roles).end(), "restart of all nodes"));
     if (target.minority() > 0) {
       all.add(newLeader(start, WORK_MILLIS, "catch-up from a new leader"));
@@ -74,10 +63,8 @@ record Scenarios(Target target, List<String> roles) {
     List<Script> all = new ArrayList<>();
     String membership = FaultKind.MEMBERSHIP.word();
     if (target.can(FaultKind.MEMBERSHIP) && !start.kinds().contains(membership)) {
-      all.add(
-          rejoin(
-              start.begin(membership, follower()).work(WORK_MILLIS).end(),
-              "joining as a new member"));
+      Script replaced = start.begin(membership, follower()).work(WORK_MILLIS).end();
+      all.add(rejoin(replaced, "joining as a new member"));
     }
     String upgrade = FaultKind.UPGRADE.word();
     if (target.can(FaultKind.UPGRADE) && !start.kinds().contains(upgrade)) {
@@ -115,13 +102,8 @@ record Scenarios(Target target, List<String> roles) {
   private Script newLeader(Script start, long absence, String phase) {
     List<String> others = new ArrayList<>(roles);
     others.removeAll(follower());
-    Script elected =
-        start
-            .begin(KILL, follower())
-            .work(WORK_MILLIS)
-            .begin(KILL, leader())
-            .end()
-            .set(REJOIN, others);
+    Script behind = start.begin(KILL, follower()).work(WORK_MILLIS);
+    Script elected = behind.begin(KILL, leader()).end().set(REJOIN, others);
     return rejoin(elected.work(absence).end(), phase);
   }
 

@@ -87,11 +87,9 @@ public record Target(
 
   /** The command that explores this system. */
   public PastedCommand command() {
+    String usual = place.own().file().isEmpty() && place.own().hosts().isEmpty() ? "3" : "";
     return RepeatCommand.system("explore", place)
-        .option(
-            "--nodes",
-            place.nodes(),
-            place.own().file().isEmpty() && place.own().hosts().isEmpty() ? "3" : "")
+        .option("--nodes", place.nodes(), usual)
         .option("--bug", place.bug())
         .settings(place.settings());
   }

@@ -9,9 +9,7 @@ import dev.assay.engine.bugs.HuntTarget;
 import dev.assay.engine.bugs.Twin;
 import dev.assay.lab.RunFindings;
 import dev.assay.report.suite.HuntTable;
-import dev.assay.report.suite.HuntTable.Fact;
 import dev.assay.report.suite.HuntTable.Kind;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,35 +123,35 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
   }
 
   HuntTable.Row row() {
-    List<Fact> facts = new ArrayList<>();
+    Map<String, String> facts = new LinkedHashMap<>();
     return switch (target) {
       case Hunt hunt -> {
-        facts.add(new Fact("Origin", hunt.bug().origin()));
-        facts.add(new Fact("Violates", hunt.bug().promise()));
-        facts.addAll(sceneFacts());
+        facts.put("Origin", hunt.bug().origin());
+        facts.put("Violates", hunt.bug().promise());
+        addScene(facts);
         if (!hunt.isEquivalent()) {
-          facts.add(new Fact("Expected anomalies", String.join(", ", hunt.declared())));
+          facts.put("Expected anomalies", String.join(", ", hunt.declared()));
         }
         Kind kind = hunt.isEquivalent() ? Kind.EQUIVALENT : Kind.BUG;
         yield row(kind, hunt.bug().change(), hunt.equivalent(), facts);
       }
       case Twin twin -> {
-        facts.add(new Fact("Possible false alarm", twin.origin()));
-        facts.add(new Fact("Holds", twin.promise()));
-        facts.addAll(sceneFacts());
+        facts.put("Possible false alarm", twin.origin());
+        facts.put("Holds", twin.promise());
+        addScene(facts);
         yield row(Kind.TWIN, twin.unusual(), "", facts);
       }
     };
   }
 
-  private HuntTable.Row row(Kind kind, String about, String why, List<Fact> facts) {
+  private HuntTable.Row row(Kind kind, String about, String why, Map<String, String> facts) {
     Verdict verdict = ending().verdict();
     var tries = chases.stream().map(Chase::row).toList();
     return new HuntTable.Row(
         kind, verdict, target.name(), ending().word(), about, why, facts, seen(), rate(), tries);
   }
 
-  private List<Fact> sceneFacts() {
+  private void addScene(Map<String, String> facts) {
     HuntScenario scene = target.scene();
     List<String> sizes = scene.nodes().stream().distinct().map(String::valueOf).toList();
     StringJoiner run = new StringJoiner(", ");
@@ -162,10 +160,9 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
     String calm = TimeRange.text(Math.max(1, scene.calmMillis()));
     run.add(TimeRange.text(scene.faultMillis()) + " of faults and " + calm + " without");
     scene.settings().forEach((key, value) -> run.add(key + "=" + value));
-    return List.of(
-        new Fact("Workload", scene.workload()),
-        new Fact("Faults", scene.faults().isEmpty() ? "none" : String.join(", ", scene.faults())),
-        new Fact("Run", run.toString()),
-        new Fact("Budget", target.seeds() + " seeds per base seed"));
+    facts.put("Workload", scene.workload());
+    facts.put("Faults", scene.faults().isEmpty() ? "none" : String.join(", ", scene.faults()));
+    facts.put("Run", run.toString());
+    facts.put("Budget", target.seeds() + " seeds per base seed");
   }
 }

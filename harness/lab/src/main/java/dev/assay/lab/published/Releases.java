@@ -128,12 +128,11 @@ public record Releases(Path folder, String maven) {
     try {
       boolean ended = process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
       if (!ended || process.exitValue() != 0) {
+        String what =
+            String.join(", ", releases)
+                + (ended ? "" : " within " + LIMIT.toMinutes() + " minutes");
         throw new EnvironmentException(
-            "Maven could not download ZooKeeper %s%s; see its output in %s"
-                .formatted(
-                    String.join(", ", releases),
-                    ended ? "" : " within " + LIMIT.toMinutes() + " minutes",
-                    log));
+            "Maven could not download ZooKeeper %s; see its output in %s".formatted(what, log));
       }
     } finally {
       process.destroyForcibly();

@@ -16,6 +16,7 @@ import dev.assay.lab.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
+import dev.assay.report.page.Page;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.SuiteJUnit;
 import dev.assay.report.suite.SuiteMarkdown;
@@ -221,6 +222,6 @@ public final class Suite {
   /** A relative link, so that the folder of results can be moved. */
   private String link(Path report) {
     Path relative = folder.toAbsolutePath().relativize(report.toAbsolutePath());
-    return relative.toString().replace("%", "%25").replace("#", "%23").replace("?", "%3F");
+    return Page.link(relative.toString());
   }
 }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * suite's seed, the cell and a number, so removing a cell does not affect the others. Every cell
  * runs once before any runs twice, which preserves breadth when time is short.
  */
-public final class SuitePlan {
+public record SuitePlan(SuiteRequest request) {
   private static final int CLIENTS = 8;
 
   /** In the simulator, operations per second over all clients. */
@@ -38,14 +38,8 @@ public final class SuitePlan {
 
   private static final String NONE = "none";
 
-  private final SuiteRequest request;
-
   private record Cell(
       SuiteRequest.Tested system, String workload, List<String> words, List<String> kinds) {}
-
-  private SuitePlan(SuiteRequest request) {
-    this.request = request;
-  }
 
   /** In order. Throws {@link IllegalArgumentException} for an unknown or impossible fault. */
   public static List<ChosenRun> of(SuiteRequest request) {
@@ -81,7 +75,7 @@ public final class SuitePlan {
   /** With few workloads each gets several cells, since a run has time for only a few kinds. */
   private List<Cell> paired(SuiteRequest.Tested system, List<String> workloads) {
     List<String> all = FaultKinds.expand(List.of("all"), request.base().nodes(), system.means());
-    Map<String, Set<String>> paired = new FaultPairing(all).paired(workloads);
+    Map<String, Set<String>> paired = new FaultPairing(all, new TreeMap<>()).paired(workloads);
     List<Cell> cells = new ArrayList<>();
     paired.forEach((workload, own) -> {
       List<String> kinds = List.copyOf(own);
@@ -152,16 +146,9 @@ public final class SuitePlan {
    * declared} for it. Unused kinds are then dealt out, and workloads with too few get the least
    * used.
    */
-  private static final class FaultPairing {
+  private record FaultPairing(List<String> kinds, Map<String, Integer> uses) {
     /** A cluster size at which all fault kinds of the seeded bugs are possible. */
     private static final int MANY_NODES = 9;
-
-    private final List<String> kinds;
-    private final Map<String, Integer> uses = new TreeMap<>();
-
-    FaultPairing(List<String> kinds) {
-      this.kinds = kinds;
-    }
 
     /** The kinds of each workload, starting with those known to break it. */
     Map<String, Set<String>> paired(List<String> workloads) {

@@ -43,10 +43,8 @@ public record SuiteRequest(
     public static Tested of(RunSpec base) throws IOException {
       Backend backend = Backends.of(base);
       SystemUnderTest system = backend.simulated() ? null : Systems.of(base.own(), base.system());
-      return new Tested(
-          base.system(),
-          backend.means(system, base.settings(), base.own()),
-          Systems.unserved(system));
+      FaultKinds.Means means = backend.means(system, base.settings(), base.own());
+      return new Tested(base.system(), means, Systems.unserved(system));
     }
 
     boolean serves(String workload) {

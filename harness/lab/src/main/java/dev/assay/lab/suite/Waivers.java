@@ -75,10 +75,8 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       }
     }
     if (!fields[0].equals(Waiver.ANY) && !workloads.contains(fields[0])) {
-      throw wrong(
-          line,
-          "unknown workload %s; use * or one of %s"
-              .formatted(fields[0], String.join(", ", workloads)));
+      String known = String.join(", ", workloads);
+      throw wrong(line, "unknown workload %s; use * or one of %s".formatted(fields[0], known));
     }
     if (fields[2].equals(Waiver.ANY)) {
       throw wrong(line, "name one guarantee, such as linearizable; * would hide everything");

@@ -14,6 +14,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * Draws a failure as a graph: for operations, the partial linearizations, their states and why none
@@ -212,27 +214,23 @@ public final class GraphDiagram {
 
     int width() {
       double beside = ring ? between() : 0;
-      return MARGIN
-          + (int)
-              boxes.stream()
-                  .mapToDouble(box -> Math.max(box.left() + box.width(), box.x() + beside))
-                  .max()
-                  .orElse(0);
+      return MARGIN + (int) most(box -> Math.max(box.left() + box.width(), box.x() + beside));
     }
 
     int height() {
-      return MARGIN
-          + (int) boxes.stream().mapToDouble(box -> box.top() + box.height()).max().orElse(0);
+      return MARGIN + (int) most(box -> box.top() + box.height());
+    }
+
+    private double most(ToDoubleFunction<Box> measure) {
+      return boxes.stream().mapToDouble(measure).max().orElse(0);
     }
 
     private Box box(int number) {
       Node node = graph.nodes().get(number);
-      List<String> lines =
-          new ArrayList<>(
-              node.lines().stream()
-                  .limit(MOST_LINES)
-                  .map(line -> Wording.cut(line, MOST_LETTERS))
-                  .toList());
+      List<String> lines = new ArrayList<>();
+      node.lines().stream()
+          .limit(MOST_LINES)
+          .forEach(line -> lines.add(Wording.cut(line, MOST_LETTERS)));
       int more = node.lines().size() - lines.size();
       if (more > 0) {
         lines.add("… and " + Wording.count(more, "line"));
@@ -252,11 +250,7 @@ public final class GraphDiagram {
       int[] column = new int[boxes.size()];
       graph.edges().forEach(edge -> missing[edge.to()]++);
       Deque<Integer> ready = new ArrayDeque<>();
-      for (int i = 0; i < missing.length; i++) {
-        if (missing[i] == 0) {
-          ready.add(i);
-        }
-      }
+      IntStream.range(0, missing.length).filter(i -> missing[i] == 0).forEach(ready::add);
       int placed = 0;
       while (!ready.isEmpty()) {
         int node = ready.remove();
@@ -317,8 +311,8 @@ public final class GraphDiagram {
     private void inRing() {
       int count = boxes.size();
       int left = count == 2 ? 1 : (count + 1) / 2;
-      double widest = boxes.stream().mapToDouble(Box::width).max().orElse(0);
-      double step = boxes.stream().mapToDouble(Box::height).max().orElse(0) + BETWEEN_LINKS;
+      double widest = most(Box::width);
+      double step = most(Box::height) + BETWEEN_LINKS;
       double top = step / 2 + (count == 2 ? BETWEEN_LINKS : 0);
       double all = (left - 1) * step;
       for (int i = 0; i < count; i++) {

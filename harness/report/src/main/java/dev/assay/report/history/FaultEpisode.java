@@ -100,11 +100,9 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   }
 
   public List<String> nodes() {
-    Object nodes = field(begin.completion(), "nodes");
-    if (nodes == null) {
-      nodes = field(begin.invocation(), "nodes");
-    }
-    return nodes instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
+    Entry answer = begin.completion();
+    Entry source = answer == null || field(answer, "nodes") == null ? begin.invocation() : answer;
+    return Events.texts(Events.fields(source), "nodes");
   }
 
   private List<String> links() {

@@ -134,8 +134,8 @@ public record LogExcerpt(String file, List<Line> lines) {
       Path log, Instant started, long from, long to, Interval window, LogTemplates templates) {
     Nearest begin = new Nearest(from);
     Nearest end = new Nearest(to);
-    Rarest near = new Rarest(templates);
-    Rarest untimed = new Rarest(templates);
+    Rarest near = new Rarest(templates, new TreeMap<>());
+    Rarest untimed = new Rarest(templates, new TreeMap<>());
     scan(
         log,
         started,
@@ -165,18 +165,11 @@ public record LogExcerpt(String file, List<Line> lines) {
   }
 
   /** One line each of the rarest templates. */
-  private static final class Rarest {
+  private record Rarest(LogTemplates templates, Map<Integer, Rare> best) {
     private static final Comparator<Rare> ORDER =
         Comparator.comparingLong(Rare::count).thenComparingLong(Rare::distance);
 
-    private final LogTemplates templates;
-    private final Map<Integer, Rare> best = new TreeMap<>();
-
     private record Rare(Line line, long count, long distance) {}
-
-    private Rarest(LogTemplates templates) {
-      this.templates = templates;
-    }
 
     private void offer(Line line, long distance) {
       int template = LogTemplates.of(line.text());

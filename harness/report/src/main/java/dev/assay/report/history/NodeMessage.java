@@ -42,12 +42,9 @@ public record NodeMessage(String from, String to, long sent, @Nullable Long arri
     if (Files.notExists(file)) {
       return messages;
     }
-    int number = 0;
     for (String line : Files.readAllLines(file)) {
-      int at = ++number;
-      messages.add(
-          parsed(line)
-              .orElseThrow(() -> new IOException("%s line %d is malformed".formatted(file, at))));
+      String problem = "%s line %d is malformed".formatted(file, messages.size() + 1);
+      messages.add(parsed(line).orElseThrow(() -> new IOException(problem)));
     }
     return messages;
   }

@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.verdict.KnownThen;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,12 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
   /** Whether the index of its invocation or of its completion passes a test. */
   public boolean hasLine(LongPredicate test) {
     return test.test(invocation.index()) || (completion != null && test.test(completion.index()));
+  }
+
+  /** Removes the indexes of its lines from a set; returns whether the set had any. */
+  public boolean removeFrom(Set<Long> lines) {
+    boolean invoked = lines.remove(invocation.index());
+    return (completion != null && lines.remove(completion.index())) || invoked;
   }
 
   /** The client's process number; 0 if the actor is not a client. */

@@ -118,12 +118,7 @@ record CounterexampleSection(PageModel picture) {
     guarantee.evidence().forEach(entry -> lines.add(entry.index()));
     List<Operation> found = new ArrayList<>();
     for (Operation operation : picture.history().operations()) {
-      Entry completion = operation.completion();
-      boolean named = lines.remove(operation.invocation().index());
-      if (completion != null && lines.remove(completion.index())) {
-        named = true;
-      }
-      if (named) {
+      if (operation.removeFrom(lines)) {
         found.add(operation);
       }
     }

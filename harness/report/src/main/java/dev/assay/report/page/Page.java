@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a single-file page from a template and its parts. */
@@ -78,11 +79,9 @@ public final class Page {
   }
 
   private static String joined(List<String> names, String prefix, String suffix) {
-    StringBuilder text = new StringBuilder();
-    for (String name : names) {
-      text.append(resource(prefix + name + suffix)).append('\n');
-    }
-    return text.toString();
+    return names.stream()
+        .map(name -> resource(prefix + name + suffix) + "\n")
+        .collect(Collectors.joining());
   }
 
   private static String resource(String name) {

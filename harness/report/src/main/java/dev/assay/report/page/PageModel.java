@@ -3,7 +3,6 @@ package dev.assay.report.page;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.report.ReportInput;
-import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
@@ -39,10 +38,6 @@ public record PageModel(
     List<Entry> marks,
     List<String> files) {
 
-  public static PageModel of(ReportInput input) {
-    return of(input, List.of());
-  }
-
   public static PageModel of(ReportInput input, List<String> files) {
     RunHistory history = RunHistory.of(input.history());
     Set<Long> flagged = new HashSet<>();
@@ -60,17 +55,12 @@ public record PageModel(
   }
 
   private static List<Entry> marks(List<Entry> lines, RunHistory history, Set<Long> flagged) {
-    Set<Long> left = new HashSet<>(flagged);
-    for (Operation operation : left.isEmpty() ? List.<Operation>of() : history.operations()) {
-      left.remove(operation.invocation().index());
-      Entry completion = operation.completion();
-      if (completion != null) {
-        left.remove(completion.index());
-      }
+    if (flagged.isEmpty()) {
+      return List.of();
     }
-    return left.isEmpty()
-        ? List.of()
-        : lines.stream().filter(line -> left.contains(line.index())).toList();
+    Set<Long> left = new HashSet<>(flagged);
+    history.operations().forEach(operation -> operation.removeFrom(left));
+    return lines.stream().filter(line -> left.contains(line.index())).toList();
   }
 
   /** A selector for the items nearest to the evidence of the violations. */
@@ -90,10 +80,6 @@ public record PageModel(
   /** Whether the operation is evidence of a violation. */
   public boolean flagged(Operation operation) {
     return operation.hasLine(flagged::contains);
-  }
-
-  List<FaultEpisode> provenFaults() {
-    return history.faults().stream().filter(FaultEpisode::proven).toList();
   }
 
   /** The number of leadership periods seen. */

@@ -137,8 +137,8 @@ public record Section(String id, String title, Consumer<Html> content) {
       if (picture.input().recorded()) {
         html.fact("History", spec.system());
         html.fact("Checked as", spec.workload());
-        pairs(html, "version of ", picture.input().versions());
-        html.fact("Lines", Wording.count(picture.input().history().size()));
+        html.versions(picture.input().versions())
+            .fact("Lines", Wording.count(picture.input().history().size()));
         html.close();
         return;
       }
@@ -160,32 +160,16 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.fact("Faults", faults + (policy.paced() ? pace : ""));
       html.fact("Seed", Long.toString(spec.seed()));
       optional(html, "Seeded bug", spec.bug());
-      pairs(html, "", spec.settings());
-      pairs(html, "version of ", picture.input().versions());
+      spec.settings().forEach(html::fact);
+      html.versions(picture.input().versions());
       html.fact("History", Wording.count(picture.input().history().size(), "line"));
-      html.close();
-      files(html);
-    }
-
-    private static void pairs(Html html, String prefix, Map<String, String> pairs) {
-      pairs.forEach((name, value) -> html.fact(prefix + name, value));
+      html.close().related(picture.files());
     }
 
     private static void optional(Html html, String name, String value) {
       if (!value.isEmpty()) {
         html.fact(name, value);
       }
-    }
-
-    private void files(Html html) {
-      if (picture.files().isEmpty()) {
-        return;
-      }
-      html.open("p", "class", "note").text("Related files: ");
-      for (String file : picture.files()) {
-        html.leaf("a", file, "href", file).text(" ");
-      }
-      html.close();
     }
   }
 

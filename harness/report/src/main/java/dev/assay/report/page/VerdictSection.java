@@ -6,6 +6,7 @@ import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.SystemLabel;
 import dev.assay.report.RecordedInput;
 import dev.assay.report.ReportInput;
+import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
@@ -91,7 +92,7 @@ record VerdictSection(PageModel picture) {
 
   private void facts(Html html) {
     RunHistory history = picture.history();
-    int proven = picture.provenFaults().size();
+    long proven = history.faults().stream().filter(FaultEpisode::proven).count();
     html.open("dl", "class", "facts");
     html.fact("Exit code", picture.exitCode() + (history.interrupted() ? " (interrupted)" : ""));
     if (picture.input().recorded()) {

@@ -13,18 +13,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The page of two runs side by side; it opens from disk and needs no script. */
-public final class ComparePage {
+public record ComparePage(Comparison comparison, Function<Path, String> links, Html html) {
   private static final List<String> STYLES =
       List.of("base", "sections", "results", "compare", "print");
-
-  private final Comparison comparison;
-  private final Function<Path, String> links;
-  private final Html html = new Html();
-
-  private ComparePage(Comparison comparison, Function<Path, String> links) {
-    this.comparison = comparison;
-    this.links = links;
-  }
 
   /** Writes the page atomically, creating its folder if needed. */
   public static void write(Comparison comparison, Path file) throws IOException {
@@ -35,16 +26,17 @@ public final class ComparePage {
     Files.createDirectories(folder);
     Function<Path, String> links =
         run -> folder.relativize(run.toAbsolutePath().normalize()).toString();
-    Page.write("hunt.html", new ComparePage(comparison, links).parts(), file);
+    Page.write("hunt.html", parts(comparison, links), file);
   }
 
   /** The page as text; {@code links} maps a run's folder to its path from the page. */
   public static String text(Comparison comparison, Function<Path, String> links) {
-    return Page.text("hunt.html", new ComparePage(comparison, links).parts());
+    return Page.text("hunt.html", parts(comparison, links));
   }
 
-  private Map<String, Supplier<String>> parts() {
-    return Page.parts("Two runs compared", STYLES, this::body);
+  private static Map<String, Supplier<String>> parts(
+      Comparison runs, Function<Path, String> links) {
+    return Page.parts("Two runs compared", STYLES, new ComparePage(runs, links, new Html())::body);
   }
 
   private String body() {
@@ -63,16 +55,13 @@ public final class ComparePage {
   }
 
   private void run(String which, RunSummary run) {
+    String folder = Page.link(links.apply(run.folder()).replace('\\', '/'));
     html.open("article").leaf("h2", which);
     html.open("p");
     VerdictBadge.word(html, run.standing().word());
-    html.text(" ").leaf("a", "report", "href", report(run)).close();
+    html.text(" ").leaf("a", "report", "href", folder + "/report.html").close();
     html.leaf("p", run.findings().reason(), "class", "reason");
     html.leaf("code", run.folder().toString()).close();
-  }
-
-  private String report(RunSummary run) {
-    return Page.link(links.apply(run.folder()).replace('\\', '/')) + "/report.html";
   }
 
   private void group(String group) {
@@ -80,8 +69,7 @@ public final class ComparePage {
     html.open("div", "class", "scroll").open("table", "class", "compared");
     html.headings("", "First", "Second", "");
     comparison.rows().stream()
-        .filter(row -> row.group().equals(group))
-        .filter(row -> !row.words(row.first()).isEmpty() || !row.words(row.second()).isEmpty())
+        .filter(row -> row.group().equals(group) && !row.blank())
         .forEach(this::row);
     html.close(4);
   }

@@ -44,6 +44,10 @@ public final class Comparison {
       return !first.equals(second);
     }
 
+    boolean blank() {
+      return words(first).isEmpty() && words(second).isEmpty();
+    }
+
     String words(Object value) {
       if (!(value instanceof Long number)) {
         return String.valueOf(value);
@@ -144,11 +148,9 @@ public final class Comparison {
   }
 
   private void latency(String name, String kind, Function<TimeBins.Quantiles, Long> quantile) {
-    add(
-        "latency",
-        name,
-        Unit.MICROS,
-        figures -> Optional.ofNullable(figures.latency().get(kind)).map(quantile).orElse(-1L));
+    Function<RunFigures, Object> micros =
+        figures -> Optional.ofNullable(figures.latency().get(kind)).map(quantile).orElse(-1L);
+    add("latency", name, Unit.MICROS, micros);
   }
 
   private void faults() {
@@ -190,21 +192,19 @@ public final class Comparison {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("first", first.run().folder().toString());
     json.put("second", second.run().folder().toString());
-    json.put(
-        "rows",
-        rows.stream()
-            .map(row -> {
-              Map<String, Object> fields = new LinkedHashMap<>();
-              fields.put("group", row.group());
-              fields.put("name", row.name());
-              fields.put("first", row.first());
-              fields.put("second", row.second());
-              fields.put("unit", row.unit().name().toLowerCase(Locale.ROOT));
-              fields.put("differs", row.differs());
-              return fields;
-            })
-            .toList());
+    json.put("rows", rows.stream().map(Comparison::toMap).toList());
     return json;
+  }
+
+  private static Map<String, Object> toMap(Row row) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("group", row.group());
+    fields.put("name", row.name());
+    fields.put("first", row.first());
+    fields.put("second", row.second());
+    fields.put("unit", row.unit().name().toLowerCase(Locale.ROOT));
+    fields.put("differs", row.differs());
+    return fields;
   }
 
   public List<String> lines() {
@@ -213,7 +213,7 @@ public final class Comparison {
     lines.add("second: " + second.run().folder());
     String group = "";
     for (Row row : rows) {
-      if (row.words(row.first()).isEmpty() && row.words(row.second()).isEmpty()) {
+      if (row.blank()) {
         continue;
       }
       if (!row.group().equals(group)) {

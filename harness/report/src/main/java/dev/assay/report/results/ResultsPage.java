@@ -23,34 +23,23 @@ import java.util.stream.Stream;
  * The page of all runs. As {@code index.html} it opens from disk; under {@code assay serve} it also
  * shows the progress of live runs and compares two runs.
  */
-public final class ResultsPage {
+public record ResultsPage(Results results, Path root, boolean served, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "results");
   private static final String NO_REQUESTS = "default-src 'none'";
   private static final String OWN_REQUESTS = "default-src 'none'; connect-src 'self'";
 
-  private final Results results;
-  private final Path root;
-  private final boolean served;
-  private final Html html = new Html();
-
-  private ResultsPage(Results results, Path root, boolean served) {
-    this.results = results;
-    this.root = root;
-    this.served = served;
-  }
-
   /** Writes {@code index.html} atomically into the results folder. */
   public static void write(Results results, Path root) throws IOException {
-    Page.write(
-        "results.html", new ResultsPage(results, root, false).parts(), root.resolve("index.html"));
+    Page.write("results.html", parts(results, root, false), root.resolve("index.html"));
   }
 
   public static String served(Results results, Path root) {
-    return Page.text("results.html", new ResultsPage(results, root, true).parts());
+    return Page.text("results.html", parts(results, root, true));
   }
 
-  private Map<String, Supplier<String>> parts() {
-    Map<String, Supplier<String>> parts = Page.parts("Assay · all runs", STYLES, this::body);
+  private static Map<String, Supplier<String>> parts(Results results, Path root, boolean served) {
+    ResultsPage page = new ResultsPage(results, root, served, new Html());
+    Map<String, Supplier<String>> parts = Page.parts("Assay · all runs", STYLES, page::body);
     parts.put("requests", () -> served ? OWN_REQUESTS : NO_REQUESTS);
 
     Page.script(served ? List.of("results", "live") : List.of("results"), parts);
@@ -64,7 +53,7 @@ public final class ResultsPage {
     html.leaf("a", "Seeded-bug searches", "href", "#hunts").close(2).open("main");
     if (served) {
       html.open("section", "id", "live").leaf("h2", "In progress");
-      boolean busy = results.runs().stream().anyMatch(run -> run.standing() == Standing.RUNNING);
+      boolean busy = count(results.runs(), Standing.RUNNING) > 0;
       html.open("div", "id", "live-runs", "class", busy ? "busy" : "");
       html.note("Loading…").close(2);
     }
@@ -97,12 +86,16 @@ public final class ResultsPage {
     html.open("dl", "class", "facts");
     html.fact("Runs", Wording.count(results.runs().size()));
     for (Standing standing : Standing.values()) {
-      long count = results.runs().stream().filter(run -> run.standing() == standing).count();
+      long count = count(results.runs(), standing);
       if (count > 0) {
         html.fact(standing.mark() + " " + standing.word(), Wording.count(count));
       }
     }
     html.close();
+  }
+
+  private static long count(List<RunSummary> runs, Standing standing) {
+    return runs.stream().filter(run -> run.standing() == standing).count();
   }
 
   private void filters() {
@@ -262,10 +255,6 @@ public final class ResultsPage {
       html.open("td");
       picture(html, members.subList(Math.max(0, members.size() - SHOWN), members.size()));
       html.close(2);
-    }
-
-    private static long count(List<RunSummary> members, Standing standing) {
-      return members.stream().filter(run -> run.standing() == standing).count();
     }
 
     private void picture(Html html, List<RunSummary> members) {

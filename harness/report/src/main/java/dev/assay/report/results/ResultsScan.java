@@ -1,18 +1,15 @@
 package dev.assay.report.results;
 
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.AccessDeniedException;
-import java.util.stream.Stream;
 import dev.assay.report.results.ResultsScan.Results.Batch;
 import dev.assay.report.results.RunSummary.LeanJson;
 import dev.assay.report.results.RunSummary.Standing;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -22,11 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Scans a results folder: runs are two levels deep; suites, seeded-bug searches and the sample run
- * are one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by one
- * thread at a time.
+ * are one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by
+ * one thread at a time.
  */
 public final class ResultsScan {
   private final Path results;
@@ -111,14 +109,9 @@ public final class ResultsScan {
   }
 
   private static Batch suite(String page, LeanJson json) {
-    String about =
-        "%s profile, %s, cluster %s, seed %d"
-            .formatted(
-                json.text("profile"),
-                String.join(
-                    ", ", json.list("systems").stream().map(it -> it.text("name")).toList()),
-                json.text("cluster"),
-                json.number("seed"));
+    List<String> systems = json.list("systems").stream().map(it -> it.text("name")).toList();
+    String where = String.join(", ", systems) + ", cluster " + json.text("cluster");
+    String about = json.text("profile") + " profile, " + where + ", seed " + json.number("seed");
     return new Batch(page, json.text("verdict"), json.text("began"), about, json.text("reason"));
   }
 
@@ -131,19 +124,16 @@ public final class ResultsScan {
     List<LeanJson> twins =
         entries.stream().filter(entry -> entry.text("kind").equals("benign")).toList();
     String found =
-        "%d of %s caught, %d of %s flagged"
-            .formatted(
-                bugs.stream().filter(entry -> entry.isTrue("caught")).count(),
-                Wording.count(bugs.size(), "bug"),
-                twins.stream().filter(entry -> entry.isTrue("caught")).count(),
-                Wording.count(twins.size(), "negative control"));
+        caught(bugs, "bug") + " caught, " + caught(twins, "negative control") + " flagged";
+    String runs = Wording.count(json.number("runs"), "run");
     String about =
-        "cluster %s, %s, seed %d"
-            .formatted(
-                json.text("cluster"),
-                Wording.count(json.number("runs"), "run"),
-                json.number("seed"));
+        "cluster " + json.text("cluster") + ", " + runs + ", seed " + json.number("seed");
     return new Batch(page, json.text("verdict"), json.text("began"), about, found);
+  }
+
+  private static String caught(List<LeanJson> entries, String thing) {
+    long caught = entries.stream().filter(entry -> entry.isTrue("caught")).count();
+    return caught + " of " + Wording.count(entries.size(), thing);
   }
 
   private static String stamp(Path file) {

@@ -3,6 +3,7 @@ package dev.assay.report.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -138,19 +139,15 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
   private static Findings findings(LeanJson json) {
     Map<String, String> guarantees = new TreeMap<>();
+    Set<String> anomalies = new LinkedHashSet<>();
     for (LeanJson guarantee : json.list("guarantees")) {
       guarantees.put(guarantee.text("name"), guarantee.text("verdict"));
+      anomalies.add(guarantee.text("anomaly"));
     }
+    anomalies.remove("");
+    long ok = json.fields().path("operations").path("ok").asLong(0);
     return new Findings(
-        json.text("reason"),
-        guarantees,
-        json.list("guarantees").stream()
-            .map(guarantee -> guarantee.text("anomaly"))
-            .filter(anomaly -> !anomaly.isEmpty())
-            .distinct()
-            .toList(),
-        json.inner("operations").number("ok"),
-        json.number("leaders"));
+        json.text("reason"), guarantees, List.copyOf(anomalies), ok, json.number("leaders"));
   }
 
   /**
@@ -204,11 +201,6 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     /** A list of strings; empty if absent. */
     List<String> texts(String name) {
       return fields.path(name).valueStream().map(text -> text.stringValue("")).toList();
-    }
-
-    /** A nested object; empty if absent. */
-    LeanJson inner(String name) {
-      return new LeanJson(fields.path(name));
     }
 
     /** A list of objects; empty if absent. */

@@ -15,21 +15,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Writes {@code explore.html}: one file that opens from disk and needs no script. */
-public final class ExplorePage {
+public record ExplorePage(ExploreTable table, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "explore", "print");
   private static final int WIDTH = 800;
   private static final int HEIGHT = 160;
 
-  private final ExploreTable table;
-  private final Html html = new Html();
-
-  private ExplorePage(ExploreTable table) {
-    this.table = table;
-  }
-
   public static void write(ExploreTable table, Path file) throws IOException {
     String title = "Explore " + table.system() + " · " + Wording.title(table.overall());
-    Page.write("hunt.html", Page.parts(title, STYLES, () -> new ExplorePage(table).body()), file);
+    Page.write(
+        "hunt.html", Page.parts(title, STYLES, new ExplorePage(table, new Html())::body), file);
   }
 
   private String body() {
@@ -81,10 +75,8 @@ public final class ExplorePage {
     int most = Math.max(1, table.trials().isEmpty() ? 0 : table.trials().getLast().coverage());
     StringBuilder path = new StringBuilder("M0 " + HEIGHT);
     for (Trial trial : table.trials()) {
-      path.append(" H")
-          .append(x(trial.endMillis()))
-          .append(" V")
-          .append(HEIGHT - (long) HEIGHT * trial.coverage() / most);
+      long y = HEIGHT - (long) HEIGHT * trial.coverage() / most;
+      path.append(" H").append(x(trial.endMillis())).append(" V").append(y);
     }
     html.open("section", "id", "coverage").leaf("h2", "Coverage over time");
     html.note(
@@ -128,16 +120,13 @@ public final class ExplorePage {
       html.open("tr").leaf("td", point.role()).open("td");
       html.value(point.event().isEmpty() ? "(end of the phase)" : point.event());
       html.close().open("td").value(point.previous()).close().open("td");
-      point
-          .tried()
-          .forEach((fault, status) ->
-              html.badge(
-                      status.tone,
-                      status.mark,
-                      fault + (status == Status.NOT_RUN ? " (not reached)" : ""))
-                  .text(" "));
+      point.tried().forEach(this::tried);
       html.close(2);
     }
     html.close(4);
+  }
+
+  private void tried(String fault, Status status) {
+    status.badge(html, fault + (status == Status.NOT_RUN ? " (not reached)" : "")).text(" ");
   }
 }

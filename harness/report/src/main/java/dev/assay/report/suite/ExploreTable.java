@@ -43,7 +43,11 @@ public record ExploreTable(
       String state,
       String schedule,
       String again,
-      String report) {}
+      String report) {
+    private Part.Case asCase() {
+      return new Part.Case("finding " + number + ": " + name, status, reason, again, report);
+    }
+  }
 
   /**
    * A crash point; {@code event} is empty for the end of the phase. {@code tried} has each fault's
@@ -132,15 +136,7 @@ public record ExploreTable(
     Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;
     return findings.isEmpty()
         ? List.of(new Part.Case("explore " + system, status, reason, command, ""))
-        : findings.stream()
-            .map(each ->
-                new Part.Case(
-                    "finding " + each.number() + ": " + each.name(),
-                    each.status(),
-                    each.reason(),
-                    each.again(),
-                    each.report()))
-            .toList();
+        : findings.stream().map(Finding::asCase).toList();
   }
 
   public void writeJUnit(Path file) throws IOException {

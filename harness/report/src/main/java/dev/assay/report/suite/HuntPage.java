@@ -13,22 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Writes {@code hunt.html}: one file that opens from disk and needs no script. */
-public final class HuntPage {
+public record HuntPage(HuntTable table, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "hunt", "print");
   private static final Comparator<Row> FAILURES_FIRST =
       Comparator.comparingInt((Row row) -> Wording.badness(row.verdict())).thenComparing(Row::name);
 
-  private final HuntTable table;
-  private final Html html = new Html();
-
-  private HuntPage(HuntTable table) {
-    this.table = table;
-  }
-
   /** Writes the page atomically. */
   public static void write(HuntTable table, Path file) throws IOException {
     String title = "Seeded bugs · " + Wording.title(table.verdict());
-    Page.write("hunt.html", Page.parts(title, STYLES, () -> new HuntPage(table).body()), file);
+    Page.write("hunt.html", Page.parts(title, STYLES, new HuntPage(table, new Html())::body), file);
   }
 
   private String body() {
@@ -54,7 +47,8 @@ public final class HuntPage {
 
   private void summary() {
     VerdictBadge.openHeadline(html, table.verdict(), word(table.verdict()));
-    html.text(" ").leaf("span", headline()).close();
+    String clean = good(Kind.TWIN) + " negative controls clean";
+    html.text(" ").leaf("span", good(Kind.BUG) + " bugs caught, " + clean).close();
     html.leaf("p", failures(), "class", "reason").close(2);
     html.open("dl", "class", "facts");
     html.fact("Bugs caught", good(Kind.BUG));
@@ -70,10 +64,6 @@ public final class HuntPage {
     List<Row> rows = of(kind);
     long good = rows.stream().filter(row -> row.verdict() == Verdict.VALID).count();
     return good + " of " + rows.size();
-  }
-
-  private String headline() {
-    return good(Kind.BUG) + " bugs caught, " + good(Kind.TWIN) + " negative controls clean";
   }
 
   private String failures() {
@@ -124,7 +114,7 @@ public final class HuntPage {
       html.with("open", "open");
     }
     html.leaf("summary", "Search details").open("dl", "class", "figures");
-    row.facts().forEach(fact -> html.fact(fact.name(), fact.text()));
+    row.facts().forEach(html::fact);
     for (HuntTable.Try one : row.tries()) {
       if (!one.reason().isEmpty()) {
         html.fact("Base seed " + one.base(), Wording.shortened(one.reason(), 400));
@@ -152,8 +142,7 @@ public final class HuntPage {
     html.fact("Started", table.began());
     html.fact(
         "Base seeds", String.join(", ", table.bases().stream().map(String::valueOf).toList()));
-    table.versions().forEach((name, value) -> html.fact("version of " + name, value));
-    html.close().open("p", "class", "note").text("Related files: ");
+    html.versions(table.versions()).close().open("p", "class", "note").text("Related files: ");
     html.leaf("a", "hunt.json", "href", "hunt.json").close(2);
   }
 

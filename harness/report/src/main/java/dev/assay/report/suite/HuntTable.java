@@ -72,12 +72,10 @@ public record HuntTable(
       String word,
       String about,
       String why,
-      List<Fact> facts,
+      Map<String, String> facts,
       List<String> seen,
       double rate,
       List<Try> tries) {}
-
-  public record Fact(String name, String text) {}
 
   /**
    * The result from one base seed; {@code verdict} is valid if it is the expected one. {@code

@@ -13,21 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the page and the {@code junit.xml} of a sharded command. */
-public final class MergedFiles {
+public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) {
   public static final String PAGE = "merged.html";
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
 
-  private final MergedParts merged;
-  private final List<Part.Case> cases;
-  private final Html html = new Html();
-
-  private MergedFiles(MergedParts merged) {
-    this.merged = merged;
-    cases = merged.cases();
-  }
-
   public static void write(MergedParts merged, Path folder) throws IOException {
-    MergedFiles files = new MergedFiles(merged);
+    MergedFiles files = new MergedFiles(merged, merged.cases(), new Html());
     String title = "Merged parts · " + Wording.title(merged.verdict());
     Page.write("hunt.html", Page.parts(title, STYLES, files::body), folder.resolve(PAGE));
     files.junit(folder.resolve("junit.xml"));
@@ -35,13 +26,10 @@ public final class MergedFiles {
 
   private String body() {
     Verdict verdict = merged.verdict();
-    html.masthead("merged parts")
-        .leaf("a", "Results", "href", "#results")
-        .leaf("a", "Parts", "href", "#parts")
-        .close(2);
-    VerdictBadge.openHeadline(html.open("main"), verdict, Wording.title(verdict))
-        .text(" " + merged.reason())
-        .close(3);
+    html.masthead("merged parts").leaf("a", "Results", "href", "#results");
+    html.leaf("a", "Parts", "href", "#parts").close(2).open("main");
+    VerdictBadge.openHeadline(html, verdict, Wording.title(verdict));
+    html.text(" " + merged.reason()).close(3);
     html.repeat("Repeat all parts", merged.command()).close();
     html.open("section", "id", "results").leaf("h2", "Results").open("table", "class", "runs");
     html.headings("Outcome", "Name", "Result", "Details");
@@ -53,10 +41,7 @@ public final class MergedFiles {
   }
 
   private void row(Part.Case one) {
-    html.open("tr")
-        .open("td")
-        .badge(one.status().tone, one.status().mark, one.status().word())
-        .close();
+    one.status().badge(html.open("tr").open("td"), one.status().word()).close();
     html.leaf("th", one.name(), "scope", "row")
         .open("td", "class", "found")
         .leaf("p", one.reason());

@@ -68,12 +68,8 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
   }
 
   private Part.Case lacking(int index, String why) {
-    return new Part.Case(
-        "part " + index + " of " + whole.parts(),
-        Status.UNKNOWN,
-        why,
-        command() + " --shard " + index + "/" + whole.parts(),
-        "");
+    String again = command() + " --shard " + index + "/" + whole.parts();
+    return new Part.Case("part " + index + " of " + whole.parts(), Status.UNKNOWN, why, again, "");
   }
 
   /** The command that repeats all parts on one machine. */
@@ -97,13 +93,9 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     List<Integer> missing = missing();
     String named =
         missing.stream().limit(MOST_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-    return Wording.count(done())
-        + " of "
-        + Wording.count(whole.size(), whole.unit())
-        + " in "
-        + Wording.count(whole.parts(), "part")
-        + (missing.isEmpty()
-            ? "; no part is missing."
-            : "; missing: part " + named + (missing.size() > MOST_NAMED ? ", and more." : "."));
+    String more = missing.size() > MOST_NAMED ? ", and more" : "";
+    String lacking = missing.isEmpty() ? "no part is missing" : "missing: part " + named + more;
+    String work = Wording.count(done()) + " of " + Wording.count(whole.size(), whole.unit());
+    return "%s in %s; %s.".formatted(work, Wording.count(whole.parts(), "part"), lacking);
   }
 }

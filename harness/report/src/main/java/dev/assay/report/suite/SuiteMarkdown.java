@@ -8,34 +8,22 @@ import java.util.List;
 import java.util.Locale;
 
 /** A suite as Markdown, for the page of a CI job. */
-public final class SuiteMarkdown {
+public record SuiteMarkdown(SuiteTable table, Markdown out) {
   /** A CI page takes at most a megabyte; the suite's page has the full list. */
   private static final int MOST_ROWS = 60;
 
   private static final int MOST_STORIES = 10;
 
-  private final Markdown out = new Markdown();
-  private final SuiteTable table;
-
-  private SuiteMarkdown(SuiteTable table) {
-    this.table = table;
-  }
-
   public static String of(SuiteTable table) {
-    return new SuiteMarkdown(table).written();
+    return new SuiteMarkdown(table, new Markdown()).written();
   }
 
   private String written() {
     out.paragraph("## Assay suite: " + table.verdict().word().toUpperCase(Locale.ROOT));
     out.paragraph(Markdown.text(table.reason()));
-    out.paragraph(
-        Markdown.text(table.subject())
-            + "; seed "
-            + table.seed()
-            + "; took "
-            + Markdown.text(Wording.lasting(table.millis() * 1_000_000))
-            + ". To repeat: "
-            + Markdown.code(table.command()));
+    String took = Markdown.text(Wording.lasting(table.millis() * 1_000_000));
+    String about = Markdown.text(table.subject()) + "; seed " + table.seed() + "; took " + took;
+    out.paragraph(about + ". To repeat: " + Markdown.code(table.command()));
     rows();
     stories();
     if (!table.notProven().isEmpty()) {
@@ -72,10 +60,8 @@ public final class SuiteMarkdown {
         table.rows().stream().filter(row -> row.status() == Status.INVALID).toList();
     invalid.stream().limit(MOST_STORIES).forEach(this::story);
     if (invalid.size() > MOST_STORIES) {
-      out.paragraph(
-          "The counterexamples of the other "
-              + (invalid.size() - MOST_STORIES)
-              + " are on the suite's page.");
+      int left = invalid.size() - MOST_STORIES;
+      out.paragraph("The counterexamples of the other " + left + " are on the suite's page.");
     }
   }
 

@@ -14,26 +14,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
 /** Writes {@code suite.html}: one file that opens from disk and needs no script. */
-public final class SuitePage {
+public record SuitePage(SuiteTable table, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
   private static final int MOST_KINDS_IN_A_LINE = 6;
-
-  private final SuiteTable table;
-  private final Html html = new Html();
-
-  private SuitePage(SuiteTable table) {
-    this.table = table;
-  }
 
   /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
-    Page.write("hunt.html", Page.parts(title, STYLES, () -> new SuitePage(table).body()), file);
+    Page.write(
+        "hunt.html", Page.parts(title, STYLES, new SuitePage(table, new Html())::body), file);
   }
 
   private String body() {
@@ -60,18 +53,15 @@ public final class SuitePage {
     html.open("dl", "class", "facts");
     for (Status status : Status.values()) {
       if (table.count(status) > 0) {
-        html.fact(heading(status), Wording.count(table.count(status)));
+        html.fact(Wording.capitalized(status.word()), Wording.count(table.count(status)));
       }
     }
-    html.fact("Fault kinds proven", proven() + " of " + table.kinds().size());
+    long proven = table.kinds().size() - table.notProven().size();
+    html.fact("Fault kinds proven", proven + " of " + table.kinds().size());
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Time budget", table.budget());
     html.fact("Seed", Long.toString(table.seed()));
     html.close().repeat("Repeat this suite", table.command()).close();
-  }
-
-  private long proven() {
-    return table.kinds().stream().filter(kind -> kind.proven() > 0).count();
   }
 
   private String headline() {
@@ -85,10 +75,6 @@ public final class SuitePage {
     };
   }
 
-  private static String heading(Status status) {
-    return status.word().substring(0, 1).toUpperCase(Locale.ROOT) + status.word().substring(1);
-  }
-
   private void runs() {
     html.open("section", "id", "runs").leaf("h2", "Runs");
     html.open("table", "class", "runs");
@@ -99,7 +85,7 @@ public final class SuitePage {
 
   private void run(Row row) {
     html.open("tr").open("td");
-    html.badge(row.status().tone, row.status().mark, row.status().word());
+    row.status().badge(html, row.status().word());
     html.close().open("th", "scope", "row");
     html.leaf("div", row.workload() + " on " + row.system(), "class", "value");
     html.leaf("p", faults(row), "class", "about");
@@ -150,14 +136,9 @@ public final class SuitePage {
             + " violated only guarantees listed in the waiver file. The suite is valid if every run"
             + " is valid or waived, and every fault kind was proven to be in effect at least"
             + " once.");
-    html.open("dl", "class", "details");
-    html.fact("Started", table.began());
-    table.versions().forEach((name, value) -> html.fact("version of " + name, value));
-    html.close().open("p", "class", "note").text("Related files: ");
-    for (String file : List.of("suite.json", "suite.md", "junit.xml")) {
-      html.leaf("a", file, "href", file).text(" ");
-    }
-    html.close(2);
+    html.open("dl", "class", "details").fact("Started", table.began()).versions(table.versions());
+    html.close().related(List.of("suite.json", "suite.md", "junit.xml"));
+    html.close();
   }
 
   /**

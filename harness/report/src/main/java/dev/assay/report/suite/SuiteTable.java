@@ -2,6 +2,7 @@ package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.text.Html;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,6 +65,10 @@ public record SuiteTable(
 
     public String word() {
       return word;
+    }
+
+    Html badge(Html html, String text) {
+      return html.badge(tone, mark, text);
     }
   }
 

@@ -2,6 +2,8 @@ package dev.assay.report.text;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -103,6 +105,20 @@ public final class Html {
   /** A name and its value in a description list. */
   public Html fact(String name, String value) {
     return open("div").leaf("dt", name).leaf("dd", value).close();
+  }
+
+  public Html versions(Map<String, String> versions) {
+    versions.forEach((name, value) -> fact("version of " + name, value));
+    return this;
+  }
+
+  /** Links to the files beside the page, if there are any. */
+  public void related(List<String> files) {
+    if (!files.isEmpty()) {
+      open("p", "class", "note").text("Related files: ");
+      files.forEach(file -> leaf("a", file, "href", file).text(" "));
+      close();
+    }
   }
 
   /** A mark and a word in the colours of the CSS class {@code tone}. */

@@ -76,11 +76,8 @@ public final class Wording {
       case null -> {}
       case List<?> list -> {
         text.append('[');
-        String separator = "";
-        for (Object element : list) {
-          text.append(separator);
-          append(text, element);
-          separator = ", ";
+        for (int i = 0; i < list.size(); i++) {
+          append(text.append(i == 0 ? "" : ", "), list.get(i));
         }
         text.append(']');
       }
@@ -161,11 +158,11 @@ public final class Wording {
 
   /** The verdict as a word that opens a sentence. */
   public static String title(Verdict verdict) {
-    return switch (verdict) {
-      case VALID -> "Valid";
-      case INVALID -> "Invalid";
-      case UNKNOWN -> "Unknown";
-    };
+    return capitalized(verdict.word());
+  }
+
+  public static String capitalized(String word) {
+    return Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
   /** The sort rank of a verdict, worst first. */

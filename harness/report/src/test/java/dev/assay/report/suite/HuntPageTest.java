@@ -3,7 +3,6 @@ package dev.assay.report.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.report.suite.HuntTable.Fact;
 import dev.assay.report.suite.HuntTable.Kind;
 import dev.assay.report.suite.HuntTable.Row;
 import dev.assay.report.suite.HuntTable.Try;
@@ -63,7 +62,7 @@ final class HuntPageTest {
         word,
         "what is wrong",
         kind == Kind.EQUIVALENT ? "since of this" : "",
-        List.of(new Fact("Workload", "set")),
+        Map.of("Workload", "set"),
         List.of("durable: lost"),
         1,
         List.of(

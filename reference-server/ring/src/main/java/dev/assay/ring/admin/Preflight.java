@@ -10,29 +10,18 @@ import dev.assay.ring.view.View;
 import dev.assay.server.tree.Acl;
 import dev.assay.server.tree.Code;
 import dev.assay.server.tree.Znode;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
  * Checks a move's permissions before anything is frozen, by dry runs of the move's own requests at
- * the ensembles, once per distinct ACL.
+ * the ensembles, once per distinct ACL. {@code view} is the one that would freeze the keys.
  */
-final class Preflight {
+record Preflight(Ensembles ensembles, View view, Set<Checked> checked) {
   private static final String PROBE = "ring-preflight-8d1c5e7a";
   private static final int MOST_REMEMBERED = 10_000;
 
-  private final Ensembles ensembles;
-  private final View view;
-  private final Set<Checked> checked = new HashSet<>();
-
-  private record Checked(Ensemble from, Ensemble to, Acl acl, boolean parent) {}
-
-  /** For the view that would freeze the keys. */
-  Preflight(Ensembles ensembles, View view) {
-    this.ensembles = ensembles;
-    this.view = view;
-  }
+  record Checked(Ensemble from, Ensemble to, Acl acl, boolean parent) {}
 
   /** Throws {@link RingException} for the first missing permission. Changes nothing. */
   void check() {

@@ -11,6 +11,7 @@ import dev.assay.ring.view.ViewText;
 import dev.assay.server.tree.Code;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -62,7 +63,7 @@ final class Relocation {
     View view = begun;
     if (phase(view).moves()) {
       steps.accept("check permissions");
-      new Preflight(ensembles, view).check();
+      new Preflight(ensembles, view, new HashSet<>()).check();
     }
     changing = true;
     install(view);

@@ -84,12 +84,11 @@ public final class RingAdministration {
           try {
             return work.apply(relocation);
           } catch (RingException stopped) {
-            throw new RingException(
-                stopped.getMessage()
-                    + (relocation.changing()
-                        ? "; run 'ring resume' to continue, or 'ring abort' to undo it before the"
-                            + " flip"
-                        : "; this command has changed nothing"));
+            String advice =
+                relocation.changing()
+                    ? "run 'ring resume' to continue, or 'ring abort' to undo it before the flip"
+                    : "this command has changed nothing";
+            throw new RingException(stopped.getMessage() + "; " + advice);
           }
         });
   }

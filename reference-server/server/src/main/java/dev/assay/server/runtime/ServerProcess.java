@@ -2,12 +2,18 @@ package dev.assay.server.runtime;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.assay.server.broadcast.AtomicBroadcast.Status;
+import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.env.Disk;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
+import dev.assay.server.log.MemoryBudget;
 import dev.assay.server.node.Node;
+import dev.assay.server.node.ServerNode;
+import dev.assay.server.paxos.Paxos;
 import dev.assay.server.runtime.Hello.Purpose;
+import dev.assay.server.zab.Zab;
+import dev.assay.server.zab.ZabSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -107,7 +113,7 @@ public final class ServerProcess implements AutoCloseable {
    * @throws StartFailure if the data directory or a port is unavailable
    */
   public static ServerProcess start(ServerConfig config, Consumer<String> observer) {
-    return start(config, observer, env -> CoreNode.of(env, config));
+    return start(config, observer, env -> core(env, config));
   }
 
   static ServerProcess start(
@@ -123,6 +129,30 @@ public final class ServerProcess implements AutoCloseable {
     }
     process.loop.start();
     return process;
+  }
+
+  private static Node core(Env env, ServerConfig config) {
+    ServerConfig.Limits limits = config.limits();
+    ZabSettings zab =
+        new ZabSettings(
+            config.node(),
+            config.peers().isEmpty() ? List.of(config.node()) : config.members(false),
+            config.members(true),
+            limits.tickMillis(),
+            limits.initTicks(),
+            limits.syncTicks(),
+            limits.snapshotEvery(),
+            1024L * limits.logKilobytes(),
+            MemoryBudget.of(Runtime.getRuntime().maxMemory(), 1024L * limits.snapshotKilobytes()),
+            config.core().bugs());
+    return new ServerNode(
+        env,
+        config.core(),
+        config.readOnlyMode(),
+        application ->
+            config.broadcast() == BroadcastKind.PAXOS
+                ? Paxos.of(env, zab, application)
+                : Zab.of(env, zab, application));
   }
 
   public int clientPort() {

@@ -32,6 +32,16 @@ public enum Code {
     this.number = number;
   }
 
+  /** Throws {@link IllegalArgumentException} for an unknown number. */
+  public static Code of(int number) {
+    for (Code code : values()) {
+      if (code.number == number) {
+        return code;
+      }
+    }
+    throw new IllegalArgumentException("unknown error code " + number);
+  }
+
   /** ZooKeeper's error number on the wire. */
   public int number() {
     return number;

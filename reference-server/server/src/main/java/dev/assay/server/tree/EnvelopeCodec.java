@@ -283,7 +283,7 @@ public final class EnvelopeCodec {
       case CHECK -> new Request.Check(reader.string(), reader.int32());
       case SET_ACL -> new Request.SetAcl(reader.string(), Acl.read(reader), reader.int32());
       case IMPORT -> new Request.Import(reader.string(), Znode.read(reader));
-      case REFUSED -> new Request.Refused(code(reader.int32()));
+      case REFUSED -> new Request.Refused(Code.of(reader.int32()));
       default -> throw new IllegalArgumentException("unknown request kind " + kind);
     };
   }
@@ -292,15 +292,6 @@ public final class EnvelopeCodec {
   private static Request.Single first(Request.Single request, byte @Nullable [] data) {
     boolean tooLarge = data != null && data.length > FIRST_MAX_DATA;
     return tooLarge ? new Request.Refused(Code.BAD_ARGUMENTS) : request;
-  }
-
-  private static Code code(int number) {
-    for (Code code : Code.values()) {
-      if (code.number() == number) {
-        return code;
-      }
-    }
-    throw new IllegalArgumentException("unknown error code " + number);
   }
 
   private static CreateMode mode(int flag) {
