@@ -27,7 +27,7 @@ class SimulatorBenchTest {
     assertThat(heard.lines)
         .hasSize(2)
         .allMatch(line -> line.matches("3 runs, \\d+ with enough .*"));
-    long counted = Long.parseLong(heard.lines.getFirst().split(" ", -1)[4]);
+    long counted = Long.parseLong(heard.lines.getFirst().split(" ", -1)[2]);
     assertThat(heard.value("simulator.runs-that-count")).isEqualTo(100.0 * counted / 3);
     assertThat(heard.value("simulator.acknowledged-operations-median") >= 3_000)
         .isEqualTo(counted >= 2);

@@ -52,7 +52,7 @@ final class RingSimulationTest {
   @Test
   void whatNoRingCanDoIsRefused() {
     assertThatThrownBy(() -> RandomSimulation.draw(1, "replicas", "", RING))
-        .hasMessageContaining("does not serve");
+        .hasMessageContaining("does not support");
     assertThatThrownBy(() -> RandomSimulation.draw(1, "", "", RingRuns.with(RING, 17)))
         .hasMessageContaining("1 to 16");
   }

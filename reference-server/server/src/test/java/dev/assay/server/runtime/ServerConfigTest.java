@@ -184,7 +184,7 @@ class ServerConfigTest {
     assertThatThrownBy(() -> Options.parse(List.of("--prot", "1")))
         .isInstanceOf(StartFailure.class)
         .hasMessageContaining("--prot")
-        .hasMessageContaining("usage");
+        .hasMessageContaining("see 'assay server --help'");
     assertThatThrownBy(() -> Options.parse(List.of("--port")))
         .isInstanceOf(StartFailure.class)
         .hasMessageContaining("--port needs a value");
