@@ -18,7 +18,7 @@ public final class KnownNames {
 
   private KnownNames() {}
 
-  /** {@code unknown workload regster (did you mean register?); known are append, bank, ...}. */
+  /** {@code unknown workload regster (did you mean register?); expected one of: append, ...}. */
   public static String unknown(String what, String name, Collection<String> known) {
     return "unknown %s %s%s; expected one of: %s"
         .formatted(what, name, guess(name, known), String.join(", ", known));

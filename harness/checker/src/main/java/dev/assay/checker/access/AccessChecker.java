@@ -156,7 +156,7 @@ public final class AccessChecker implements Checker {
           && found.equals("done")
           && whole
           && told.isEmpty()) {
-        String what = "watches, but is not notified that %s was %s".formatted(key, TOLD.get(f));
+        String what = "gets no %s event for %s, which it watches".formatted(TOLD.get(f), key);
         note(MISSED, what, listen, operation);
       }
     }

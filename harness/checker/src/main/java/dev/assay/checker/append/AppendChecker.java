@@ -81,7 +81,7 @@ public final class AppendChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "read"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        "All %d reads agree on the order and show the %d acknowledged appends in time."
+        "All %d reads agree on one order, and none is stale (%d acknowledged appends)."
             .formatted(reads, acknowledged));
   }
 
@@ -254,15 +254,15 @@ public final class AppendChecker implements Checker {
       String element = name + Words.of(list.key());
       String cause =
           after.ofRead()
-              ? Words.operation(after.operation()) + " does not show it"
+              ? Words.operation(after.operation()) + ", does not show it"
               : other + " precedes it despite being appended later";
       String end = Words.end(before.operation());
       return Story.of(
-              "%s, %s at %s, %s: %s",
+              "%s, %s at %s, %s %s",
               element,
               before.ofRead() ? "seen" : "acknowledged",
               end,
-              shown ? "is in the list" : "is lost",
+              shown ? "is in the list, but" : "is lost:",
               cause)
           .then(
               before.ofRead()

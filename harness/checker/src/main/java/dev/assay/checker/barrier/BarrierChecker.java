@@ -104,7 +104,8 @@ public final class BarrierChecker implements Checker {
 
     private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
-              "%s passed the barrier%s, which has %d parties, when only %s had begun to enter",
+              "%s passed the barrier%s, which has %d parties, when only parties %s had begun to"
+                  + " enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
           .then("Let only the parties %s begin to enter before %s.", begun, Words.end(pass))
           .then(

@@ -120,20 +120,21 @@ public final class CounterChecker implements Checker {
     String bound = (few ? "at least " : "at most ") + (before + between.size());
     Story story =
         Story.of(
-            "%s shows %d%s, which %s be %s by then", read, count, of, few ? "must" : "can", bound);
+            "%s shows %d, but the counter%s %s be %s by then",
+            read, count, of, few ? "must" : "can", bound);
     if (from == null) {
       story.then("Let the counter%s start at 0.", of);
     } else {
       story.then("Let %s show %d.", from, before);
     }
+    String increments = between.size() + (between.size() == 1 ? " increment" : " increments");
     if (!few) {
       story.then(
-          "Between then and %s, at most %d increments can have taken effect.",
-          Words.end(read), between.size());
+          "Between then and %s, at most %s can have taken effect.", Words.end(read), increments);
     } else if (!between.isEmpty()) {
       story.then(
-          "Then let %d increments begin and be acknowledged, the last one %s.",
-          between.size(), Words.when(between.getLast()));
+          "Then let %s begin and be acknowledged, the last one %s.",
+          increments, Words.when(between.getLast()));
     }
     between.stream().skip(Math.max(0, between.size() - MOST_SHOWN)).forEach(story::showing);
     return story

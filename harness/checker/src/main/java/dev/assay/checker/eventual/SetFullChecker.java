@@ -290,8 +290,9 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private Story missing(Element element, OperationRecord read, boolean lost) {
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
-      String last = ofRun ? "that node's last, after the convergence time" : "the last one";
-      return Story.of("the element %s%s %s", name, of, lost ? "is lost" : "was read stale")
+      String last = ofRun ? "the last on its node, after the convergence time" : "the last one";
+      return Story.of(
+              "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
           .then("The element %s is in the set after %s.", name, element.proof)
           .then("However, %s, began later and did not return it.", read)
           .thenIf(lost, "That read is %s.", last)

@@ -246,7 +246,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private Story lost(Object value, Element element, int missing) {
       String name = EntryJson.valueText(value);
       return Story.of("the element %s%s was acknowledged and is lost", name, of)
-          .then("The element %s was enqueued by %s.", name, element.enqueue)
+          .then("The element %s is in the queue after %s.", name, element.enqueue)
           .thenIf(element.taken == 0, "No dequeue returned it.")
           .thenIf(
               element.taken > 0,

@@ -108,7 +108,7 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
       Entry next = leaders.get(i);
       String text =
           next.actor()
-              + (old.equals(next.actor()) ? " leads again" : " replaces " + old + " as leader");
+              + (old.equals(next.actor()) ? " is leader again" : " replaces " + old + " as leader");
       changes.add(new Circumstance(false, text, next.time(), next.time()));
     }
     return changes;

@@ -60,7 +60,8 @@ public final class ExercisedChecker implements Checker {
             ? "Every kind of operation succeeded; no fault was requested."
             : "Every kind of operation succeeded, and %d faults of %d kinds were proven."
                 .formatted(proven, faults.stream().filter(fault -> fault.proven() > 0).count());
-    reason += missedLeader(history) ? " No partition cut off the leader (partition-leader)." : "";
+    reason +=
+        missedLeader(history) ? " No partition cut off the leader; add partition-leader." : "";
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
   }
 

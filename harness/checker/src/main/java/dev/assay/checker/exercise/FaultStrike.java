@@ -171,7 +171,7 @@ public record FaultStrike(
   /** A human-readable sentence without a final period. */
   public String told() {
     StringBuilder text =
-        new StringBuilder(leader.isEmpty() ? "no node led" : leader + " was leader");
+        new StringBuilder(leader.isEmpty() ? "no node was leader" : leader + " was leader");
     text.append(", and ").append(open).append(open == 1 ? " operation was" : " operations were");
     text.append(" in flight at ").append(String.join(", ", nodes));
     if (last != null) {

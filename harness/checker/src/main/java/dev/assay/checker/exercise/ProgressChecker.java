@@ -327,15 +327,15 @@ public final class ProgressChecker implements Checker {
       long longest = Collections.max(others);
       String why =
           longest <= declared
-              ? ("the fault ended, another began or the harness stalled before any response, after"
-                      + " at most %d ms")
+              ? ("within %d ms and before any response, the fault ended, another began or the"
+                      + " harness stalled")
                   .formatted(longest)
               : "the majority's clients sent requests too rarely or too late for a verdict";
       return served.isEmpty()
           ? "Not tested: a minority was removed %s, but %s (%d ms declared)."
               .formatted(times(others.size()), why, declared)
-          : "%s %s more, %s."
-              .formatted(answered, others.size() == 1 ? "Once" : times(others.size()), why);
+          : "%s Not checked: a minority was also removed %s, but %s."
+              .formatted(answered, times(others.size()), why);
     }
 
     private static String times(int count) {

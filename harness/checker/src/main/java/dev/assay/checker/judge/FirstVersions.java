@@ -54,8 +54,8 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
         : List.of(
             Guarantee.unknown(
                 all.getFirst().name(),
-                "A client rewrites a register's initial value, and the verdict depends on which of"
-                    + " the two was read. Write only values other than --initial."));
+                "The verdict depends on whether a read saw a register's initial value or a later"
+                    + " write of the same value. Write only values other than --initial."));
   }
 
   private Map<String, Rewrite> rewrites(List<Entry> history) {

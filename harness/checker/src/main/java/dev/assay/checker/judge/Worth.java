@@ -19,7 +19,7 @@ import java.util.Set;
  * @param bugs how many bugs were seeded
  */
 public record Worth(long density, OptionalInt found, int bugs) {
-  private static final String HOW = "each with the workload and faults that it needs";
+  private static final String HOW = "given the right workload and faults for each";
   private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
 
   /** The number of successful operations that overlapped a fault. */
@@ -61,7 +61,7 @@ public record Worth(long density, OptionalInt found, int bugs) {
       return "Thin run: %s, fewer than is usual in the lightest measured runs."
           .formatted(operations);
     }
-    return "%suns with this load find %d of the %d seeded bugs visible in processes, %s (%s)."
+    return "%suns with this load find %d of the %d seeded bugs that real nodes can show, %s (%s)."
         .formatted(thin() ? "Thin run: r" : "R", found.getAsInt(), bugs, HOW, operations);
   }
 

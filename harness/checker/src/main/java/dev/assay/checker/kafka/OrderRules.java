@@ -86,7 +86,9 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
         .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
         .then("Next, in %s, it %ss %s at offset %d.", second, f, to.message, to.offset())
-        .then("However, that %s.", expected == to.offset() ? flaw : flaw + ", which holds " + next)
+        .then(
+            "However, that %s %s.",
+            f, expected == to.offset() ? flaw : flaw + ", which holds " + next)
         .showing(first, next.offsets.getOrDefault(expected, to.by).operation())
         .broken(second, "offset %d after %d %s", to.offset(), from.offset(), flaw);
   }

@@ -258,11 +258,13 @@ final class DeadEnds<S, C> {
             .map(next -> next.name() + " (" + next.words() + ")")
             .toList();
     List<String> taken = end.taken().stream().map(at -> operations.get(at).name()).toList();
-    String state = state(end);
+    String stuck =
+        blocked.size() == 1
+            ? blocked.getFirst() + " cannot"
+            : "neither " + String.join(" nor ", blocked) + " can";
     return taken.isEmpty()
-        ? "The initial state is %s, and %s cannot come first."
-            .formatted(state, String.join(" or ", blocked))
-        : "After %s the state is %s, and %s cannot come next."
-            .formatted(String.join(", ", taken), state, String.join(" or ", blocked));
+        ? "The initial state is %s, and %s come first.".formatted(state(end), stuck)
+        : "After %s the state is %s, and %s come next."
+            .formatted(String.join(", ", taken), state(end), stuck);
   }
 }

@@ -188,7 +188,7 @@ final class Explainer<S, C> {
             .toList();
     if (!given.isEmpty()) {
       story.add(
-          "The value that %s replaced is assumed present; the operations behind it are omitted."
+          "The value that %s replaced is taken as given; the operations that led to it are omitted."
               .formatted(String.join(" and ", given)));
     }
     if (shape != null) {

@@ -264,7 +264,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     /** The latest start of a write that completed before this operation began, or -1. */
     private long shieldBefore(OperationRecord operation, C call) {
       if (order == Order.SESSION && model.readOnly(call)) {
-        return -1; // It may be late, and stand before changes that were over.
+        return -1; // A stale read may be ordered before writes that had completed.
       }
       int found = Arrays.binarySearch(shieldEnds, operation.invoke().index());
       int over = found < 0 ? -found - 1 : found;

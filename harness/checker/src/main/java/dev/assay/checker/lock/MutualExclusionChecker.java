@@ -149,13 +149,13 @@ public final class MutualExclusionChecker implements Checker {
         .then(
             "Then let the %s of session %s that begins at %s succeed: the session is still alive.",
             sign.invoke().f(), first.acquire().session(), Words.begin(sign))
-        .then("Before %s, that session begins no %s.", Words.end(late), terms.release())
+        .then("Before %s, that session invokes no %s.", Words.end(late), terms.release())
         .then(
             "However, %s, %s",
             acquires(key, second, terms.becomes()),
             other == null ? "while the first is still the holder." : aliveToo(first, second, other))
         .known(first.acquire(), "%s", holder(first))
-        .known(sign, "%s still", holder(first))
+        .known(sign, "%s, still alive", holder(first))
         .broken(late, "%s, and %s too", holder(first), who(second))
         .known(other, "%s is alive too", who(second));
   }

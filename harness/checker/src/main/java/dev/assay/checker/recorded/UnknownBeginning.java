@@ -103,7 +103,8 @@ public record UnknownBeginning(
               + " had written. If that was the initial value, pass %s; if not, --initial %s."
                   .formatted(option, nothing));
     }
-    return invalid.followedBy(List.of("If that was the initial value, pass %s.".formatted(option)));
+    String hint = "If %s was the initial value, pass %s.";
+    return invalid.followedBy(List.of(hint.formatted(Remarks.brief(value.shown()), option)));
   }
 
   private static List<Entry> entries(List<OperationRecord> operations) {

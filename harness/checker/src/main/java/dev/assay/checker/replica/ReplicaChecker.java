@@ -190,14 +190,12 @@ public final class ReplicaChecker implements Checker {
 
     private void add(Map<?, ?> part, OperationRecord change) {
       boolean passing = PASSING.contains(String.valueOf(part.get("mode")));
-      if (passing && part.get("path") instanceof String path) {
-        // The node may vanish at any time, which subsumes earlier deletions.
-        byPath.put(path, new TreeMap<>(Map.of(0L, Long.MAX_VALUE)));
-      } else if ("delete".equals(part.get("op")) && part.get("path") instanceof String path) {
+      if ((passing || "delete".equals(part.get("op"))) && part.get("path") instanceof String path) {
         NavigableMap<Long, Long> deletions = byPath.computeIfAbsent(path, _ -> new TreeMap<>());
-        Map.Entry<Long, Long> before = deletions.lastEntry();
-        long latest = before == null ? -1 : before.getValue();
-        deletions.put(change.invoke().index(), Math.max(latest, change.returnIndex()));
+        long latest = deletions.isEmpty() ? -1 : deletions.lastEntry().getValue();
+        // A self-deleting node may vanish at any time after its creation was invoked.
+        long end = passing ? Long.MAX_VALUE : change.returnIndex();
+        deletions.put(change.invoke().index(), Math.max(latest, end));
       }
       if (part.get("parts") instanceof List<?> parts) {
         for (Object each : parts) {

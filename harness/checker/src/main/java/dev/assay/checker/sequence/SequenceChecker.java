@@ -55,7 +55,7 @@ public final class SequenceChecker implements Checker {
       tally.requireOrder(sequence.given, OUT_OF_ORDER, sequence::outOfOrder);
       names += sequence.given.size();
     }
-    tally.doubtIf(names == 0, "No next was acknowledged, so there is nothing to compare.");
+    tally.doubtIf(names == 0, "No number was issued, so there is nothing to compare.");
     return tally.conclude(
         Map.of("names", names),
         "All %d numbers are unique and increase in real-time order.".formatted(names));

@@ -14,7 +14,7 @@ final class SessionFindings {
   /** Cites the observation that gives the version of a write of unknown outcome. */
   private static final String SEEN = "That write took effect. As proof, let %s.";
 
-  private static final String FROM_HERE = "%sfrom here on version %d or later";
+  private static final String FROM_HERE = "%slater reads must show version %d or newer";
 
   private SessionFindings() {}
 
@@ -38,7 +38,7 @@ final class SessionFindings {
         .then("Then let %s.", did(other))
         .then("However, the value was written once: the write took effect twice.")
         .known(one.operation(), "%s%s appears as %s", which(one), text(one), version(one))
-        .broken(other.operation(), "%s%s again, as %s", which(other), text(other), version(other))
+        .broken(other.operation(), "%s%s recurs as %s", which(other), text(other), version(other))
         .showing(write == null ? null : write.operation());
   }
 

@@ -39,14 +39,14 @@ final class SetFindings {
   static Story duplicated(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears twice in %s", element, read)
-        .then("%s appears twice in %s.", element, read)
+        .then("The %s appears twice in %s.", element, read)
         .broken(read, "it shows %s twice", text(value));
   }
 
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears in %s, but no client had added it", element, read)
-        .then("%s appears in %s, but no client had added it.", element, read)
+        .then("The %s appears in %s, but no client had added it.", element, read)
         .broken(read, "it shows %s, which no client added", text(value));
   }
 

@@ -313,7 +313,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
 
   private Violation of(String anomaly, String sentence, OperationRecord operation, Object element) {
     return Story.of(sentence, operation, name(element))
-        .then(sentence + ".", operation, name(element))
+        .then("The " + sentence + ".", operation, name(element))
         .showing(operation)
         .violation(anomaly);
   }

@@ -249,7 +249,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
       if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
         throw HistoryException.at(
             entry,
-            "%s by %s completes %s by %s at index %d",
+            "the completion (%s by %s) does not match its invocation (%s by %s) at index %d",
             entry.f(),
             entry.actor(),
             invoke.f(),

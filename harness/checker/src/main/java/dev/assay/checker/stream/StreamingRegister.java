@@ -98,7 +98,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            "For %d values, only a search can decide if the refused compare-and-sets are valid."
+            "Only a search of the whole history can check the refused compare-and-sets of %d values."
                 .formatted(undecided));
   }
 

@@ -34,7 +34,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       }
       return new Analyst(history, lists, consistency, anomalies, meter).run();
     } catch (LimitReached limit) {
-      return new TxnAnalysis(anomalies, NO_ORDER, limit.getMessage() + ".");
+      return new TxnAnalysis(anomalies, NO_ORDER, limit.undecided());
     }
   }
 

@@ -164,9 +164,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       }
     }
     story.add(
-        "The weakest %s %s; so none of these holds: %s."
+        "The weakest violated %s %s, so none of these holds: %s."
             .formatted(
-                notEven.size() == 1 ? "model that this breaks is" : "models that this breaks are",
+                notEven.size() == 1 ? "model is" : "models are",
                 String.join(" and ", notEven),
                 String.join(", ", words(broken))));
     Map<String, Object> details = new TreeMap<>(counts(analysis));

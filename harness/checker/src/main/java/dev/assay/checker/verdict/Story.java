@@ -28,10 +28,19 @@ public final class Story {
   }
 
   private static String text(String text, @Nullable Object... parts) {
-    return text.formatted(
-        Arrays.stream(parts)
-            .map(part -> part instanceof OperationRecord told ? Words.operation(told) : part)
-            .toArray());
+    String filled =
+        text.formatted(
+            Arrays.stream(parts)
+                .map(part -> part instanceof OperationRecord told ? Words.operation(told) : part)
+                .toArray());
+    for (Object part : parts) {
+      if (part instanceof OperationRecord operation) {
+        // Its times follow a comma, so they need a closing one if the sentence goes on.
+        filled =
+            filled.replace(Words.operation(operation) + " ", Words.operation(operation) + ", ");
+      }
+    }
+    return filled;
   }
 
   /** Appends a sentence to the explanation. */

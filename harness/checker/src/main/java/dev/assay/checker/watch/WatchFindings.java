@@ -98,8 +98,8 @@ final class WatchFindings {
             "However, an event notifies session %s, before any event reported that %s.",
             told, change(earlier))
         .showing(next)
-        .known(missing.change(), "the event of %s is due", earlier.key())
-        .broken(event, "the event of %s must come first", earlier.key());
+        .known(missing.change(), "the event for %s is due", earlier.key())
+        .broken(event, "the event for %s must come first", earlier.key());
   }
 
   static Story twice(String session, Entry event, @Nullable Entry before) {

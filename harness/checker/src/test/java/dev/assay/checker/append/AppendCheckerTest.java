@@ -98,11 +98,11 @@ class AppendCheckerTest {
     assertThat(guarantee.reason())
         .isEqualTo(
             "Element 1 of a, acknowledged at 1.0 ms, is lost: the read by process 3 on n3, from 4.0"
-                + " ms to 5.0 ms does not show it.");
+                + " ms to 5.0 ms, does not show it.");
     assertThat(guarantee.story())
         .containsExactly(
             "Let element 1 of a be appended by process 1 on n1, acknowledged at 1.0 ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms does not show it.");
+            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, does not show it.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -198,7 +198,7 @@ class AppendCheckerTest {
   @Test
   void withoutAppendsOrFinalReadsItIsUnknown() {
     assertThat(judge("").reason()).isEqualTo("No append was acknowledged.");
-    assertThat(judge(TWO).reason()).isEqualTo("No node answered a read in a final phase.");
+    assertThat(judge(TWO).reason()).isEqualTo("No read succeeded in a final phase.");
   }
 
   @Test

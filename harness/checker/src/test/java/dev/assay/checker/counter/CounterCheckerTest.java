@@ -115,8 +115,8 @@ class CounterCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "The read by process 3 on n3, from 4.0 ms to 5.0 ms shows 1 of c, "
-                + "which must be at least 2 by then.");
+            "The read by process 3 on n3, from 4.0 ms to 5.0 ms, shows 1, "
+                + "but the counter of c must be at least 2 by then.");
     assertThat(guarantee.story())
         .containsExactly(
             "Let the counter of c start at 0.",
@@ -160,8 +160,8 @@ class CounterCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Let the counter start at 0.",
-            "Between then and 3.0 ms, at most 1 increments can have taken effect.",
-            "However, the read by process 2, from 2.0 ms to 3.0 ms shows 2 instead of at most 1.");
+            "Between then and 3.0 ms, at most 1 increment can have taken effect.",
+            "However, the read by process 2, from 2.0 ms to 3.0 ms, shows 2 instead of at most 1.");
   }
 
   @Test
@@ -214,10 +214,10 @@ class CounterCheckerTest {
   void withoutIncrementsOrFinalReadsItIsUnknown() {
     assertThat(judge("").reason()).isEqualTo("No increment was acknowledged.");
     String increase = "1/n1 - invoke increase -\n1/n1 - ok increase -\n";
-    assertThat(judge(increase).reason()).isEqualTo("No node answered a read in a final phase.");
+    assertThat(judge(increase).reason()).isEqualTo("No read succeeded in a final phase.");
     String read = "2/n2 - invoke read -\n2/n2 - ok read - 1\n";
     assertThat(judge(increase + FINAL + read).reason())
-        .isEqualTo("In the final phase no read was answered by n1.");
+        .isEqualTo("In the final phase, no read succeeded on n1.");
   }
 
   @Test

@@ -104,8 +104,8 @@ class MajorityProgressTest {
     Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
     assertThat(guarantee.reason())
         .endsWith(
-            "Once more, the fault ended, another began or the harness stalled before any response,"
-                + " after at most 1000 ms.");
+            "Not checked: a minority was also removed once, but within 1000 ms and before any"
+                + " response, the fault ended, another began or the harness stalled.");
   }
 
   @Test

@@ -59,10 +59,11 @@ final class WorthTest {
         "0 | Thin run: 0 operations succeeded under faults, fewer than is usual in the",
         "1 | Thin run: 1 operation succeeded under faults, fewer than is usual in the",
         "19 | Thin run: 19 operations succeeded under faults, fewer than is usual in the",
-        "20 | Thin run: runs with this load find 0 of the 3 seeded bugs visible in processes,",
-        "1999 | Thin run: runs with this load find 1 of the 3 seeded bugs visible in processes,",
-        "2000 | Runs with this load find 2 of the 3 seeded bugs visible in processes,",
-        "9000000 | Runs with this load find 2 of the 3 seeded bugs visible in processes,"
+        "20 | Thin run: runs with this load find 0 of the 3 seeded bugs that real nodes can show,",
+        "1999 | Thin run: runs with this load find 1 of the 3 seeded bugs that real nodes can"
+            + " show,",
+        "2000 | Runs with this load find 2 of the 3 seeded bugs that real nodes can show,",
+        "9000000 | Runs with this load find 2 of the 3 seeded bugs that real nodes can show,"
       })
   void aRunIsWorthWhatTheDensestLevelFindsThatItReaches(long density, String text) {
     Worth worth = MADE_UP.worth(density);

@@ -139,7 +139,7 @@ class StoryTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("The value that c1 replaced is assumed present")
+        .contains("The value that c1 replaced is taken as given")
         .contains("both c2 and c3 claim to have replaced the value 160");
   }
 

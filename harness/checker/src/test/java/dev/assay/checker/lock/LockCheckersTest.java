@@ -74,7 +74,7 @@ class LockCheckersTest {
                 + " a.",
             "Then let the work of session a that begins at 4.0 ms succeed: the session is still"
                 + " alive.",
-            "Before 3.0 ms, that session begins no release.",
+            "Before 3.0 ms, that session invokes no release.",
             "However, process 2 on n2 acquires the lock, from 2.0 ms to 3.0 ms, with token 6 in"
                 + " session b, while the first is still the holder.");
     assertThat(guarantee.evidence())
@@ -314,7 +314,7 @@ class LockCheckersTest {
         .containsExactly(
             "Let a request of process 2 with token 6 be accepted by the resource, "
                 + "from 0.0 ms to 1.0 ms.",
-            "Then let process 1 send a request under token 5 later, at 2.0 ms.",
+            "Then let process 1 send a request with token 5 later, at 2.0 ms.",
             "However, it is accepted, although its token is lower and its sender had been"
                 + " superseded.");
   }

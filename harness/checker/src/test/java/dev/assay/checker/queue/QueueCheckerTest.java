@@ -226,7 +226,7 @@ class QueueCheckerTest {
         .containsExactly(
             "Let process 1 enqueue the element 1, from 0.0 ms to 1.0 ms, acknowledged.",
             "Then let process 2 enqueue the element 2, begun at 2.0 ms, with unknown outcome.",
-            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms returns the later element.",
+            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms, returns the later element.",
             "The earlier element is returned afterwards, by the dequeue by process 3, from 6.0 ms"
                 + " to 7.0 ms.");
   }

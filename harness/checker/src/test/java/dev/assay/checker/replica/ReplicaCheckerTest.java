@@ -179,6 +179,15 @@ class ReplicaCheckerTest {
   }
 
   @Test
+  void aSelfDeletingNodeDoesNotExcuseAnEarlierLossAtItsPath() {
+    for (String mode : new String[] {"ttl", "container"}) {
+      String create = "3 - invoke change - {'op':'create','path':'/a','mode':'%s'}".formatted(mode);
+      String created = create + "\n" + create.replace("invoke", "ok");
+      expect(judge(inspected(1, A, B), inspected(2, B), created), Verdict.INVALID, "missing");
+    }
+  }
+
+  @Test
   void aDeletionThatOverlapsTheSecondInspectionExcusesItAlone() {
     String table =
         """

@@ -143,7 +143,8 @@ final class EdnTokens {
       }
       if (unit == EdnInput.END) {
         throw in.broken(
-            "the %s of line %d is not closed".formatted(pattern ? "pattern" : "string", from));
+            "the %s opened on line %d is not closed"
+                .formatted(pattern ? "pattern" : "string", from));
       }
       text.append(!pattern && unit == '\\' ? escape(in) : (char) unit);
     }
@@ -159,7 +160,7 @@ final class EdnTokens {
     do {
       int unit = in.next();
       if (unit == EdnInput.END) {
-        throw in.broken("the #< of line %d is not closed".formatted(from));
+        throw in.broken("the #< on line %d is not closed".formatted(from));
       }
       boolean arrow = unit == '>' && before == '-'; // As in the name of a function.
       open += unit == '<' ? 1 : unit == '>' && !arrow ? -1 : 0;

@@ -134,7 +134,7 @@ public final class HistoryFiles {
     Matcher quoted = OTHER_QUOTES.matcher(bare);
     if (quoted.lookingAt()) {
       throw new HistoryException(
-          "its keys are quoted with %s; JSON needs \", as Python's json.dumps writes it"
+          "the keys are quoted with %s; JSON needs \", as Python's json.dumps writes it"
               .formatted(quoted.group(1)));
     }
     if (bare.startsWith("{")) {

@@ -150,7 +150,8 @@ final class LooseEntries {
       throw missing("f");
     }
     if (asked != null && !asked.equals(named)) {
-      throw new HistoryException("%s completes %s".formatted(named, asked));
+      throw new HistoryException(
+          "a completion of %s follows an invocation of %s".formatted(named, asked));
     }
     return named;
   }

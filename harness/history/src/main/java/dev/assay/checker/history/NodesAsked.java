@@ -31,13 +31,12 @@ public final class NodesAsked {
       }
     }
     if (!asked) {
-      return Optional.of("No node answered a %s in a final phase.".formatted(f));
+      return Optional.of("No %s succeeded in a final phase.".formatted(f));
     }
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "In the final phase no %s was answered by %s."
-                .formatted(f, String.join(", ", missing)));
+            "In the final phase, no %s succeeded on %s.".formatted(f, String.join(", ", missing)));
   }
 
   /** The nodes that must answer in the final phase; none if clients choose their node. */

@@ -70,7 +70,7 @@ class LooseEntriesTest {
         "{:process 1 :type :invoke :f :w}{:type :ok :f :w} | the field :process is missing",
         "{:process 1 :type :invoke :f :w}{:process 2 :type :invoke} | the field :f is missing",
         "{:process 1 :type :ok} | the field :f is missing",
-        "{:process 1 :type :invoke}{:process 2 :type :invoke :f :w} | it has an :f",
+        "{:process 1 :type :invoke}{:process 2 :type :invoke :f :w} | this line has an :f",
         "{:process -1 :type :invoke :f :w} | the process -1 is out of range",
         "{:process 1 :f :w} | the field :type is missing",
         "{:process 1 :type :event :f :w} | exists only in Assay's format",

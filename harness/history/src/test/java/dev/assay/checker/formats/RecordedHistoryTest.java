@@ -83,7 +83,8 @@ class RecordedHistoryTest {
         "{:process 9, :type :ok, :f :read} | this completion has no open invocation",
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :invoke, :f :read} | while"
             + " another",
-        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | w completes read",
+        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | a completion"
+            + " of w follows an invocation of read",
       })
   void whatContradictsItselfIsNamedWithItsLine(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(WRITTEN + "; a comment\n\n" + text))
@@ -241,7 +242,7 @@ class RecordedHistoryTest {
   void otherQuotesThanThoseOfJsonAreNamed(String quote) {
     for (String text : List.of(JSON, LINES)) {
       assertThatThrownBy(() -> Reading.entries(text.replace("\"", quote)))
-          .hasMessageContaining("its keys are quoted with " + quote);
+          .hasMessageContaining("the keys are quoted with " + quote);
     }
   }
 
@@ -301,6 +302,6 @@ class RecordedHistoryTest {
     assertThat(history.entries().getLast().value()).isEqualTo(List.of(1L, 2L));
     assertThat(history.entries()).extracting(Entry::value).contains(Nil.NIL);
     assertThat(history.notices())
-        .containsExactly("operations without a key are ignored: 1 of refresh");
+        .containsExactly("refresh operations without a key are ignored: 1");
   }
 }

@@ -72,7 +72,8 @@ class OperationsTest {
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("no open invocation");
     entries.clear();
     line(EntryType.INVOKE, 1, "read", 3).line(EntryType.OK, 1, "write", 3);
-    assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("completes read");
+    assertThatThrownBy(() -> Operations.pair(entries))
+        .hasMessageContaining("(write by 1) does not match its invocation (read by 1)");
     entries.clear();
     line(EntryType.INVOKE, 1, "read", 3)
         .line(EntryType.OK, 1, "read", 3)

@@ -45,7 +45,7 @@ public final class PublishedBug {
         case "|" -> fields.merge("plan", text + "\n", String::concat);
         case "loses" -> sign("durable", "which was (acknowledged|seen), is missing", text);
         case "does-not-start" ->
-            sign("recovers", "Without a process", "Unable to load database on disk\\s+" + text);
+            sign("recovers", "Not running: ", "Unable to load database on disk\\s+" + text);
         case "cause",
             "breaks",
             "needs",
