@@ -95,7 +95,7 @@ public final class AccessChecker implements Checker {
 
     /** The events between an operation's invocation and completion. */
     private Collection<Entry> during(OperationRecord operation) {
-      return events.subMap(operation.invoke().index(), operation.returnIndex()).values();
+      return events.subMap(operation.invokeIndex(), operation.returnIndex()).values();
     }
   }
 
@@ -112,12 +112,8 @@ public final class AccessChecker implements Checker {
       }
       Client client = of(process);
       String key = Objects.requireNonNullElse(operation.invoke().key(), "");
-      Entry completion = operation.completion();
-      Object found =
-          completion == null || operation.outcome() != EntryType.OK
-              ? ""
-              : String.valueOf(Events.fields(completion).get("found"));
-      String f = operation.invoke().f();
+      Object found = operation.ok() ? "" + Events.fields(operation.lastEntry()).get("found") : "";
+      String f = operation.f();
       if (f.equals("listen") && found.equals("done")) {
         client.listen = operation;
       } else if (f.equals("pry") && found.equals("done")) {

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
@@ -111,9 +110,7 @@ public final class AppendChecker implements Checker {
           fine = false;
         }
         @Nullable OperationRecord append = list.appends().get(element);
-        if (append == null
-            || append.outcome() == EntryType.FAIL
-            || append.invoke().index() > read.end()) {
+        if (append == null || append.failed() || append.invokeIndex() > read.end()) {
           tally.violation(PHANTOM, () -> phantom(element, append, read));
           fine = false;
         }
@@ -135,7 +132,7 @@ public final class AppendChecker implements Checker {
       String what =
           append == null
               ? "no client append " + name
-              : append.outcome() == EntryType.FAIL
+              : append.failed()
                   ? "the append of %s fail, %s".formatted(name, Words.when(append))
                   : "the append of %s begin at %s".formatted(name, Words.begin(append));
       return Story.of(
@@ -174,7 +171,7 @@ public final class AppendChecker implements Checker {
      */
     private record Bound(long index, OperationRecord operation, @Nullable Object element) {
       boolean ofRead() {
-        return operation.invoke().f().equals("read");
+        return operation.f().equals("read");
       }
     }
 
@@ -206,7 +203,7 @@ public final class AppendChecker implements Checker {
         OperationRecord append = list.appends().get(element);
         after = later(after, without(lastWith[place - 1], element));
         if (append != null) {
-          after = later(after, new Bound(append.invoke().index(), append, element));
+          after = later(after, new Bound(append.invokeIndex(), append, element));
           compare(after, new Bound(append.returnIndex(), append, element), true);
         }
         @Nullable Read first = firstWith[place];
@@ -285,7 +282,7 @@ public final class AppendChecker implements Checker {
   /** An acknowledged read and its result. */
   record Read(OperationRecord operation, List<?> shown) {
     long begin() {
-      return operation.invoke().index();
+      return operation.invokeIndex();
     }
 
     long end() {
@@ -308,7 +305,7 @@ public final class AppendChecker implements Checker {
             }
           }
           case "read" -> {
-            if (operation.outcome() == EntryType.OK) {
+            if (operation.ok()) {
               list.reads.add(new Read(operation, Values.list(Values.completion(operation))));
             }
           }
@@ -319,7 +316,7 @@ public final class AppendChecker implements Checker {
     }
 
     List<OperationRecord> acknowledged() {
-      return appends.values().stream().filter(each -> each.outcome() == EntryType.OK).toList();
+      return appends.values().stream().filter(OperationRecord::ok).toList();
     }
 
     /** The first of the longest reads; null if there is no read. */

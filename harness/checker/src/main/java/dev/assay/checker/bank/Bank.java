@@ -1,7 +1,6 @@
 package dev.assay.checker.bank;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
@@ -58,7 +57,7 @@ final class Bank {
   }
 
   private void accept(OperationRecord operation) {
-    boolean ok = operation.outcome() == EntryType.OK;
+    boolean ok = operation.ok();
     Entry invoke = operation.invoke();
     switch (invoke.f()) {
       case "open" -> opens.add(operation);
@@ -106,12 +105,12 @@ final class Bank {
 
   private @Nullable Terms fromOpening() {
     for (OperationRecord open : opens) {
-      if (open.outcome() == EntryType.OK) {
+      if (open.ok()) {
         return termsOf(open);
       }
     }
     List<Terms> possible =
-        opens.stream().filter(open -> open.outcome() != EntryType.FAIL).map(Bank::termsOf).toList();
+        opens.stream().filter(open -> !open.failed()).map(Bank::termsOf).toList();
     long different =
         possible.stream().map(each -> List.of(each.accounts(), each.total())).distinct().count();
     return different == 1 ? possible.getLast() : null;
@@ -135,7 +134,7 @@ final class Bank {
 
   /** An operation after which this read must find the bank open; null if there is none. */
   @Nullable OperationRecord knownOpenBefore(OperationRecord read) {
-    long begin = read.invoke().index();
+    long begin = read.invokeIndex();
     String session = read.session();
     OperationRecord proof =
         session == null || begin > finalPhase ? openSince : openInSession.get(session);

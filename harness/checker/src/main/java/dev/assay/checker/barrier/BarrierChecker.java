@@ -3,7 +3,6 @@ package dev.assay.checker.barrier;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
@@ -66,7 +65,7 @@ public final class BarrierChecker implements Checker {
       this.operations = operations;
       for (OperationRecord operation : operations) {
         String session = operation.session();
-        if (operation.outcome() == EntryType.OK && session != null && !session.isEmpty()) {
+        if (operation.ok() && session != null && !session.isEmpty()) {
           lastSigns.put(session, operation);
         }
       }
@@ -117,10 +116,10 @@ public final class BarrierChecker implements Checker {
     private void lookForLeaving(Round round, Round.Party party, OperationRecord exit) {
       OperationRecord enter = party.enter();
       OperationRecord leave = party.firstLeave();
-      if (enter == null || enter.returnIndex() > exit.invoke().index()) {
+      if (enter == null || enter.returnIndex() > exit.invokeIndex()) {
         return;
       }
-      if (leave != null && leave.invoke().index() < exit.returnIndex()) {
+      if (leave != null && leave.invokeIndex() < exit.returnIndex()) {
         proven++;
         return;
       }
@@ -133,13 +132,13 @@ public final class BarrierChecker implements Checker {
     /** An operation that proves the node still existed when the exit completed, or null. */
     private @Nullable OperationRecord proof(
         OperationRecord enter, @Nullable OperationRecord leave, long exited) {
-      if (leave != null && leave.outcome() == EntryType.OK) {
+      if (leave != null && leave.ok()) {
         return leave;
       }
       String session = enter.session();
       boolean known = session != null && session.equals(enter.invoke().session());
       OperationRecord sign = known ? lastSigns.get(session) : null;
-      return sign != null && sign.invoke().index() > exited ? sign : null;
+      return sign != null && sign.invokeIndex() > exited ? sign : null;
     }
 
     private static Story leftEarly(
@@ -154,7 +153,7 @@ public final class BarrierChecker implements Checker {
           .then("Let party %d (%s) enter, %s.", party, Words.who(enter), Words.when(enter))
           .then(
               "Then let that party stay inside: its %s in session %s, %s, is acknowledged.",
-              proof.invoke().f(), proof.session(), Words.when(proof))
+              proof.f(), proof.session(), Words.when(proof))
           .then("However, %s finds the barrier empty before party %d begins to leave.", exit, party)
           .known(enter, "party %d is inside", party)
           .known(proof, "party %d is still inside", party)
@@ -181,9 +180,9 @@ public final class BarrierChecker implements Checker {
       Party party =
           byNumber.computeIfAbsent(
               number, _ -> new Party(number, new ArrayList<>(), new ArrayList<>()));
-      boolean failed = operation.outcome() == EntryType.FAIL;
-      boolean ok = operation.outcome() == EntryType.OK;
-      switch (operation.invoke().f()) {
+      boolean failed = operation.failed();
+      boolean ok = operation.ok();
+      switch (operation.f()) {
         case "enter" -> keep(operation, party.enters(), !failed);
         case "pass" -> keep(operation, passes, ok);
         case "leave" -> keep(operation, party.leaves(), !failed);
@@ -205,14 +204,12 @@ public final class BarrierChecker implements Checker {
 
       /** Whether the party had begun to enter before this index. */
       boolean begunToEnter(long index) {
-        return !enters.isEmpty() && enters.getFirst().invoke().index() < index;
+        return !enters.isEmpty() && enters.getFirst().invokeIndex() < index;
       }
 
       /** The acknowledged enter; null unless the party is known to have entered exactly once. */
       @Nullable OperationRecord enter() {
-        return enters.size() == 1 && enters.getFirst().outcome() == EntryType.OK
-            ? enters.getFirst()
-            : null;
+        return enters.size() == 1 && enters.getFirst().ok() ? enters.getFirst() : null;
       }
 
       @Nullable OperationRecord firstLeave() {

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -102,9 +101,7 @@ public final class ConfigChecker implements Checker {
 
     private void lookForPhantom(Sight look) {
       OperationRecord write = key.writes().get(look.value());
-      if (write == null
-          || write.outcome() == EntryType.FAIL
-          || write.invoke().index() > look.operation().returnIndex()) {
+      if (write == null || write.failed() || write.invokeIndex() > look.operation().returnIndex()) {
         tally.violation(PHANTOM, () -> phantom(write, look));
       }
     }
@@ -125,7 +122,7 @@ public final class ConfigChecker implements Checker {
       if (before == null || before.version() <= sight.version()) {
         sessions.put(session, sight);
       } else if (sight.isLook()
-          && before.operation().returnIndex() < sight.operation().invoke().index()) {
+          && before.operation().returnIndex() < sight.operation().invokeIndex()) {
         report(WENT_BACK, before, sight, "session %s must not go back in time".formatted(session));
       }
     }
@@ -155,7 +152,7 @@ public final class ConfigChecker implements Checker {
       String what =
           write == null
               ? "no client write " + value
-              : write.outcome() == EntryType.FAIL
+              : write.failed()
                   ? "the write of %s fail, %s".formatted(value, Words.when(write))
                   : "the write of %s begin at %s".formatted(value, Words.begin(write));
       return Story.of(
@@ -204,7 +201,7 @@ public final class ConfigChecker implements Checker {
         switch (invoke.f()) {
           case "write" -> configured.write(operation);
           case "observe" -> {
-            if (operation.outcome() == EntryType.OK) {
+            if (operation.ok()) {
               Entry completion = Values.completion(operation);
               Object value = Values.map(completion).get("value");
               long version = Values.number(completion, "version");
@@ -222,7 +219,7 @@ public final class ConfigChecker implements Checker {
       if (value == null || writes.put(value, operation) != null) {
         throw HistoryException.at(operation.invoke(), "each write needs a unique value");
       }
-      if (operation.outcome() == EntryType.OK) {
+      if (operation.ok()) {
         Entry completion = Values.completion(operation);
         List<?> result = Values.list(completion);
         long version = result.size() == 2 && result.get(1) instanceof Long number ? number : -1;
@@ -236,7 +233,7 @@ public final class ConfigChecker implements Checker {
     List<Sight> sights() {
       List<Sight> all = new ArrayList<>(acknowledged);
       all.addAll(looks);
-      all.sort((a, b) -> Long.compare(a.operation.invoke().index(), b.operation.invoke().index()));
+      all.sort((a, b) -> Long.compare(a.operation.invokeIndex(), b.operation.invokeIndex()));
       return all;
     }
   }
@@ -244,7 +241,7 @@ public final class ConfigChecker implements Checker {
   /** Evidence that a version had this value at some point during the operation. */
   record Sight(OperationRecord operation, long version, Object value) {
     boolean isLook() {
-      return operation.invoke().f().equals("observe");
+      return operation.f().equals("observe");
     }
 
     boolean synced() {

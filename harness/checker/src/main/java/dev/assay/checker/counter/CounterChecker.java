@@ -3,7 +3,6 @@ package dev.assay.checker.counter;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
@@ -56,7 +55,7 @@ public final class CounterChecker implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       for (OperationRecord operation : key.getValue()) {
-        boolean ok = operation.outcome() == EntryType.OK;
+        boolean ok = operation.ok();
         boolean read = isRead(operation);
         acknowledged += ok && !read ? 1 : 0;
         reads += ok && read ? 1 : 0;
@@ -78,7 +77,7 @@ public final class CounterChecker implements Checker {
   }
 
   private static boolean isRead(OperationRecord operation) {
-    return switch (operation.invoke().f()) {
+    return switch (operation.f()) {
       case "increase" -> false;
       case "read" -> true;
       default -> throw HistoryException.unknown(operation.invoke(), "expected increase or read");
@@ -102,7 +101,7 @@ public final class CounterChecker implements Checker {
     long before = from == null ? 0 : count(from);
     List<OperationRecord> between =
         all.stream()
-            .filter(each -> !isRead(each) && each.outcome() != EntryType.FAIL)
+            .filter(each -> !isRead(each) && !each.failed())
             .filter(each -> few ? isBetween(from, each, read) : mayBe(from, each, read))
             .toList();
     boolean back = from != null && count(read) < before;
@@ -148,15 +147,15 @@ public final class CounterChecker implements Checker {
   /** Whether an increment was invoked and acknowledged between two reads. */
   private static boolean isBetween(
       @Nullable OperationRecord from, OperationRecord increase, OperationRecord read) {
-    return increase.outcome() == EntryType.OK
-        && (from == null || increase.invoke().index() > from.returnIndex())
-        && increase.returnIndex() < read.invoke().index();
+    return increase.ok()
+        && (from == null || increase.invokeIndex() > from.returnIndex())
+        && increase.returnIndex() < read.invokeIndex();
   }
 
   /** Whether an increment can have taken effect between two reads. */
   private static boolean mayBe(
       @Nullable OperationRecord from, OperationRecord increase, OperationRecord read) {
-    return increase.invoke().index() < read.returnIndex()
-        && (from == null || increase.returnIndex() > from.invoke().index());
+    return increase.invokeIndex() < read.returnIndex()
+        && (from == null || increase.returnIndex() > from.invokeIndex());
   }
 }

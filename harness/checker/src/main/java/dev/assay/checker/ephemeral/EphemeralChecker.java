@@ -143,10 +143,10 @@ public final class EphemeralChecker implements Checker {
       lives.operation(operation);
       if (invoke.f().equals(terms.own())) {
         own(operation);
-      } else if (invoke.f().equals(terms.drop()) && operation.outcome() != EntryType.FAIL) {
+      } else if (invoke.f().equals(terms.drop()) && !operation.failed()) {
         nodes.computeIfPresent(
             String.valueOf(invoke.value()), (_, node) -> node.dropped(operation));
-      } else if (invoke.f().equals(terms.list()) && operation.outcome() == EntryType.OK) {
+      } else if (invoke.f().equals(terms.list()) && operation.ok()) {
         lists.add(operation);
       }
     }
@@ -158,8 +158,7 @@ public final class EphemeralChecker implements Checker {
       }
       meter.hold(NODE_BYTES);
       Node node = new Node(String.valueOf(id), operation, null);
-      Node before = nodes.put(node.id(), node);
-      if (before != null) {
+      if (nodes.put(node.id(), node) != null) {
         throw HistoryException.at(operation.invoke(), "the id %s was used before", id);
       }
     }
@@ -168,7 +167,7 @@ public final class EphemeralChecker implements Checker {
     private void watchExpiries(List<OperationRecord> operations) {
       Map<Long, OperationRecord> owns = new HashMap<>();
       for (OperationRecord operation : operations) {
-        if (operation.invoke().f().equals(terms.own()) && operation.outcome() == EntryType.OK) {
+        if (operation.f().equals(terms.own()) && operation.ok()) {
           owns.put(operation.returnIndex(), operation);
         }
       }
@@ -213,7 +212,7 @@ public final class EphemeralChecker implements Checker {
           .forEach(waiting::add);
       List<Node> due = new ArrayList<>();
       for (OperationRecord list : lists) {
-        long begun = list.invoke().index();
+        long begun = list.invokeIndex();
         while (!waiting.isEmpty() && waiting.getFirst().own().returnIndex() < begun) {
           due.add(waiting.removeFirst());
         }
@@ -246,14 +245,12 @@ public final class EphemeralChecker implements Checker {
     }
 
     private static Set<String> shown(OperationRecord list) {
-      Entry completion = list.completion();
-      if (completion != null && completion.value() instanceof List<?> ids) {
+      if (list.lastEntry().value() instanceof List<?> ids) {
         Set<String> shown = new LinkedHashSet<>();
         ids.forEach(id -> shown.add(String.valueOf(id)));
         return shown;
       }
-      throw new HistoryException(
-          "index %d: a list operation must return a list".formatted(list.returnIndex()));
+      throw HistoryException.at(list.lastEntry(), "a list operation must return a list");
     }
 
     private void lookForSurvivors(OperationRecord list, Set<String> shown) {
@@ -282,21 +279,21 @@ public final class EphemeralChecker implements Checker {
       boolean gone =
           drop != null
               && node.acknowledged()
-              && drop.outcome() == EntryType.OK
-              && drop.returnIndex() < list.invoke().index();
+              && drop.ok()
+              && drop.returnIndex() < list.invokeIndex();
       return gone ? drop : null;
     }
 
     private @Nullable OperationRecord leftBefore(Node node, OperationRecord list) {
       String session = node.session();
       OperationRecord left = session == null ? null : lives.of(session).left;
-      return left != null && left.returnIndex() < list.invoke().index() ? left : null;
+      return left != null && left.returnIndex() < list.invokeIndex() ? left : null;
     }
 
     private @Nullable Entry expiredBefore(Node node, OperationRecord list) {
       String session = node.session();
       Entry expired = session == null ? null : lives.of(session).expired;
-      return expired != null && expired.index() < list.invoke().index() ? expired : null;
+      return expired != null && expired.index() < list.invokeIndex() ? expired : null;
     }
 
     private boolean lookedForAfterItsEnd(Node node) {
@@ -325,24 +322,23 @@ public final class EphemeralChecker implements Checker {
     /** Reports a node that a list still shows after its session must have ended. */
     void check(Node node, OperationRecord list, Tally tally, EphemeralFindings explain) {
       Entry gone = gone(node);
-      Entry since = serving;
-      if (gone != null && since != null && reached(node, list)) {
+      if (gone != null && serving != null && reached(node, list)) {
+        long millis = allowedMillis(node);
         tally.violation(
-            "survives", () -> explain.survivesTheEnd(node, gone, since, allowedMillis(node), list));
+            "survives", () -> explain.survivesTheEnd(node, gone, serving, millis, list));
       }
     }
 
     /** Whether the session of a node must have ended when a list began. */
     boolean reached(Node node, OperationRecord list) {
       Entry gone = gone(node);
-      Entry since = serving;
       Entry look = list.invoke();
-      if (gone == null || since == null || look.index() < begin || look.time() < 0) {
+      if (gone == null || serving == null || look.index() < begin || look.time() < 0) {
         return false;
       }
-      long from = Math.max(gone.time(), since.time());
+      long from = Math.max(gone.time(), serving.time());
       return lives.timeoutMillis(node.session()) >= 0
-          && look.index() > since.index()
+          && look.index() > serving.index()
           && (look.time() - from) / 1e6 > allowedMillis(node);
     }
 
@@ -355,15 +351,12 @@ public final class EphemeralChecker implements Checker {
       String session = node.session();
       OperationRecord ended = session == null ? null : lives.of(session).ended;
       if (ended != null) {
-        Entry completion = ended.completion();
-        return completion == null ? ended.invoke() : completion;
+        return ended.lastEntry();
       }
-      Entry end = healed;
-      return end != null
-              && node.own().invoke().index() < end.index()
-              && lives.silentAfter(end.index(), node)
-          ? end
-          : null;
+      if (healed == null || node.own().invokeIndex() >= healed.index()) {
+        return null;
+      }
+      return lives.silentAfter(healed.index(), node) ? healed : null;
     }
   }
 }

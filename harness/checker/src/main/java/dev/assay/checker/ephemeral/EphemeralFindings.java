@@ -27,10 +27,10 @@ record EphemeralFindings(Terms terms) {
   }
 
   private String does(OperationRecord sign) {
-    if (sign.invoke().f().equals(terms.own())) {
+    if (sign.f().equals(terms.own())) {
       return terms.doesOwn() + " " + sign.invoke().value();
     }
-    return sign.invoke().f().equals(terms.list())
+    return sign.f().equals(terms.list())
         ? "list the %ss".formatted(terms.noun())
         : "remove a %s".formatted(terms.noun());
   }

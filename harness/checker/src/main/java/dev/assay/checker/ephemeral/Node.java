@@ -1,6 +1,5 @@
 package dev.assay.checker.ephemeral;
 
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Judging;
 import java.util.Objects;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
   /** This node with an operation that may have deleted it. */
   Node dropped(OperationRecord operation) {
-    boolean later = drop != null && drop.invoke().index() < operation.invoke().index();
+    boolean later = drop != null && drop.invokeIndex() < operation.invokeIndex();
     return later ? this : new Node(id, own, operation);
   }
 
@@ -24,11 +23,11 @@ record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
 
   /** Whether no deletion had been invoked by this index. */
   boolean untouchedAt(long index) {
-    return drop == null || drop.invoke().index() > index;
+    return drop == null || drop.invokeIndex() > index;
   }
 
   boolean acknowledged() {
-    return own.outcome() == EntryType.OK;
+    return own.ok();
   }
 
   /** The owning session; null if it is uncertain. */

@@ -60,12 +60,12 @@ final class SessionLives {
 
   /** Records an operation. Call only after all entries have been recorded. */
   void operation(OperationRecord operation) {
-    boolean ok = operation.outcome() == EntryType.OK;
+    boolean ok = operation.ok();
     String session = operation.session();
-    String f = operation.invoke().f();
+    String f = operation.f();
     if (f.equals("leave") || f.equals("die")) {
       String gone = endedBy(operation);
-      if (gone != null && operation.outcome() != EntryType.FAIL) {
+      if (gone != null && !operation.failed()) {
         SessionLife life = of(gone);
         life.ended = life.ended == null ? operation : life.ended;
         if (ok
@@ -95,9 +95,7 @@ final class SessionLives {
     }
     String before = operation.invoke().session();
     boolean another =
-        before != null
-            && operation.outcome() == EntryType.OK
-            && of(before).givenUp < operation.returnIndex();
+        before != null && operation.ok() && of(before).givenUp < operation.returnIndex();
     return another ? null : before;
   }
 
@@ -161,7 +159,7 @@ final class SessionLives {
 
     /** Whether the session was definitely alive at this index. */
     boolean livedAfter(long index) {
-      return lastSign != null && lastSign.invoke().index() > index;
+      return lastSign != null && lastSign.invokeIndex() > index;
     }
   }
 }

@@ -25,7 +25,7 @@ record FinalPhase(long index, long convergedNanos) {
   }
 
   boolean includes(OperationRecord operation) {
-    return operation.invoke().index() > index;
+    return operation.invokeIndex() > index;
   }
 
   /** Whether the operation began after the convergence time. */

@@ -5,7 +5,6 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -75,11 +73,11 @@ public final class PnCounterChecker implements Checker {
         throw HistoryException.unknown(invoke, "pn-counter supports add and read");
       }
     }
-    long acknowledged = adds.stream().filter(add -> add.outcome() == EntryType.OK).count();
+    long acknowledged = adds.stream().filter(OperationRecord::ok).count();
     tally.add("acknowledged", acknowledged);
     tally.doubtIf(acknowledged == 0, "No add%s was acknowledged.".formatted(of));
     adds.stream()
-        .map(add -> Objects.requireNonNullElse(add.completion(), add.invoke()))
+        .map(OperationRecord::lastEntry)
         .max(Comparator.comparingLong(Entry::index))
         .ifPresent(end ->
             checkReads(
@@ -92,10 +90,9 @@ public final class PnCounterChecker implements Checker {
   }
 
   private static boolean isMarked(OperationRecord operation) {
-    Entry done = operation.completion();
-    return operation.invoke().f().equals("read")
+    return operation.f().equals("read")
         && (Hint.FINAL.equals(operation.invoke().hint())
-            || (done != null && Hint.FINAL.equals(done.hint())));
+            || Hint.FINAL.equals(operation.lastEntry().hint()));
   }
 
   private static PossibleSums sums(List<OperationRecord> adds, Meter meter) {
@@ -103,9 +100,9 @@ public final class PnCounterChecker implements Checker {
     Map<Long, Long> uncertain = new TreeMap<>();
     for (OperationRecord add : adds) {
       long delta = Values.number(add.invoke());
-      if (add.outcome() == EntryType.OK) {
+      if (add.ok()) {
         certain = Math.addExact(certain, delta);
-      } else if (add.outcome() == EntryType.INFO) {
+      } else if (add.indeterminate()) {
         uncertain.merge(delta, 1L, Long::sum);
       }
     }
@@ -122,8 +119,8 @@ public final class PnCounterChecker implements Checker {
       PossibleSums sums) {
     List<OperationRecord> late =
         last.stream()
-            .filter(read -> read.outcome() == EntryType.OK)
-            .filter(read -> isMarked(read) || read.invoke().index() > end.index())
+            .filter(OperationRecord::ok)
+            .filter(read -> isMarked(read) || read.invokeIndex() > end.index())
             .toList();
     List<OperationRecord> paused =
         late.stream()
@@ -156,8 +153,8 @@ public final class PnCounterChecker implements Checker {
             .broken(read, "the counter must be %s", sums);
     for (OperationRecord add : adds.reversed()) {
       long delta = Values.number(add.invoke());
-      boolean lost = add.outcome() == EntryType.OK && sums.contains(value + delta);
-      if (lost || (add.outcome() == EntryType.FAIL && sums.contains(value - delta))) {
+      boolean lost = add.ok() && sums.contains(value + delta);
+      if (lost || (add.failed() && sums.contains(value - delta))) {
         String fate = lost ? "was lost" : "took effect although it failed";
         return story
             .then("One explanation is that %s, with the delta %d, %s.", add, delta, fate)

@@ -5,7 +5,6 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
@@ -71,7 +70,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
   }
 
   private static long begin(@Nullable OperationRecord operation) {
-    return operation == null ? -1 : operation.invoke().index();
+    return operation == null ? -1 : operation.invokeIndex();
   }
 
   private static final class Element {
@@ -146,13 +145,13 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
           meter.hold(elements.containsKey(value) ? 0 : ELEMENT_BYTES);
           Element element =
               elements.computeIfAbsent(value, _ -> new Element(value, invoke.index()));
-          element.mayBeAdded |= operation.outcome() != EntryType.FAIL;
-          if (operation.outcome() == EntryType.OK) {
+          element.mayBeAdded |= !operation.failed();
+          if (operation.ok()) {
             element.provenBy(operation, operation.returnIndex());
           }
         }
         case "read" -> {
-          if (operation.outcome() == EntryType.OK) {
+          if (operation.ok()) {
             reads.add(operation);
           }
         }

@@ -5,7 +5,6 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -108,12 +107,12 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     void check(List<OperationRecord> operations) {
       List<OperationRecord> decided = new ArrayList<>();
       for (OperationRecord operation : operations) {
-        boolean drains = operation.invoke().f().equals("drain");
-        if (drains && operation.outcome() == EntryType.INFO) {
+        boolean drains = operation.f().equals("drain");
+        if (drains && operation.indeterminate()) {
           unknownTakes = Integer.MAX_VALUE;
         } else {
           decided.add(operation);
-          drain = drains && operation.outcome() == EntryType.OK ? operation : drain;
+          drain = drains && operation.ok() ? operation : drain;
         }
       }
       Dequeues.of(decided).forEach(this::collect);
@@ -150,10 +149,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
       }
       Element element = element(value);
       element.attempts++;
-      element.failed += enqueue.outcome() == EntryType.FAIL ? 1 : 0;
-      if (enqueue.outcome() == EntryType.OK) {
+      element.failed += enqueue.failed() ? 1 : 0;
+      if (enqueue.ok()) {
         element.acknowledged++;
-        lastChange = enqueue.invoke().index();
+        lastChange = enqueue.invokeIndex();
         if (element.enqueue == null || element.enqueue.returnIndex() < enqueue.returnIndex()) {
           element.enqueue = enqueue;
         }
@@ -163,10 +162,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private void dequeued(OperationRecord dequeue) {
       Entry completion = dequeue.completion();
       Object value = completion == null ? null : completion.value();
-      boolean ok = dequeue.outcome() == EntryType.OK;
+      boolean ok = dequeue.ok();
       boolean nothing = value == null || value == Nil.NIL;
       drainedAt.put(String.valueOf(dequeue.node()), ok && nothing && phase.converged(dequeue));
-      if (dequeue.outcome() == EntryType.FAIL) {
+      if (dequeue.failed()) {
         return;
       }
       if (value == null || value == Nil.NIL) {
@@ -176,7 +175,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
         Element element = element(value);
         element.taken++;
         element.dequeue = dequeue;
-        lastChange = dequeue.invoke().index();
+        lastChange = dequeue.invokeIndex();
       } else {
         element(value).maybeTaken++;
       }
@@ -229,7 +228,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private boolean isDrained(Element element) {
       return drain != null
           && element.enqueue != null
-          && element.enqueue.returnIndex() < drain.invoke().index();
+          && element.enqueue.returnIndex() < drain.invokeIndex();
     }
 
     private String unproven(long missing) {

@@ -5,7 +5,6 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -38,10 +37,10 @@ public final class UniqueIdsChecker implements Checker {
     Map<Object, OperationRecord> first = new HashMap<>();
     for (OperationRecord operation : operations) {
       meter.step();
-      if (!operation.invoke().f().equals("generate")) {
+      if (!operation.f().equals("generate")) {
         throw HistoryException.unknown(operation.invoke(), "unique-ids supports generate");
       }
-      if (operation.outcome() != EntryType.OK) {
+      if (!operation.ok()) {
         continue;
       }
       tally.add("acknowledged", 1);

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -63,15 +62,13 @@ record AnsweredOperations(
   Optional<Entry> first(String node, Entry after) {
     return since(after)
         .filter(operation -> node.equals(whereabouts.node(operation.invoke())))
-        .map(OperationRecord::completion)
-        .filter(Objects::nonNull)
-        .filter(completion -> isAnswer(completion, registers))
+        .filter(this::isAnswered)
+        .map(OperationRecord::lastEntry)
         .findFirst();
   }
 
   boolean isAnswered(OperationRecord operation) {
-    Entry completion = operation.completion();
-    return completion != null && isAnswer(completion, registers);
+    return isAnswer(operation.lastEntry(), registers);
   }
 
   static boolean isAnswer(Entry completion, boolean registers) {
@@ -84,7 +81,7 @@ record AnsweredOperations(
   }
 
   private Stream<OperationRecord> since(Entry line) {
-    int first = prefix(operations, each -> each.invoke().index() < line.index());
+    int first = prefix(operations, each -> each.invokeIndex() < line.index());
     return operations.subList(first, operations.size()).stream();
   }
 

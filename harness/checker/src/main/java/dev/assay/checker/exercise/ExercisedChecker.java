@@ -3,7 +3,6 @@ package dev.assay.checker.exercise;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
@@ -116,10 +115,10 @@ public final class ExercisedChecker implements Checker {
     long finalPhase = Events.finalPhase(history);
     Map<String, int[]> kinds = new TreeMap<>();
     for (OperationRecord operation : Operations.ofClients(history)) {
-      if (operation.invoke().index() < finalPhase) {
-        int[] counts = kinds.computeIfAbsent(operation.invoke().f(), _ -> new int[2]);
+      if (operation.invokeIndex() < finalPhase) {
+        int[] counts = kinds.computeIfAbsent(operation.f(), _ -> new int[2]);
         counts[0]++;
-        counts[1] += operation.outcome() == EntryType.OK ? 1 : 0;
+        counts[1] += operation.ok() ? 1 : 0;
       }
     }
     List<String> gaps = new ArrayList<>();

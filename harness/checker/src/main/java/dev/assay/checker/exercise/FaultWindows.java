@@ -77,7 +77,7 @@ public final class FaultWindows {
   /** The operation's greatest exposure between its invocation and completion. */
   public Extent around(OperationRecord operation) {
     Entry completion = operation.completion();
-    long from = operation.invoke().index();
+    long from = operation.invokeIndex();
     long to = completion == null ? Long.MAX_VALUE : completion.index();
     if (proven.overlap(from, to)) {
       return Extent.PROVEN;

@@ -168,7 +168,7 @@ public final class ProgressChecker implements Checker {
       long deadline = proven.time() + core.deadlineMillis * NANOS_PER_MILLI;
       List<OperationRecord> asked =
           operations.stream()
-              .filter(operation -> operation.invoke().index() > proven.index())
+              .filter(operation -> operation.invokeIndex() > proven.index())
               .filter(operation -> operation.invoke().time() <= deadline)
               .toList();
       Optional<Entry> first =
@@ -231,8 +231,7 @@ public final class ProgressChecker implements Checker {
           List.of(
               "Let %s be dead and all else healed, proven at %s.".formatted(dead, proven.moment()),
               "Then let %s invoke %s at %s, and %d more operations follow on live nodes."
-                  .formatted(
-                      Words.who(first), first.invoke().f(), Words.begin(first), asked.size() - 1),
+                  .formatted(Words.who(first), first.f(), Words.begin(first), asked.size() - 1),
               "However, within %d ms none of them succeeded.".formatted(core.deadlineMillis)),
           evidence);
     }
@@ -358,7 +357,7 @@ public final class ProgressChecker implements Checker {
         if (silence != null) {
           return silence;
         }
-        if (next.invoke().index() > window.from().index()) {
+        if (next.invokeIndex() > window.from().index()) {
           served.add(window.from().index());
           slowest = Math.max(slowest, end(next) - from);
         }

@@ -3,7 +3,6 @@ package dev.assay.checker.judge;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
@@ -32,7 +31,7 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
   /** The transaction and step that first write a key's initial value again. */
   private record Rewrite(OperationRecord by, int step) {
     boolean follows(OperationRecord reader, int read) {
-      return reader.id() == by.id() ? read < step : reader.returnIndex() < by.invoke().index();
+      return reader.id() == by.id() ? read < step : reader.returnIndex() < by.invokeIndex();
     }
   }
 
@@ -62,7 +61,7 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
     Map<String, Rewrite> rewrites = new HashMap<>();
     for (OperationRecord operation : Operations.ofClients(history)) {
       List<List<?>> steps = steps(operation.invoke());
-      for (int at = 0; at < steps.size() && operation.outcome() != EntryType.FAIL; at++) {
+      for (int at = 0; at < steps.size() && !operation.failed(); at++) {
         if (!isRead(steps.get(at)) && hasInitialValue(steps.get(at))) {
           rewrites.putIfAbsent(key(steps.get(at)), new Rewrite(operation, at));
         }

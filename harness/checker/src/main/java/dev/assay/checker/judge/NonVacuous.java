@@ -3,7 +3,6 @@ package dev.assay.checker.judge;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
@@ -36,7 +35,7 @@ record NonVacuous(Checker checker, Function<List<OperationRecord>, Optional<Stri
         operations ->
             Judging.doubt(
                 operations.stream()
-                    .filter(operation -> operation.outcome() == EntryType.OK)
+                    .filter(OperationRecord::ok)
                     .map(Values::completion)
                     .noneMatch(observes),
                 "No %s returned a result, so no violation could be detected.".formatted(what)));

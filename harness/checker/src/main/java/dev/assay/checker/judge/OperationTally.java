@@ -97,7 +97,7 @@ public record OperationTally(
     FaultWindows faults = FaultWindows.of(history);
     Map<String, OperationTally> kinds = new TreeMap<>();
     for (OperationRecord operation : clientOperations) {
-      String f = operation.invoke().f();
+      String f = operation.f();
       OperationTally tally = kinds.computeIfAbsent(f, OperationTally::none);
       kinds.put(f, tally.plus(operation.outcome(), faults.around(operation)));
     }

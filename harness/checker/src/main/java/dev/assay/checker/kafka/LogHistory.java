@@ -60,8 +60,8 @@ final class LogHistory {
 
   private void read(Transaction transaction, OperationRecord operation) {
     Entry invoke = operation.invoke();
-    Entry done = operation.completion();
-    Entry line = done == null || done.value() == null || done.value() == Nil.NIL ? invoke : done;
+    Entry done = operation.lastEntry();
+    Entry line = done.value() == null || done.value() == Nil.NIL ? invoke : done;
     if (invoke.key() != null) {
       throw HistoryException.at(invoke, "a log's keys belong in the value, not in the field key");
     }

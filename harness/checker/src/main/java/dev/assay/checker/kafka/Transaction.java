@@ -44,6 +44,6 @@ final class Transaction {
 
   /** Whether it ended ok before the other one began. */
   boolean precedes(Transaction other) {
-    return ok() && id < other.id && operation().returnIndex() < other.operation().invoke().index();
+    return ok() && id < other.id && operation().returnIndex() < other.operation().invokeIndex();
   }
 }

@@ -68,8 +68,7 @@ public final class Linearizability {
     @Override
     public Call<I, O> interpret(OperationRecord operation) {
       Call<I, O> call = calls.get((int) operation.invoke().op());
-      return new Call<I, O>(
-          call.input(), operation.outcome() == EntryType.OK ? call.output() : null, 0, 0);
+      return new Call<I, O>(call.input(), operation.ok() ? call.output() : null, 0, 0);
     }
 
     @Override

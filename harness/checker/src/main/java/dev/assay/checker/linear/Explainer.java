@@ -1,14 +1,12 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Prelude.ModelFromState;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -109,7 +107,7 @@ final class Explainer<S, C> {
         anomaly,
         reason(key, told, anomaly, invalidKeys),
         story(key, told, loose, shape, ends),
-        evidence(small),
+        Judging.entries(small),
         details,
         ends.graph("Not %s: %s".formatted(guarantee, OrderChecker.keyName(key.key()))),
         ends.known());
@@ -118,7 +116,7 @@ final class Explainer<S, C> {
   private static List<OperationRecord> inOrder(List<OperationRecord> operations) {
     return operations.stream()
         .distinct()
-        .sorted(Comparator.comparingLong(operation -> operation.invoke().index()))
+        .sorted(Comparator.comparingLong(OperationRecord::invokeIndex))
         .toList();
   }
 
@@ -126,14 +124,14 @@ final class Explainer<S, C> {
     List<OperationRecord> sorted = new ArrayList<>(operations);
     sorted.sort(
         Comparator.comparingLong(OperationRecord::returnIndex)
-            .thenComparingLong(operation -> operation.invoke().index()));
+            .thenComparingLong(OperationRecord::invokeIndex));
     // Indeterminate operations first: the others may depend on them.
-    sorted.sort(Comparator.comparing(operation -> operation.outcome() != EntryType.INFO));
+    sorted.sort(Comparator.comparing(operation -> !operation.indeterminate()));
     List<NamedOperation<C>> told = new ArrayList<>();
     for (OperationRecord operation : sorted) {
       C call = model.interpret(operation);
       if (call != null) {
-        String name = operation.invoke().f().charAt(0) + Integer.toString(told.size() + 1);
+        String name = operation.f().charAt(0) + Integer.toString(told.size() + 1);
         told.add(new NamedOperation<>(name, operation, call, model.describe(call)));
       }
     }
@@ -200,12 +198,6 @@ final class Explainer<S, C> {
     return story;
   }
 
-  private static List<Entry> evidence(List<OperationRecord> operations) {
-    List<Entry> evidence = Finding.lines(operations.toArray(OperationRecord[]::new));
-    evidence.sort(Comparator.comparingLong(Entry::index));
-    return evidence;
-  }
-
   /** An operation in a counterexample, with a short name such as {@code w1} or {@code r2}. */
   record NamedOperation<C>(String name, OperationRecord operation, C call, String words) {
     /** For example, "the write of 5 by process 3 on n2, from 12.0 ms to 13.5 ms". */
@@ -221,12 +213,12 @@ final class Explainer<S, C> {
     }
 
     boolean mandatory() {
-      return operation.outcome() != EntryType.INFO;
+      return !operation.indeterminate();
     }
 
     /** Whether this operation completed before the other was invoked. */
     boolean before(NamedOperation<C> other) {
-      return mandatory() && operation.returnIndex() < other.operation.invoke().index();
+      return mandatory() && operation.returnIndex() < other.operation.invokeIndex();
     }
 
     /** Whether this must precede {@code other}; {@code changes} is true if that one writes. */
@@ -292,14 +284,14 @@ final class Explainer<S, C> {
         C call = model.interpret(operation);
         if (call != null
             && wanted.equals(produced(call))
-            && operation.invoke().index() > last.operation().returnIndex()) {
+            && operation.invokeIndex() > last.operation().returnIndex()) {
           return new Shape(
               "future-read",
               ("However, the first operation that could have written %s was invoked later, by"
                       + " process %s.")
                   .formatted(value, operation.invoke().actor()));
         }
-        if (operation.outcome() == EntryType.FAIL && model.wouldHaveMade(operation, wanted)) {
+        if (operation.failed() && model.wouldHaveMade(operation, wanted)) {
           return new Shape(
               "failed-write",
               ("However, %s comes only from an operation of process %s that the system reported as"
@@ -404,9 +396,9 @@ final class Explainer<S, C> {
         C call = model.interpret(operation);
         S written = call == null ? null : produced(call);
         if (written != null
-            && operation.outcome() == EntryType.OK
-            && operation.invoke().index() > newer.operation().invoke().index()
-            && operation.returnIndex() < stale.operation().invoke().index()
+            && operation.ok()
+            && operation.invokeIndex() > newer.operation().invokeIndex()
+            && operation.returnIndex() < stale.operation().invokeIndex()
             && !written.equals(required(stale.call()))) {
           missed.add(written);
         }
@@ -414,7 +406,7 @@ final class Explainer<S, C> {
       for (OperationRecord operation : all) {
         C call = model.interpret(operation);
         if (call != null
-            && operation.outcome() == EntryType.OK
+            && operation.ok()
             && operation.returnIndex() > newer.operation().returnIndex()
             && missed.contains(required(call))) {
           return true;

@@ -1,6 +1,5 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Hint;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.model.Model;
@@ -26,10 +25,10 @@ public record HintedItem<C>(
       return null;
     }
     Long hint = number(operation);
-    boolean optional = operation.outcome() == EntryType.INFO;
+    boolean optional = operation.indeterminate();
     return new HintedItem<>(
         place,
-        operation.invoke().index(),
+        operation.invokeIndex(),
         optional ? Long.MAX_VALUE : operation.returnIndex(),
         call,
         model.readOnly(call),

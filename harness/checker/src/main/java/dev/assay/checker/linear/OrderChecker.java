@@ -287,13 +287,7 @@ public final class OrderChecker<S, C> implements Checker {
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
           new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
       case Decision.Contradicted(Finding reason) ->
-          Guarantee.invalid(
-                  name,
-                  "non-" + name,
-                  "Not %s: %s.".formatted(name, reason.sentence()),
-                  reason.story(),
-                  reason.evidence())
-              .knowing(reason.known());
+          Judging.invalid(name, "non-" + name, "Not " + name, reason);
     };
   }
 

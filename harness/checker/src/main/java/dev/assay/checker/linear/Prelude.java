@@ -40,7 +40,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
     List<OperationRecord> sorted =
         impossible.stream()
             .filter(operation -> model.interpret(operation) != null)
-            .sorted(Comparator.comparingLong(operation -> operation.invoke().index()))
+            .sorted(Comparator.comparingLong(OperationRecord::invokeIndex))
             .toList();
     Walk<S, C> walk = new Walk<>(model);
     S state = model.initial();
@@ -68,7 +68,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
   private static int quiet(List<OperationRecord> sorted, int from) {
     long open = sorted.get(from).returnIndex();
     int at = from + 1;
-    while (at < sorted.size() && sorted.get(at).invoke().index() < open) {
+    while (at < sorted.size() && sorted.get(at).invokeIndex() < open) {
       open = Math.max(open, sorted.get(at).returnIndex());
       at++;
     }
@@ -117,7 +117,7 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
           S after =
               call == null
                       || now.taken().get(at)
-                      || !complete(part, calls, now.taken(), part.get(at).invoke().index())
+                      || !complete(part, calls, now.taken(), part.get(at).invokeIndex())
                   ? null
                   : model.step(now.state(), call);
           if (after != null) {

@@ -1,7 +1,6 @@
 package dev.assay.checker.linear;
 
 import dev.assay.checker.arrays.IntStack;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Steps.EffectSteps;
 import dev.assay.checker.linear.Steps.ModelSteps;
@@ -85,12 +84,12 @@ final class ProblemBuilder<S, C> {
 
   private void add(OperationRecord operation, int at) {
     C call = model.interpret(operation);
-    boolean known = operation.outcome() != EntryType.INFO;
+    boolean known = !operation.indeterminate();
     if (call == null || (!known && model.readOnly(call))) {
       return;
     }
     place[items] = at;
-    start[items] = Math.toIntExact(operation.invoke().index());
+    start[items] = Math.toIntExact(operation.invokeIndex());
     end[items] = known ? Math.toIntExact(operation.returnIndex()) : NEVER;
     readOnly.set(items, model.readOnly(call));
     Effect<S> effect = effects == null ? null : model.effect(call);

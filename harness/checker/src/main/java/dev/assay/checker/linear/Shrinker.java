@@ -1,6 +1,5 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.model.Effect;
@@ -59,7 +58,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   private List<OperationRecord> shortestPrefix(List<OperationRecord> operations) {
     long[] ends =
         operations.stream()
-            .filter(operation -> operation.outcome() != EntryType.INFO)
+            .filter(operation -> !operation.indeterminate())
             .mapToLong(OperationRecord::returnIndex)
             .sorted()
             .toArray();
@@ -80,7 +79,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   private static List<OperationRecord> prefix(List<OperationRecord> operations, long end) {
     List<OperationRecord> prefix = new ArrayList<>();
     for (OperationRecord operation : operations) {
-      if (operation.invoke().index() < end) {
+      if (operation.invokeIndex() < end) {
         prefix.add(
             operation.returnIndex() <= end
                 ? operation
@@ -93,7 +92,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   /** The operations that the search would not drop, in invocation order. */
   private List<OperationRecord> meaningful(List<OperationRecord> operations) {
     List<OperationRecord> kept = new ArrayList<>(Problem.of(model, operations, order).operations());
-    kept.sort(Comparator.comparingLong(operation -> operation.invoke().index()));
+    kept.sort(Comparator.comparingLong(OperationRecord::invokeIndex));
     return kept;
   }
 
@@ -236,7 +235,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
           shieldedFromAll = Math.min(shieldedFromAll, shieldBefore(operation, call));
         }
         if (produced != null) {
-          lastProduced.merge(produced, operation.invoke().index(), Math::max);
+          lastProduced.merge(produced, operation.invokeIndex(), Math::max);
         }
       }
     }
@@ -246,7 +245,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       for (int at = 0; at < rest.size(); at++) {
         OperationRecord operation = rest.get(at);
         C call = calls.get(at);
-        if (call != null && !model.readOnly(call) && operation.outcome() != EntryType.INFO) {
+        if (call != null && !model.readOnly(call) && !operation.indeterminate()) {
           shields.add(operation);
         }
       }
@@ -255,7 +254,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       shieldStarts = new long[shields.size()];
       long latest = -1;
       for (int at = 0; at < shieldEnds.length; at++) {
-        latest = Math.max(latest, shields.get(at).invoke().index());
+        latest = Math.max(latest, shields.get(at).invokeIndex());
         shieldEnds[at] = shields.get(at).returnIndex();
         shieldStarts[at] = latest;
       }
@@ -266,7 +265,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       if (order == Order.SESSION && model.readOnly(call)) {
         return -1; // A stale read may be ordered before writes that had completed.
       }
-      int found = Arrays.binarySearch(shieldEnds, operation.invoke().index());
+      int found = Arrays.binarySearch(shieldEnds, operation.invokeIndex());
       int over = found < 0 ? -found - 1 : found;
       return over == 0 ? -1 : shieldStarts[over - 1];
     }
@@ -306,8 +305,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
       }
       Long shield = shielded.get(produced);
       return shield == null
-          || (over < shield
-              && lastProduced.getOrDefault(produced, -1L) > operation.invoke().index());
+          || (over < shield && lastProduced.getOrDefault(produced, -1L) > operation.invokeIndex());
     }
   }
 }

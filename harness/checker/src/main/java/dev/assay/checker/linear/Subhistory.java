@@ -1,6 +1,5 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
@@ -116,7 +115,7 @@ final class Subhistory<S, C> {
         }
         placed[place] = true;
         // Nothing ordered before it may have been invoked after it completed.
-        long invoked = operation.invoke().index();
+        long invoked = operation.invokeIndex();
         long latest =
             order == Order.REAL_TIME
                 ? lastOfAll
@@ -131,9 +130,7 @@ final class Subhistory<S, C> {
       }
       for (int place = 0; place < placed.length; place++) {
         OperationRecord operation = placed[place] ? null : all.get(place);
-        if (operation != null
-            && operation.outcome() != EntryType.INFO
-            && model.interpret(operation) != null) {
+        if (operation != null && !operation.indeterminate() && model.interpret(operation) != null) {
           return at(operation, "it took effect and is missing");
         }
       }
@@ -141,7 +138,7 @@ final class Subhistory<S, C> {
     }
 
     private static String at(OperationRecord operation, String why) {
-      return "at the operation at index %d: %s".formatted(operation.invoke().index(), why);
+      return "at the operation at index %d: %s".formatted(operation.invokeIndex(), why);
     }
   }
 }

@@ -133,7 +133,7 @@ public final class UniqueCounter {
       if (call == null) {
         continue;
       }
-      long from = operation.invoke().index();
+      long from = operation.invokeIndex();
       if (call.read()) {
         long added = call.number() - model.start();
         if ((added < call.number()) != (model.start() > 0)) {

@@ -201,7 +201,7 @@ public final class UniqueQueue {
   }
 
   private long from(int place) {
-    return operations.get(place).invoke().index();
+    return operations.get(place).invokeIndex();
   }
 
   private long until(int place) {

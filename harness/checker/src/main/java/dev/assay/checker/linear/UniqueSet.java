@@ -1,6 +1,5 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.SetModel;
@@ -67,7 +66,7 @@ record UniqueSet(
             set.twice.put(operation, element);
         case null -> {
           Object element = operation.invoke().value();
-          if (operation.outcome() == EntryType.FAIL && element != null) {
+          if (operation.failed() && element != null) {
             set.failed.add(element);
           }
         }
@@ -75,14 +74,13 @@ record UniqueSet(
     }
     set.reads.sort(
         Comparator.comparingInt((SetStory.Seen seen) -> seen.elements().size())
-            .thenComparingLong(seen -> seen.operation().invoke().index()));
+            .thenComparingLong(seen -> seen.operation().invokeIndex()));
     return set;
   }
 
   /** The legal order; valid once {@code fault} has returned null. */
   List<OperationRecord> order() {
-    Comparator<OperationRecord> byBegin =
-        Comparator.comparingLong(operation -> operation.invoke().index());
+    Comparator<OperationRecord> byBegin = Comparator.comparingLong(OperationRecord::invokeIndex);
     return steps.stream().flatMap(step -> step.stream().sorted(byBegin)).toList();
   }
 
@@ -118,7 +116,7 @@ record UniqueSet(
     List<OperationRecord> rest = new ArrayList<>();
     for (Object element : unseen) {
       OperationRecord add = adds.get(element);
-      if (add != null && add.outcome() == EntryType.OK) {
+      if (add != null && add.ok()) {
         rest.add(add);
       }
     }
@@ -147,12 +145,12 @@ record UniqueSet(
     OperationRecord latest = null;
     for (List<OperationRecord> step : steps) {
       for (OperationRecord operation : step) {
-        if (latest != null && operation.returnIndex() < latest.invoke().index()) {
+        if (latest != null && operation.returnIndex() < latest.invokeIndex()) {
           return story.turned(operation, latest);
         }
       }
       for (OperationRecord operation : step) {
-        if (latest == null || operation.invoke().index() > latest.invoke().index()) {
+        if (latest == null || operation.invokeIndex() > latest.invokeIndex()) {
           latest = operation;
         }
       }

@@ -3,7 +3,6 @@ package dev.assay.checker.lock;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
@@ -70,9 +69,9 @@ public final class FencingChecker implements Checker {
   private List<Numbered> acceptedWork(List<OperationRecord> operations) {
     List<Numbered> work = new ArrayList<>();
     for (OperationRecord operation : operations) {
-      if (operation.invoke().f().equals(terms.work())) {
+      if (operation.f().equals(terms.work())) {
         long token = Values.number(operation.invoke(), terms.number());
-        if (operation.outcome() == EntryType.OK) {
+        if (operation.ok()) {
           work.add(new Numbered(operation, token));
         }
       }

@@ -3,7 +3,6 @@ package dev.assay.checker.lock;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.Numbered;
@@ -134,7 +133,7 @@ public final class MutualExclusionChecker implements Checker {
   private Story twoHolders(String key, Hold first, Hold second) {
     OperationRecord sign = first.signAfter(second.from());
     OperationRecord late = second.acquire();
-    boolean within = first.from() < late.invoke().index();
+    boolean within = first.from() < late.invokeIndex();
     OperationRecord other =
         within ? null : second.signAfter(second.certain() ? second.from() : first.from());
     return Story.of(
@@ -148,7 +147,7 @@ public final class MutualExclusionChecker implements Checker {
         .then("Let %s.", acquires(key, first, terms.become()))
         .then(
             "Then let the %s of session %s that begins at %s succeed: the session is still alive.",
-            sign.invoke().f(), first.acquire().session(), Words.begin(sign))
+            sign.f(), first.acquire().session(), Words.begin(sign))
         .then("Before %s, that session invokes no %s.", Words.end(late), terms.release())
         .then(
             "However, %s, %s",
@@ -179,7 +178,7 @@ public final class MutualExclusionChecker implements Checker {
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
         "and is alive too: its %s that begins at %s succeeds."
-            .formatted(sign.invoke().f(), Words.begin(sign));
+            .formatted(sign.f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
         : "%s So it cannot have finished before %s, and after that the first is the holder."
@@ -237,11 +236,11 @@ public final class MutualExclusionChecker implements Checker {
       this.terms = terms;
       for (OperationRecord operation : operations) {
         String session = operation.session();
-        if (operation.outcome() == EntryType.OK && session != null && !session.isEmpty()) {
+        if (operation.ok() && session != null && !session.isEmpty()) {
           file(signsOfLife, session, operation);
         }
-        @Nullable String own = operation.outcome() == EntryType.OK ? ownSession(operation) : null;
-        if (operation.invoke().f().equals(terms.candidacy()) && own != null) {
+        @Nullable String own = operation.ok() ? ownSession(operation) : null;
+        if (operation.f().equals(terms.candidacy()) && own != null) {
           candidates.put(candidate(operation), own);
         }
       }
@@ -249,7 +248,7 @@ public final class MutualExclusionChecker implements Checker {
 
     private static <K> void file(
         Map<K, NavigableMap<Long, OperationRecord>> files, K key, OperationRecord operation) {
-      files.computeIfAbsent(key, _ -> new TreeMap<>()).put(operation.invoke().index(), operation);
+      files.computeIfAbsent(key, _ -> new TreeMap<>()).put(operation.invokeIndex(), operation);
     }
 
     /** The holds of one lock, in the order of their acknowledgements. */
@@ -258,8 +257,8 @@ public final class MutualExclusionChecker implements Checker {
       List<Hold> holds = new ArrayList<>();
       Set<Object> seen = new HashSet<>();
       for (OperationRecord operation : operations) {
-        if (operation.invoke().f().equals(terms.acquire())
-            && operation.outcome() == EntryType.OK
+        if (operation.f().equals(terms.acquire())
+            && operation.ok()
             && (terms.candidacy() == null || seen.add(candidate(operation)))) {
           holds.add(hold(operation, releases));
         }
@@ -273,7 +272,7 @@ public final class MutualExclusionChecker implements Checker {
         List<OperationRecord> operations) {
       Map<Object, NavigableMap<Long, OperationRecord>> releases = new HashMap<>();
       for (OperationRecord operation : operations) {
-        if (operation.invoke().f().equals(terms.release())) {
+        if (operation.f().equals(terms.release())) {
           file(releases, operation.invoke().actor(), operation);
           String session = operation.session();
           if (session != null) {
@@ -296,7 +295,7 @@ public final class MutualExclusionChecker implements Checker {
           terms.candidacy() == null
               || (session != null && session.equals(candidates.get(candidate(acquire))));
       if (session == null || !candidate) {
-        return new Hold(acquire, token, acquire.invoke().index(), NONE);
+        return new Hold(acquire, token, acquire.invokeIndex(), NONE);
       }
       NavigableMap<Long, OperationRecord> signs = signsOfLife.getOrDefault(session, NONE);
       long lastSign = signs.isEmpty() ? -1 : signs.lastKey();
@@ -327,7 +326,7 @@ public final class MutualExclusionChecker implements Checker {
 
     private static long firstAfter(
         OperationRecord acquire, NavigableMap<Long, OperationRecord> releases) {
-      Long first = releases.higherKey(acquire.invoke().index());
+      Long first = releases.higherKey(acquire.invokeIndex());
       return first == null ? Long.MAX_VALUE : first;
     }
   }
@@ -353,7 +352,7 @@ public final class MutualExclusionChecker implements Checker {
      * acknowledgement, with the session alive then but not later.
      */
     long earliestEnd() {
-      return Math.max(until, acquire.invoke().index());
+      return Math.max(until, acquire.invokeIndex());
     }
 
     /** Whether the lock was definitely held at some moment. */

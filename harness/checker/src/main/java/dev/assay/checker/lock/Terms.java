@@ -86,7 +86,7 @@ record Terms(
     }
     List<OperationRecord> operations = Operations.ofClients(history);
     for (OperationRecord operation : operations) {
-      if (!kinds.contains(operation.invoke().f())) {
+      if (!kinds.contains(operation.f())) {
         throw HistoryException.unknown(operation.invoke(), "expected " + String.join(", ", kinds));
       }
     }

@@ -1,7 +1,6 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -33,14 +32,14 @@ public record CounterModel(boolean midway, long start) implements Model<Long, Co
   @Override
   public @Nullable Call interpret(OperationRecord operation) {
     Entry invoke = operation.invoke();
-    Entry answer = operation.outcome() == EntryType.OK ? operation.completion() : null;
+    Entry answer = operation.result();
     return switch (invoke.f()) {
       case "read" ->
           answer == null || answer.value() == null
               ? null
               : new Call(true, answer.value() == Nil.NIL ? 0 : number(answer));
-      case "add" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, number(invoke));
-      case "increase" -> operation.outcome() == EntryType.FAIL ? null : new Call(false, 1);
+      case "add" -> operation.failed() ? null : new Call(false, number(invoke));
+      case "increase" -> operation.failed() ? null : new Call(false, 1);
       default -> throw HistoryException.unknown(invoke, "a counter supports add and read");
     };
   }

@@ -33,17 +33,16 @@ public final class Dequeues {
   public static List<OperationRecord> of(List<OperationRecord> recorded) {
     Set<Object> markers = new HashSet<>(EMPTY);
     recorded.stream()
-        .filter(each -> each.invoke().f().equals("enqueue"))
+        .filter(each -> each.f().equals("enqueue"))
         .forEach(each -> markers.remove(each.invoke().value()));
-    if (recorded.stream()
-        .noneMatch(each -> foundEmpty(each, markers) || each.invoke().f().equals(DRAIN))) {
+    if (recorded.stream().noneMatch(each -> foundEmpty(each, markers) || each.f().equals(DRAIN))) {
       return recorded;
     }
     List<OperationRecord> operations = new ArrayList<>(recorded.size());
     for (OperationRecord operation : recorded) {
       if (foundEmpty(operation, markers)) {
         operations.add(dequeue(operation, Nil.NIL));
-      } else if (operation.invoke().f().equals(DRAIN)) {
+      } else if (operation.f().equals(DRAIN)) {
         drain(operation, operations);
       } else {
         operations.add(operation);
@@ -82,11 +81,11 @@ public final class Dequeues {
   }
 
   private static void drain(OperationRecord drain, List<OperationRecord> operations) {
-    @Nullable Entry completion = drain.completion();
-    if (drain.outcome() == EntryType.FAIL) {
+    Entry completion = drain.lastEntry();
+    if (drain.failed()) {
       return;
     }
-    if (completion == null || completion.type() != EntryType.OK) {
+    if (!drain.ok()) {
       throw HistoryException.at(drain.invoke(), "the outcome of this drain is unknown");
     }
     if (!(completion.value() instanceof List<?> elements)) {
@@ -102,11 +101,7 @@ public final class Dequeues {
 
   /** A successful dequeue of the element, with the interval of this operation. */
   private static OperationRecord dequeue(OperationRecord operation, Object element) {
-    Entry completion = operation.completion();
-    return new OperationRecord(
-        operation.invoke().withF(DEQUEUE),
-        completion == null
-            ? null
-            : completion.withType(EntryType.OK).withF(DEQUEUE).withValue(element).withError(null));
+    Entry done = operation.lastEntry().withType(EntryType.OK).withF(DEQUEUE).withValue(element);
+    return new OperationRecord(operation.invoke().withF(DEQUEUE), done.withError(null));
   }
 }

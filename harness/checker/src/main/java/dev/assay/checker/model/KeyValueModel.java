@@ -1,7 +1,6 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -27,15 +26,10 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
   @Override
   public @Nullable Call interpret(OperationRecord operation) {
     Entry invoke = operation.invoke();
-    boolean failed = operation.outcome() == EntryType.FAIL;
+
     return switch (invoke.f()) {
-      case "get" -> {
-        Entry completion = operation.completion();
-        yield completion == null || completion.type() != EntryType.OK
-            ? null
-            : new Call("get", text(completion));
-      }
-      case "put", "append" -> failed ? null : new Call(invoke.f(), text(invoke));
+      case "get" -> operation.ok() ? new Call("get", text(operation.lastEntry())) : null;
+      case "put", "append" -> operation.failed() ? null : new Call(invoke.f(), text(invoke));
       default ->
           throw HistoryException.unknown(invoke, "a key-value store supports get, put and append");
     };

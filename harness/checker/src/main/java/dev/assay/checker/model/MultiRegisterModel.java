@@ -2,7 +2,6 @@ package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -34,12 +33,12 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
 
   @Override
   public @Nullable List<Part> interpret(OperationRecord operation) {
-    if (operation.outcome() == EntryType.FAIL) {
+    if (operation.failed()) {
       return null;
     }
-    Entry answer = operation.outcome() == EntryType.OK ? operation.completion() : null;
-    boolean known = answer != null && answer.value() != null && answer.value() != Nil.NIL;
-    Entry told = known && answer != null ? answer : operation.invoke();
+    Entry last = operation.lastEntry();
+    boolean known = operation.ok() && last.value() != null && last.value() != Nil.NIL;
+    Entry told = known ? last : operation.invoke();
     if (!(told.value() instanceof List<?> things)) {
       throw HistoryException.at(told, "the value is not a list: %s", told.value());
     }

@@ -1,7 +1,6 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
@@ -45,14 +44,14 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
   @Override
   public @Nullable Call interpret(OperationRecord operation) {
     boolean acquire =
-        switch (operation.invoke().f()) {
+        switch (operation.f()) {
           case "acquire" -> true;
           case "release" -> false;
           default ->
               throw HistoryException.unknown(
                   operation.invoke(), "a mutex supports acquire and release");
         };
-    if (operation.outcome() == EntryType.FAIL) {
+    if (operation.failed()) {
       return null;
     }
     String who = kind == Kind.PLAIN ? ANYBODY : operation.invoke().actor().toString();
@@ -60,7 +59,7 @@ public record MutexModel(Kind kind) implements Model<MutexModel.Hold, MutexModel
   }
 
   private long token(OperationRecord operation) {
-    if (kind != Kind.FENCED || operation.outcome() != EntryType.OK) {
+    if (kind != Kind.FENCED || !operation.ok()) {
       return Long.MIN_VALUE;
     }
     Entry completion = Values.completion(operation);

@@ -75,7 +75,7 @@ final class NodeViews {
     List<Model.View<?, ?>> contents = new ArrayList<>();
     List<Model.View<?, ?>> versions = new ArrayList<>();
     operations.forEach((path, own) -> {
-      own.sort(Comparator.comparingLong(operation -> operation.invoke().index()));
+      own.sort(Comparator.comparingLong(OperationRecord::invokeIndex));
       Map<String, Long> seenWith = seenWith(path, own);
       if (!seenWith.containsValue(SEVERAL)) {
         contents.add(new Model.View<>(new NodeView(path, false, seenWith), own));

@@ -2,7 +2,6 @@ package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -58,7 +57,7 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
 
   @Override
   public @Nullable Call interpret(OperationRecord operation) {
-    if (operation.outcome() == EntryType.FAIL) {
+    if (operation.failed()) {
       return null;
     }
     Entry invoke = operation.invoke();
@@ -77,11 +76,10 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
   }
 
   private @Nullable Call dequeue(OperationRecord operation) {
-    Entry completion = operation.completion();
-    if (completion == null || operation.outcome() != EntryType.OK) {
+    if (!operation.ok()) {
       return new Call.DequeueAny();
     }
-    Object element = required(completion);
+    Object element = required(operation.lastEntry());
     return element == Nil.NIL ? new Call.Empty() : new Call.Dequeue(element);
   }
 

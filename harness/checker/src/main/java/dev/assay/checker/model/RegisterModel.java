@@ -1,8 +1,6 @@
 package dev.assay.checker.model;
 
-import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -29,12 +27,9 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
 
   @Override
   public @Nullable RegisterCall interpret(OperationRecord operation) {
-    return switch (operation.invoke().f()) {
+    return switch (operation.f()) {
       case "read" -> read(operation);
-      case "write" ->
-          operation.outcome() == EntryType.FAIL
-              ? null
-              : new RegisterCall.Write(argument(operation));
+      case "write" -> operation.failed() ? null : new RegisterCall.Write(argument(operation));
       case "cas" -> compareAndSet(operation);
       default ->
           throw HistoryException.unknown(
@@ -43,11 +38,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
   }
 
   private @Nullable RegisterCall read(OperationRecord operation) {
-    Entry completion = operation.completion();
-    if (completion == null || completion.type() != EntryType.OK) {
-      return null;
-    }
-    Object value = completion.value();
+    Object value = operation.ok() ? operation.lastEntry().value() : null;
     return value == null || (value == Nil.NIL && nilReads == NilReads.UNKNOWN)
         ? null
         : new RegisterCall.Read(value);
@@ -63,9 +54,8 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
           "the value of a cas must be [expected, replacement], not %s",
           operation.invoke().value());
     }
-    if (operation.outcome() == EntryType.FAIL) {
-      Entry completion = operation.completion();
-      return failedOps.constrains(completion == null ? null : completion.error())
+    if (operation.failed()) {
+      return failedOps.constrains(operation.lastEntry().error())
           ? new RegisterCall.Differs(pair.get(0))
           : null;
     }
@@ -75,7 +65,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
   private static Object argument(OperationRecord operation) {
     Object value = operation.invoke().value();
     if (value == null) {
-      throw HistoryException.at(operation.invoke(), "a %s has no value", operation.invoke().f());
+      throw HistoryException.at(operation.invoke(), "a %s has no value", operation.f());
     }
     return value;
   }

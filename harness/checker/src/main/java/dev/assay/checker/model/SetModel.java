@@ -37,7 +37,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
     Entry invoke = operation.invoke();
     return switch (invoke.f()) {
       case "add" -> add(operation);
-      case "read" -> read(operation);
+      case "read" -> operation.ok() ? shown(elements(operation.lastEntry())) : null;
       default -> throw HistoryException.unknown(invoke, "a set supports add and read");
     };
   }
@@ -52,15 +52,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
 
   private static @Nullable Call add(OperationRecord operation) {
     Call add = new Call.Add(element(operation.invoke()));
-    return operation.outcome() == EntryType.FAIL ? null : add;
-  }
-
-  private static @Nullable Call read(OperationRecord operation) {
-    Entry completion = operation.completion();
-    if (completion == null || operation.outcome() != EntryType.OK) {
-      return null;
-    }
-    return shown(elements(completion));
+    return operation.failed() ? null : add;
   }
 
   /** The elements in the completion of a successful read; none if its value is nil or missing. */

@@ -1,7 +1,6 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ public final class UnreadSets {
   public void accept(OperationRecord operation) {
     Entry invoke = operation.invoke();
     boolean add = invoke.f().equals("add");
-    boolean read = !add && operation.outcome() == EntryType.OK;
+    boolean read = !add && operation.ok();
     sets.merge(
         Objects.requireNonNullElse(invoke.key(), ""),
         new Span(add ? invoke.index() : Long.MAX_VALUE, read ? operation.returnIndex() : -1),

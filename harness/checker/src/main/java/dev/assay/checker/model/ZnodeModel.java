@@ -59,7 +59,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
   @Override
   public @Nullable Call interpret(OperationRecord operation) {
     Entry invoke = operation.invoke();
-    Entry answer = operation.outcome() == EntryType.INFO ? null : operation.completion();
+    Entry answer = operation.indeterminate() ? null : operation.completion();
     Map<?, ?> asked = fields(invoke);
     Map<?, ?> seen = answer != null && answer.value() != null ? fields(answer) : Map.of();
     String error = answer != null && answer.type() == EntryType.FAIL ? answer.error() : "";

@@ -4,11 +4,11 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
     List<OperationRecord> operations = Operations.ofClients(history);
-    if (operations.stream().anyMatch(operation -> operation.invoke().f().equals(DRAIN))) {
+    if (operations.stream().anyMatch(operation -> operation.f().equals(DRAIN))) {
       for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
         Guarantee broken = judge(queue);
         if (broken != null) {
@@ -49,11 +49,9 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
   private @Nullable Guarantee judge(List<OperationRecord> queue) {
     Map<Object, OperationRecord> enqueues = enqueues(queue);
     for (OperationRecord drain : queue) {
-      Entry completion = drain.completion();
-      if (drain.invoke().f().equals(DRAIN)
-          && completion != null
-          && completion.type() == EntryType.OK
-          && completion.value() instanceof List<?> taken) {
+      if (drain.f().equals(DRAIN)
+          && drain.ok()
+          && drain.lastEntry().value() instanceof List<?> taken) {
         Guarantee broken = judge(drain, taken, enqueues);
         if (broken != null) {
           return broken;
@@ -69,8 +67,8 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     Set<Object> repeated = new HashSet<>();
     for (OperationRecord operation : queue) {
       Object element = operation.invoke().value();
-      if (operation.invoke().f().equals("enqueue")
-          && operation.outcome() != EntryType.FAIL
+      if (operation.f().equals("enqueue")
+          && !operation.failed()
           && element != null
           && enqueues.put(element, operation) != null) {
         repeated.add(element);
@@ -88,7 +86,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
       if (enqueue == null) {
         continue;
       }
-      if (earliest != null && earliest.returnIndex() < enqueue.invoke().index()) {
+      if (earliest != null && earliest.returnIndex() < enqueue.invokeIndex()) {
         return outOfOrder(drain, earliest, enqueue);
       }
       earliest =
@@ -110,13 +108,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
             .showing(second)
             .broken(drain, "%s is dequeued after %s", before, after)
             .finding();
-    return Guarantee.invalid(
-            name,
-            "out-of-order",
-            "Not %s (out-of-order): %s.".formatted(name, finding.sentence()),
-            finding.story(),
-            finding.evidence())
-        .knowing(finding.known());
+    return Judging.invalid(name, "out-of-order", "Not %s (out-of-order)".formatted(name), finding);
   }
 
   private static String text(OperationRecord enqueue) {

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -75,7 +74,7 @@ public final class QueueChecker implements Checker {
           (anomaly, conflict) ->
               tally.violation(word(anomaly), () -> stories.tell(anomaly, conflict.get())));
       for (OperationRecord operation : own) {
-        if (operation.outcome() == EntryType.OK) {
+        if (operation.ok()) {
           acknowledged += meaning(operation) instanceof Call.Enqueue ? 1 : 0;
           taken += meaning(operation) instanceof Call.Dequeue ? 1 : 0;
         }
@@ -120,16 +119,16 @@ public final class QueueChecker implements Checker {
     Object put = operation.invoke().value();
     Entry completion = operation.completion();
     Object taken = completion == null ? null : completion.value();
-    if (operation.outcome() == EntryType.FAIL) {
+    if (operation.failed()) {
       return null;
     }
-    if (put != null && operation.invoke().f().equals("enqueue")) {
+    if (put != null && operation.f().equals("enqueue")) {
       return new Call.Enqueue(put);
     }
     if (taken != null && taken != Nil.NIL) {
       return new Call.Dequeue(taken);
     }
-    return operation.outcome() == EntryType.OK ? new Call.Empty() : new Call.DequeueAny();
+    return operation.ok() ? new Call.Empty() : new Call.DequeueAny();
   }
 
   /** Explains the anomalies of one queue; {@code of} names it after an element. */

@@ -151,9 +151,8 @@ public final class Remarks {
   }
 
   private static boolean observesRegister(OperationRecord operation) {
-    Entry done = operation.completion();
+    Entry done = operation.result();
     return done != null
-        && done.type() == EntryType.OK
         && (done.f().equals("cas")
             || (done.f().equals("read") && done.value() != null && done.value() != Nil.NIL));
   }
@@ -185,9 +184,8 @@ public final class Remarks {
     for (OperationRecord operation :
         operations.subList(0, Math.min(operations.size(), MOST_OPERATIONS))) {
       collect(operation.invoke().value(), asked);
-      Entry completion = operation.completion();
-      if (completion != null && completion.type() == EntryType.OK) {
-        collect(completion.value(), answered);
+      if (operation.ok()) {
+        collect(operation.lastEntry().value(), answered);
       }
       if (asked.size() + answered.size() > MOST_VALUES) {
         return Optional.empty();

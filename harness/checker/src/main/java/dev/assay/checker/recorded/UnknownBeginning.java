@@ -8,12 +8,11 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.ReadHistory;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -81,7 +80,7 @@ public record UnknownBeginning(
     for (List<OperationRecord> object : objects) {
       Optional<FirstValue> value = reader.read(object);
       Checker checker = value.map(each -> beginning.apply(each.initial())).orElse(usual);
-      Guarantee judged = checker.check(entries(object), limits).getFirst();
+      Guarantee judged = checker.check(Judging.entries(object), limits).getFirst();
       if (judged.verdict() == Verdict.INVALID) {
         return value.isPresent() || shown.isEmpty() ? judged : invalid;
       }
@@ -96,21 +95,12 @@ public record UnknownBeginning(
       return Guarantee.unknown(
           invalid.name(),
           "The verdict depends on the initial value: the %s at index %d shows %s, which no client"
-                  .formatted(
-                      value.by().invoke().f(),
-                      value.by().returnIndex(),
-                      Remarks.brief(value.shown()))
+                  .formatted(value.by().f(), value.by().returnIndex(), Remarks.brief(value.shown()))
               + " had written. If that was the initial value, pass %s; if not, --initial %s."
                   .formatted(option, nothing));
     }
     String hint = "If %s was the initial value, pass %s.";
     return invalid.followedBy(List.of(hint.formatted(Remarks.brief(value.shown()), option)));
-  }
-
-  private static List<Entry> entries(List<OperationRecord> operations) {
-    List<Entry> entries = Finding.lines(operations.toArray(OperationRecord[]::new));
-    entries.sort(Comparator.comparingLong(Entry::index));
-    return entries;
   }
 
   /**
@@ -134,12 +124,12 @@ public record UnknownBeginning(
       List<Touch> touches = new ArrayList<>();
       for (OperationRecord operation : operations) {
         Object argument = operation.invoke().value();
-        switch (operation.invoke().f()) {
+        switch (operation.f()) {
           case "read" -> touch(touches, "", result(operation), false, operation);
           case "write" -> touch(touches, "", argument, true, operation);
           case "cas" -> {
             if (argument instanceof List<?> pair && pair.size() == 2) {
-              if (operation.outcome() == EntryType.OK) {
+              if (operation.ok()) {
                 touch(touches, "", pair.getFirst(), false, operation);
               }
               touch(touches, "", pair.getLast(), true, operation);
@@ -211,12 +201,12 @@ public record UnknownBeginning(
     public static Optional<FirstValue> ofCounter(List<OperationRecord> operations) {
       long added =
           operations.stream()
-              .filter(each -> each.invoke().f().equals("add") && each.outcome() != EntryType.FAIL)
-              .mapToLong(each -> each.invoke().index())
+              .filter(each -> each.f().equals("add") && !each.failed())
+              .mapToLong(OperationRecord::invokeIndex)
               .min()
               .orElse(Long.MAX_VALUE);
       for (OperationRecord operation : operations) {
-        if (operation.invoke().f().equals("read")
+        if (operation.f().equals("read")
             && operation.returnIndex() < added
             && result(operation) instanceof Long number) {
           return Optional.of(new FirstValue(number, number, operation));
@@ -230,8 +220,7 @@ public record UnknownBeginning(
     }
 
     private static @Nullable Object result(OperationRecord operation) {
-      Entry completion = operation.completion();
-      return completion == null || completion.type() != EntryType.OK ? null : completion.value();
+      return operation.ok() ? operation.lastEntry().value() : null;
     }
 
     private static void touch(
@@ -256,9 +245,9 @@ public record UnknownBeginning(
       Map<List<Object>, Long> offered = new HashMap<>();
       Map<String, Long> changed = new HashMap<>();
       for (Touch touch : touches) {
-        boolean failed = touch.by().outcome() == EntryType.FAIL;
+        boolean failed = touch.by().failed();
         if (touch.write()) {
-          long invoked = touch.by().invoke().index();
+          long invoked = touch.by().invokeIndex();
           long since = fewValues ? (failed ? Long.MAX_VALUE : invoked) : (failed ? invoked : -1);
           offered.merge(List.of(touch.place(), touch.value()), since, Math::min);
           changed.merge(
@@ -268,7 +257,7 @@ public record UnknownBeginning(
       Map<String, Touch> seen = new LinkedHashMap<>();
       for (Touch touch : touches) {
         if (!touch.write()
-            && touch.by().invoke().index() < changed.getOrDefault(touch.place(), Long.MAX_VALUE)
+            && touch.by().invokeIndex() < changed.getOrDefault(touch.place(), Long.MAX_VALUE)
             && touch.by().returnIndex()
                 < offered.getOrDefault(List.of(touch.place(), touch.value()), Long.MAX_VALUE)) {
           seen.putIfAbsent(touch.place(), touch);

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -76,8 +75,8 @@ public final class ReplicaChecker implements Checker {
     Map<OperationRecord, List<ShownNode>> inspections = new LinkedHashMap<>();
     List<OperationRecord> operations = Operations.ofClients(history);
     for (OperationRecord operation : operations) {
-      boolean ok = operation.outcome() == EntryType.OK;
-      switch (operation.invoke().f()) {
+      boolean ok = operation.ok();
+      switch (operation.f()) {
         case "change" -> deletions.add(operation);
         case "look" -> {
           if (ok) {
@@ -119,7 +118,7 @@ public final class ReplicaChecker implements Checker {
     Map<ShownNode.Life, ShownNode> known = new HashMap<>();
     for (Map.Entry<OperationRecord, List<ShownNode>> inspection : inspections.entrySet()) {
       OperationRecord earlier = waiting.peek();
-      while (earlier != null && earlier.returnIndex() < inspection.getKey().invoke().index()) {
+      while (earlier != null && earlier.returnIndex() < inspection.getKey().invokeIndex()) {
         for (ShownNode each : inspections.getOrDefault(waiting.remove(), List.of())) {
           if (each.persistent()) {
             known.merge(each.life(), each, ReplicaChecker::laterBegun);
@@ -132,7 +131,7 @@ public final class ReplicaChecker implements Checker {
   }
 
   private static ShownNode laterBegun(ShownNode left, ShownNode right) {
-    return left.by().invoke().index() > right.by().invoke().index() ? left : right;
+    return left.by().invokeIndex() > right.by().invokeIndex() ? left : right;
   }
 
   private static void expect(
@@ -147,13 +146,13 @@ public final class ReplicaChecker implements Checker {
     while (expected.hasNext()) {
       ShownNode before = expected.next();
       if (!there.contains(before.life())) {
-        long from = before.by().invoke().index();
+        long from = before.by().invokeIndex();
         boolean excused = deletions.possible(before.path(), from, inspection.returnIndex());
         if (!excused) {
           tally.violation(MISSING, () -> missing(before, inspection));
         }
         // Report once. An excuse that predates this inspection also covers all later ones.
-        if (!excused || deletions.possible(before.path(), from, inspection.invoke().index())) {
+        if (!excused || deletions.possible(before.path(), from, inspection.invokeIndex())) {
           expected.remove();
         }
       }
@@ -183,7 +182,7 @@ public final class ReplicaChecker implements Checker {
 
     /** Records a change; must be called in invocation order. */
     void add(OperationRecord change) {
-      if (change.outcome() != EntryType.FAIL) {
+      if (!change.failed()) {
         add(Values.map(change.invoke()), change);
       }
     }
@@ -195,7 +194,7 @@ public final class ReplicaChecker implements Checker {
         long latest = deletions.isEmpty() ? -1 : deletions.lastEntry().getValue();
         // A self-deleting node may vanish at any time after its creation was invoked.
         long end = passing ? Long.MAX_VALUE : change.returnIndex();
-        deletions.put(change.invoke().index(), Math.max(latest, end));
+        deletions.put(change.invokeIndex(), Math.max(latest, end));
       }
       if (part.get("parts") instanceof List<?> parts) {
         for (Object each : parts) {

@@ -3,7 +3,6 @@ package dev.assay.checker.sequence;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
@@ -67,16 +66,16 @@ public final class SequenceChecker implements Checker {
       List<Numbered> given = new ArrayList<>();
       Map<Long, OperationRecord> drops = new HashMap<>();
       for (OperationRecord operation : operations) {
-        switch (operation.invoke().f()) {
+        switch (operation.f()) {
           case "next" -> {
-            if (operation.outcome() == EntryType.OK) {
+            if (operation.ok()) {
               long number = Values.number(Values.completion(operation));
               given.add(new Numbered(operation, number));
             }
           }
           case "drop" -> {
             long number = Values.number(operation.invoke());
-            if (operation.outcome() != EntryType.FAIL) {
+            if (!operation.failed()) {
               drops.put(number, operation);
             }
           }
@@ -102,7 +101,7 @@ public final class SequenceChecker implements Checker {
                   Words.when(second))
               .then("Let %s.", given(before, "be"))
               .known(first, "%d must never be issued again", number);
-      if (drop != null && drop.invoke().index() < second.returnIndex()) {
+      if (drop != null && drop.invokeIndex() < second.returnIndex()) {
         story
             .then("Then let %s drop it, %s.", Words.who(drop), Words.when(drop))
             .known(drop, "%d is dropped and must not be reused", number);

@@ -87,7 +87,7 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private void collect(OperationRecord operation) {
-      String f = operation.invoke().f();
+      String f = operation.f();
       if (!f.equals("burst") && !f.equals("init")) {
         throw HistoryException.at(operation.invoke(), "sessions support init and burst, not %s", f);
       }
@@ -96,7 +96,7 @@ public final class SessionOrderChecker implements Checker {
       meter.step();
       steps.addAll(own);
       own.forEach(step -> keys.computeIfAbsent(step.key(), _ -> new KeyLedger()));
-      bursts += operation.outcome() == EntryType.OK ? 1 : 0;
+      bursts += operation.ok() ? 1 : 0;
       moves += Bursts.moves(operation);
     }
 
@@ -183,7 +183,7 @@ public final class SessionOrderChecker implements Checker {
           tally.violation("phantom", () -> SessionFindings.phantom(read, null));
         }
       } else if (writing.failed()
-          || writing.first().operation().invoke().index() > read.operation().returnIndex()) {
+          || writing.first().operation().invokeIndex() > read.operation().returnIndex()) {
         tally.violation("phantom", () -> SessionFindings.phantom(read, writing.first()));
       }
     }
@@ -313,10 +313,7 @@ public final class SessionOrderChecker implements Checker {
 
     /** The completion if it is {@code ok}, otherwise the invocation. */
     private static Entry line(OperationRecord operation) {
-      Entry completion = operation.completion();
-      return completion != null && completion.type() == EntryType.OK
-          ? completion
-          : operation.invoke();
+      return operation.ok() ? operation.lastEntry() : operation.invoke();
     }
 
     private static List<?> requests(Entry line) {
@@ -416,8 +413,8 @@ public final class SessionOrderChecker implements Checker {
 
     /** Whether it was submitted before the other, if both are of one session. */
     boolean before(Step other) {
-      long mine = operation.invoke().index();
-      long others = other.operation.invoke().index();
+      long mine = operation.invokeIndex();
+      long others = other.operation.invokeIndex();
       return mine < others || (mine == others && position < other.position);
     }
   }

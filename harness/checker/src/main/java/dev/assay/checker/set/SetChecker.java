@@ -5,7 +5,6 @@ import dev.assay.checker.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
@@ -52,7 +51,7 @@ public final class SetChecker implements Checker {
     for (OperationRecord operation : operations) {
       String key = Objects.requireNonNullElse(operation.invoke().key(), "");
       ElementLedger ledger = ledgers.computeIfAbsent(key, _ -> new ElementLedger(finalPhase));
-      switch (operation.invoke().f()) {
+      switch (operation.f()) {
         case "add" -> ledger.add(operation);
         case "read" -> ledger.read(operation);
         default -> throw HistoryException.unknown(operation.invoke(), "expected add or read");
@@ -104,7 +103,7 @@ public final class SetChecker implements Checker {
     }
 
     void read(OperationRecord operation) {
-      if (operation.outcome() == EntryType.OK) {
+      if (operation.ok()) {
         reads.add(operation);
       }
     }
@@ -124,7 +123,7 @@ public final class SetChecker implements Checker {
         Set<Object> shown = shown(key, read, tally);
         compare(read, shown);
         String node = read.node();
-        if (read.invoke().index() > finalPhase && node != null) {
+        if (read.invokeIndex() > finalPhase && node != null) {
           Set<Object> known = finals.computeIfAbsent(node, _ -> new HashSet<>());
           int before = known.size();
           known.addAll(shown);
@@ -173,7 +172,7 @@ public final class SetChecker implements Checker {
 
     private void compare(OperationRecord read, Set<Object> shown) {
       for (Element element : elements.values()) {
-        if (element.knownAt(read.invoke().index()) && !shown.contains(element.value())) {
+        if (element.knownAt(read.invokeIndex()) && !shown.contains(element.value())) {
           element.missingIn(read);
         }
       }
@@ -187,7 +186,7 @@ public final class SetChecker implements Checker {
         Tally tally) {
       OperationRecord missed = element.missedIn;
       for (Map.Entry<String, OperationRecord> node : lastFinal.entrySet()) {
-        boolean had = element.knownAt(node.getValue().invoke().index());
+        boolean had = element.knownAt(node.getValue().invokeIndex());
         Set<Object> shown = finals.getOrDefault(node.getKey(), Set.of());
         if (had && !shown.contains(element.value())) {
           tally.violation("lost", () -> SetFindings.lost(key, element, node.getValue()));
@@ -228,15 +227,15 @@ public final class SetChecker implements Checker {
 
     /** Records an add, keeping the strongest: acknowledged, then unknown, then failed. */
     void addedBy(OperationRecord operation) {
-      if (operation.outcome() != EntryType.FAIL) {
-        firstInvoked = Math.min(firstInvoked, operation.invoke().index());
+      if (!operation.failed()) {
+        firstInvoked = Math.min(firstInvoked, operation.invokeIndex());
       } else if (failed == null) {
         failed = operation;
       }
       if (add == null || rank(operation) > rank(add)) {
         add = operation;
       }
-      if (operation.outcome() == EntryType.OK) {
+      if (operation.ok()) {
         knownIndex = Math.min(knownIndex, operation.returnIndex());
       }
     }
@@ -250,7 +249,7 @@ public final class SetChecker implements Checker {
     }
 
     boolean acknowledged() {
-      return add != null && add.outcome() == EntryType.OK;
+      return add != null && add.ok();
     }
 
     /** Whether an add that did not fail was invoked before this index. */
@@ -260,7 +259,7 @@ public final class SetChecker implements Checker {
 
     /** The first failed add, if it was invoked before this index. */
     @Nullable OperationRecord failedBefore(long index) {
-      return failed != null && failed.invoke().index() < index ? failed : null;
+      return failed != null && failed.invokeIndex() < index ? failed : null;
     }
 
     /** Whether a read invoked at this index must return the element. */

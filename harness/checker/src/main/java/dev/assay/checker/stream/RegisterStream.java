@@ -88,7 +88,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   /** Records the end of a read; {@code value} is null if the read has no usable result. */
   void read(OperationRecord operation, @Nullable Object value) {
-    seers.remove(operation.invoke().index());
+    seers.remove(operation.invokeIndex());
     if (value != null) {
       see(value, operation);
     }
@@ -97,7 +97,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   /** Records the end of a write or a compare-and-set. */
   void made(OperationRecord operation, Object value) {
-    long index = operation.invoke().index();
+    long index = operation.invokeIndex();
     RegisterValue known = values.get(value);
     boolean own = known != null && known.made == index;
     seers.remove(index);
@@ -125,7 +125,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   /** Records a compare-and-set refused for a mismatch, while it still counts as open. */
   void refused(OperationRecord operation, Object expected) {
-    long begin = operation.invoke().index();
+    long begin = operation.invokeIndex();
     RegisterValue known = values.get(expected);
     if (known == null || known.made > begin || seenWithin(operation, known)) {
       return;
@@ -151,7 +151,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   /** Whether an operation on another value began and ended within this one. */
   private boolean seenWithin(OperationRecord operation, RegisterValue but) {
-    long begin = operation.invoke().index();
+    long begin = operation.invokeIndex();
     Predicate<Stage> within = stage -> stage != but && stage.lastBeginOfDone > begin;
     return blocks.lastSince(begin, block -> block.stages.stream().anyMatch(within)) != null;
   }
@@ -247,7 +247,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
 
   /** Records that an operation on this stage completed, and checks for violations. */
   private void touch(Stage stage, OperationRecord operation) {
-    long begin = operation.invoke().index();
+    long begin = operation.invokeIndex();
     stage.firstEnd = Math.min(stage.firstEnd, operation.returnIndex());
     stage.lastBegin = Math.max(stage.lastBegin, begin);
     stage.lastBeginOfDone = Math.max(stage.lastBeginOfDone, begin);
@@ -418,7 +418,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     }
 
     private static String anomaly(OperationRecord operation) {
-      return switch (operation.invoke().f()) {
+      return switch (operation.f()) {
         case "read" -> "stale-read";
         case "cas" -> "stale-cas";
         default -> "non-linearizable";

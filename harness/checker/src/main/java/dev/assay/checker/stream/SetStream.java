@@ -2,7 +2,6 @@ package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
@@ -128,19 +127,19 @@ final class SetStream implements StreamingObjects.ObjectStream {
 
   /** Records the end of an operation; {@code last} is whether it began in the final phase. */
   void end(OperationRecord done, boolean last) {
-    if (done.invoke().f().equals("add")) {
+    if (done.f().equals("add")) {
       added(done, SetModel.element(done.invoke()));
-    } else if (done.outcome() == EntryType.OK) {
+    } else if (done.ok()) {
       read(done, SetModel.elements(Values.completion(done)), last);
     } else {
-      reads.remove(done.invoke().index());
+      reads.remove(done.invokeIndex());
       settle();
     }
   }
 
   private void added(OperationRecord add, Object element) {
     boolean unseen = trying.remove(element) != null;
-    long begin = add.invoke().index();
+    long begin = add.invokeIndex();
     switch (add.outcome()) {
       case OK -> {
         acknowledged++;
@@ -163,7 +162,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   private void read(OperationRecord read, List<?> elements, boolean last) {
-    reads.remove(read.invoke().index());
+    reads.remove(read.invokeIndex());
     Set<Object> shown = new HashSet<>();
     Map<Object, Span> open = new LinkedHashMap<>();
     for (Object element : elements) {
@@ -212,7 +211,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   /** The read's violation, or null; {@code open} holds the unsettled elements it shows. */
   private @Nullable Violation misplaced(
       OperationRecord read, Set<Object> shown, Map<Object, Span> open) {
-    long begin = read.invoke().index();
+    long begin = read.invokeIndex();
     Object missing = missing(shown, shown.size() - open.size(), begin);
     if (missing != null) {
       return missing(read, missing);

@@ -151,7 +151,7 @@ public final class StreamingHints<S, C>
 
     /** Records the end of an operation, even an indeterminate one. */
     void end(OperationRecord operation) {
-      open.remove(operation.invoke().index());
+      open.remove(operation.invokeIndex());
       HintedItem<C> done = HintedItem.of(model, 0, operation);
       if (done != null && stuckAt < 0) {
         put(done);

@@ -1,7 +1,6 @@
 package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.UnreadSets;
@@ -75,7 +74,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
 
   @Override
   void end(SetStream set, OperationRecord done) {
-    known += done.outcome() == EntryType.OK ? 1 : 0;
+    known += done.ok() ? 1 : 0;
     unread.accept(done);
     set.end(done, /* last */ false);
   }

@@ -2,7 +2,6 @@ package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.OrderChecker;
@@ -74,7 +73,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   @Override
   void end(RegisterStream register, OperationRecord done) {
     RegisterCall call = model.interpret(done);
-    said |= call != null && done.outcome() != EntryType.INFO;
+    said |= call != null && !done.indeterminate();
     if (call instanceof RegisterCall.Differs(Object expected)) {
       register.refused(done, expected);
     }

@@ -1,7 +1,6 @@
 package dev.assay.checker.stream;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Judging;
@@ -56,8 +55,8 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
     if (done.node() != null) {
       nodes.add(done.node());
     }
-    reads += done.outcome() == EntryType.OK && !done.invoke().f().equals("add") ? 1 : 0;
-    set.end(done, done.invoke().index() > finalPhaseIndex);
+    reads += done.ok() && !done.f().equals("add") ? 1 : 0;
+    set.end(done, done.invokeIndex() > finalPhaseIndex);
   }
 
   @Override

@@ -7,14 +7,12 @@ import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.txn.TxnHistory.TxnHistoryBuilder;
 import dev.assay.checker.verdict.FailureGraph;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
@@ -71,7 +69,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     IntStack kept = new IntStack(all.size() + 1);
     for (int at = 0; at < all.size(); at++) {
       OperationRecord operation = all.get(at);
-      if (operation.invoke().value() != null || operation.outcome() == EntryType.OK) {
+      if (operation.invoke().value() != null || operation.ok()) {
         kept.push(at);
       }
     }
@@ -205,15 +203,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     if (operations.isEmpty()) {
       return List.of();
     }
-    return new Finding(
-            anomaly.sentence(),
-            anomaly.story(),
-            Finding.lines(
-                anomaly.transactions().stream()
-                    .distinct()
-                    .map(operations::get)
-                    .toArray(OperationRecord[]::new)))
-        .evidence();
+    return Judging.entries(
+        anomaly.transactions().stream().distinct().map(operations::get).toList());
   }
 
   /**
@@ -242,10 +233,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       Entry invoke = operation.invoke();
       int number = invoke.actor() instanceof Actor.Client(int process) ? process : -1;
       builder.begin(number, Math.toIntExact(invoke.index()));
-      Entry completion = operation.completion();
-      boolean known =
-          operation.outcome() == EntryType.OK && completion != null && says(completion.value());
-      Entry told = known && completion != null ? completion : invoke;
+      boolean known = operation.ok() && says(operation.lastEntry().value());
+      Entry told = known ? operation.lastEntry() : invoke;
       if (!(told.value() instanceof List<?> parts)) {
         throw HistoryException.at(told, "the value is not a list of operations: %s", told.value());
       }

@@ -1,9 +1,9 @@
 package dev.assay.checker.verdict;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +32,21 @@ public final class Judging {
     Entry completion = operation.completion();
     boolean same =
         completion != null && Objects.equals(operation.invoke().session(), completion.session());
-    return same || operation.outcome() == EntryType.OK ? operation.session() : null;
+    return same || operation.ok() ? operation.session() : null;
+  }
+
+  /** The result for one finding, whose reason starts with {@code lead}. */
+  public static Guarantee invalid(String name, String anomaly, String lead, Finding finding) {
+    String reason = "%s: %s.".formatted(lead, finding.sentence());
+    return Guarantee.invalid(name, anomaly, reason, finding.story(), finding.evidence())
+        .knowing(finding.known());
+  }
+
+  /** The history entries of these operations, in history order. */
+  public static List<Entry> entries(List<OperationRecord> operations) {
+    List<Entry> entries = Finding.lines(operations.toArray(OperationRecord[]::new));
+    entries.sort(Comparator.comparingLong(Entry::index));
+    return entries;
   }
 
   /** Describes the nodes that were not read in the final phase. */

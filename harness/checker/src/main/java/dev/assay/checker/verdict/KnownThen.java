@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record KnownThen(long line, String text, boolean broken) {
   /** What is known after an operation; null if the operation is null. */
   public static @Nullable KnownThen after(@Nullable OperationRecord operation, String text) {
-    return operation == null ? null : new KnownThen(line(operation), text, false);
+    return operation == null ? null : new KnownThen(operation.lastEntry().index(), text, false);
   }
 
   /** What is known after an entry. */
@@ -25,16 +25,11 @@ public record KnownThen(long line, String text, boolean broken) {
 
   /** Why an operation's effect or result is impossible; null if the operation is null. */
   public static @Nullable KnownThen breaks(@Nullable OperationRecord operation, String text) {
-    return operation == null ? null : new KnownThen(line(operation), text, true);
+    return operation == null ? null : new KnownThen(operation.lastEntry().index(), text, true);
   }
 
   /** Why an entry is impossible. */
   public static KnownThen breaks(Entry entry, String text) {
     return new KnownThen(entry.index(), text, true);
-  }
-
-  private static long line(OperationRecord operation) {
-    Entry completion = operation.completion();
-    return (completion == null ? operation.invoke() : completion).index();
   }
 }

@@ -1,8 +1,6 @@
 package dev.assay.checker.verdict;
 
 import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Map;
 
@@ -18,15 +16,14 @@ public final class Words {
 
   /** "the read by process 3 on n2, from 12.0 ms to 13.5 ms". */
   public static String operation(OperationRecord operation) {
-    return "the %s by %s, %s".formatted(operation.invoke().f(), who(operation), when(operation));
+    return "the %s by %s, %s".formatted(operation.f(), who(operation), when(operation));
   }
 
   /** "from 12.0 ms to 13.5 ms", or "begun at 12.0 ms" if the outcome is unknown. */
   public static String when(OperationRecord operation) {
-    Entry completion = operation.completion();
-    return completion == null || completion.type() == EntryType.INFO
-        ? "begun at " + operation.invoke().moment()
-        : "from %s to %s".formatted(operation.invoke().moment(), completion.moment());
+    return operation.indeterminate()
+        ? "begun at " + begin(operation)
+        : "from %s to %s".formatted(begin(operation), end(operation));
   }
 
   /** The invocation time: "12.0 ms". */
@@ -36,8 +33,7 @@ public final class Words {
 
   /** The completion time, or the invocation time if the operation never completed. */
   public static String end(OperationRecord operation) {
-    Entry completion = operation.completion();
-    return (completion == null ? operation.invoke() : completion).moment();
+    return operation.lastEntry().moment();
   }
 
   /** " of k" for the key k; empty for a history without keys. */

@@ -1,7 +1,6 @@
 package dev.assay.checker.watch;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.watch.Registration.Kind;
 import java.util.Collection;
@@ -51,9 +50,8 @@ final class Changes {
       }
     }
     for (OperationRecord operation : operations) {
-      Entry completion = operation.completion();
-      if (completion != null && completion.type() == EntryType.OK) {
-        answered(operation, completion);
+      if (operation.ok()) {
+        answered(operation, operation.lastEntry());
       }
     }
     writes.forEach((key, ofKey) -> writesOver.put(key, over(ofKey)));
@@ -61,12 +59,12 @@ final class Changes {
   }
 
   private static OperationRecord begunFirst(OperationRecord one, OperationRecord other) {
-    return one.invoke().index() <= other.invoke().index() ? one : other;
+    return one.invokeIndex() <= other.invokeIndex() ? one : other;
   }
 
   private void answered(OperationRecord operation, Entry completion) {
     String key = Registration.key(operation.invoke());
-    switch (operation.invoke().f()) {
+    switch (operation.f()) {
       case "write" -> {
         if (completion.value() instanceof List<?> said
             && said.size() == 2
@@ -85,7 +83,7 @@ final class Changes {
         Registration look = Registration.of(operation, Kind.CHILDREN, completion);
         of(lists, key).putIfAbsent(look.version(), children(look));
       }
-      case "add" -> of(addsOver, key).put(operation.invoke().index(), operation);
+      case "add" -> of(addsOver, key).put(operation.invokeIndex(), operation);
       default -> {}
     }
   }
@@ -100,8 +98,7 @@ final class Changes {
     OperationRecord first = null;
     for (Map.Entry<Long, OperationRecord> each : all.descendingMap().entrySet()) {
       OperationRecord operation = each.getValue();
-      if (operation.outcome() == EntryType.OK
-          && (first == null || operation.returnIndex() < first.returnIndex())) {
+      if (operation.ok() && (first == null || operation.returnIndex() < first.returnIndex())) {
         first = operation;
         over.put(each.getKey(), first);
       }
@@ -171,7 +168,7 @@ final class Changes {
    */
   @Nullable OperationRecord shown(OperationRecord operation, Entry completion) {
     String key = Registration.key(operation.invoke());
-    String f = operation.invoke().f();
+    String f = operation.f();
     if (mortal.contains(key) && (f.equals("observe") || f.equals("list"))) {
       return null;
     }
@@ -184,8 +181,7 @@ final class Changes {
         OperationRecord last = null;
         for (Object child : children(Registration.of(operation, Kind.CHILDREN, completion))) {
           OperationRecord add = asked.get(new Change("add", key, String.valueOf(child)));
-          boolean later =
-              add != null && (last == null || add.invoke().index() > last.invoke().index());
+          boolean later = add != null && (last == null || add.invokeIndex() > last.invokeIndex());
           last = later ? add : last;
         }
         yield last;

@@ -36,8 +36,7 @@ record Registration(
 
   /** Whether the watch may fire without a change after a lost connection. */
   boolean wakes() {
-    Entry completion = operation.completion();
-    return completion != null && Boolean.TRUE.equals(Events.fields(completion).get("wakes"));
+    return Boolean.TRUE.equals(Events.fields(operation.lastEntry()).get("wakes"));
   }
 
   static String key(Entry entry) {

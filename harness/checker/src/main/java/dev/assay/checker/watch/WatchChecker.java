@@ -107,10 +107,7 @@ public final class WatchChecker implements Checker {
       }
       meter.hold(STATE_BYTES);
       lines.put(invoke.index(), operation);
-      Entry completion = operation.completion();
-      if (completion != null) {
-        lines.put(completion.index(), operation);
-      }
+      lines.put(operation.lastEntry().index(), operation);
     }
 
     private static boolean isWatch(Entry entry) {
@@ -142,7 +139,7 @@ public final class WatchChecker implements Checker {
     }
 
     private void begun(OperationRecord operation, @Nullable Place place) {
-      if (place != null && operation.outcome() == EntryType.OK) {
+      if (place != null && operation.ok()) {
         watcher(place).registers();
       } else if (place != null) {
         Place ofProcess = new Place(operation.invoke().actor(), place.kind(), place.key());
@@ -382,8 +379,7 @@ public final class WatchChecker implements Checker {
 
     /** Reports the notifications that were due before a change that this response shows. */
     void answered(OperationRecord operation, Entry completion) {
-      OperationRecord shown =
-          completion.type() == EntryType.OK ? changes.shown(operation, completion) : null;
+      OperationRecord shown = changes.shown(operation, completion);
       if (shown != null) {
         for (Due missing : overdue(shown)) {
           if (!missing.registration.late()) {
@@ -400,7 +396,7 @@ public final class WatchChecker implements Checker {
 
     /** The notifications that were due before this change began. */
     private Collection<Due> overdue(OperationRecord change) {
-      return List.copyOf(due.headMap(change.invoke().index()).values());
+      return List.copyOf(due.headMap(change.invokeIndex()).values());
     }
   }
 }

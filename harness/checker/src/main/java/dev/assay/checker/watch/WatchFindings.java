@@ -135,7 +135,7 @@ final class WatchFindings {
     return "session %s %s %s and set a watch (%s, %s), which shows %s"
         .formatted(
             session(registration),
-            operation.invoke().f(),
+            operation.f(),
             registration.key(),
             Words.who(operation),
             Words.when(operation),

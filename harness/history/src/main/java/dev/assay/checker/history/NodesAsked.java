@@ -21,8 +21,8 @@ public final class NodesAsked {
     Set<String> missing = required(history, operations);
     boolean asked = false;
     for (OperationRecord operation : operations) {
-      boolean last = operation.invoke().index() > finalPhase && operation.invoke().f().equals(f);
-      if (last && operation.outcome() == EntryType.OK) {
+      boolean last = operation.invokeIndex() > finalPhase && operation.f().equals(f);
+      if (last && operation.ok()) {
         asked = true;
         String node = operation.node();
         if (node != null) {

@@ -19,13 +19,13 @@ public record Numbered(OperationRecord operation, long number) {
    */
   public static void inRealTime(List<Numbered> operations, BiConsumer<Numbered, Numbered> pair) {
     List<Numbered> byInvocation = new ArrayList<>(operations);
-    byInvocation.sort(Comparator.comparingLong(each -> each.operation.invoke().index()));
+    byInvocation.sort(Comparator.comparingLong(each -> each.operation.invokeIndex()));
     List<Numbered> byCompletion = new ArrayList<>(operations);
     byCompletion.sort(Comparator.comparingLong(each -> each.operation.returnIndex()));
     int completed = 0;
     Numbered greatest = null;
     for (Numbered later : byInvocation) {
-      long invoked = later.operation.invoke().index();
+      long invoked = later.operation.invokeIndex();
       while (completed < byCompletion.size()
           && byCompletion.get(completed).operation.returnIndex() < invoked) {
         Numbered candidate = byCompletion.get(completed);

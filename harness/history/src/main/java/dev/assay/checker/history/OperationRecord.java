@@ -10,6 +10,39 @@ public record OperationRecord(Entry invoke, @Nullable Entry completion) {
     return completion == null ? EntryType.INFO : completion.type();
   }
 
+  /** Whether it was acknowledged. */
+  public boolean ok() {
+    return outcome() == EntryType.OK;
+  }
+
+  /** Whether it definitely had no effect. */
+  public boolean failed() {
+    return outcome() == EntryType.FAIL;
+  }
+
+  /** Whether its outcome is unknown. */
+  public boolean indeterminate() {
+    return outcome() == EntryType.INFO;
+  }
+
+  /** The completion if it is {@code ok}; otherwise null. */
+  public @Nullable Entry result() {
+    return ok() ? completion : null;
+  }
+
+  /** The completion, or the invocation if there is none. */
+  public Entry lastEntry() {
+    return completion == null ? invoke : completion;
+  }
+
+  public String f() {
+    return invoke.f();
+  }
+
+  public long invokeIndex() {
+    return invoke.index();
+  }
+
   /** The operation's id, or the index of its invocation if none was recorded. */
   public long id() {
     return invoke.op() >= 0 ? invoke.op() : invoke.index();
