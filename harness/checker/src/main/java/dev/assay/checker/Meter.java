@@ -18,7 +18,7 @@ public final class Meter {
   private long steps;
   private long heldBytes;
 
-  private Meter(LongSupplier nanos, Limits limits, long heapBytes, long total, String unit) {
+  Meter(Limits limits, LongSupplier nanos, long heapBytes, long total, String unit) {
     this.nanos = nanos;
     this.endNanos = nanos.getAsLong() + limits.timeoutMillis() * 1_000_000;
     this.memoryBytes = Math.min(limits.memoryBytes(), heapBytes);
@@ -32,11 +32,7 @@ public final class Meter {
    */
   public static Meter start(Limits limits, long total, String unit) {
     long heap = Runtime.getRuntime().maxMemory() / 2;
-    return start(limits, MonotonicClock::nanos, heap, total, unit);
-  }
-
-  static Meter start(Limits limits, LongSupplier nanos, long heapBytes, long total, String unit) {
-    return new Meter(nanos, limits, heapBytes, total, unit);
+    return new Meter(limits, MonotonicClock::nanos, heap, total, unit);
   }
 
   public void step() {

@@ -13,7 +13,7 @@ class MeterTest {
   @Test
   void endsWhenTheTimeIsUp() {
     AtomicLong clock = new AtomicLong();
-    Meter meter = Meter.start(LIMITS, clock::get, Long.MAX_VALUE, 9_000, "reads");
+    Meter meter = new Meter(LIMITS, clock::get, Long.MAX_VALUE, 9_000, "reads");
     clock.set(999_999_999);
     assertThatCode(meter::look).doesNotThrowAnyException();
     clock.set(1_000_000_000);
@@ -29,7 +29,7 @@ class MeterTest {
 
   @Test
   void endsWhenTheMemoryIsUsedUp() {
-    Meter meter = Meter.start(LIMITS, () -> 0, Long.MAX_VALUE, 7, "lines");
+    Meter meter = new Meter(LIMITS, () -> 0, Long.MAX_VALUE, 7, "lines");
     meter.hold(900);
     meter.hold(-500);
     meter.step();
@@ -41,7 +41,7 @@ class MeterTest {
 
   @Test
   void neverHoldsMoreThanItsShareOfTheHeap() {
-    Meter meter = Meter.start(LIMITS, () -> 0, 500, 7, "lines");
+    Meter meter = new Meter(LIMITS, () -> 0, 500, 7, "lines");
     assertThatThrownBy(() -> meter.hold(501)).isInstanceOf(LimitReached.class);
   }
 }

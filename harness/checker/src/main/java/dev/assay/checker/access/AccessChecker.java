@@ -183,12 +183,8 @@ public final class AccessChecker implements Checker {
 
     private void note(String anomaly, String what, OperationRecord... operations) {
       OperationRecord last = operations[operations.length - 1];
-      tally.violation(
-          anomaly,
-          () ->
-              Story.of("%s %s", last, what)
-                  .then("However, %s %s.", last, what)
-                  .showing(operations));
+      Story story = Story.of("%s %s", last, what).then("However, %s %s.", last, what);
+      tally.violation(anomaly, () -> story.showing(operations));
     }
   }
 }

@@ -15,6 +15,13 @@ public final class IntStack {
     elements = new int[Math.max(1, capacity)];
   }
 
+  /** A new array that holds this value everywhere. */
+  public static int[] filled(int length, int value) {
+    int[] array = new int[length];
+    Arrays.fill(array, value);
+    return array;
+  }
+
   public void push(int element) {
     if (size == elements.length) {
       elements = Arrays.copyOf(elements, 2 * size);

@@ -121,13 +121,12 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
         }
         return;
       }
-      shown
-          .amounts()
-          .forEach((account, amount) -> {
-            if (amount < 0 && !negativeBalances) {
-              tally.violation(NEGATIVE, () -> overdrawn(bank, read, account, amount));
-            }
-          });
+      Map<String, Long> amounts = shown.amounts();
+      amounts.forEach((account, amount) -> {
+        if (amount < 0 && !negativeBalances) {
+          tally.violation(NEGATIVE, () -> overdrawn(bank, read, account, amount));
+        }
+      });
       if (terms != null) {
         reads++;
         compared |= total.isPresent() || terms.since().id() != read.id();

@@ -91,11 +91,9 @@ public final class BarrierChecker implements Checker {
 
     private void lookForEntry(Round round, OperationRecord pass) {
       TreeSet<Long> begun = new TreeSet<>();
-      for (Round.Party party : round.byNumber().values()) {
-        if (party.begunToEnter(pass.returnIndex())) {
-          begun.add(party.number());
-        }
-      }
+      round.byNumber().values().stream()
+          .filter(party -> party.begunToEnter(pass.returnIndex()))
+          .forEach(party -> begun.add(party.number()));
       if (begun.size() < round.size()) {
         tally.violation(ENTERED_EARLY, () -> enteredEarly(round, pass, begun));
       }
@@ -180,13 +178,12 @@ public final class BarrierChecker implements Checker {
       Party party =
           byNumber.computeIfAbsent(
               number, _ -> new Party(number, new ArrayList<>(), new ArrayList<>()));
-      boolean failed = operation.failed();
-      boolean ok = operation.ok();
+
       switch (operation.f()) {
-        case "enter" -> keep(operation, party.enters(), !failed);
-        case "pass" -> keep(operation, passes, ok);
-        case "leave" -> keep(operation, party.leaves(), !failed);
-        case "exit" -> keep(operation, exits, ok);
+        case "enter" -> keep(operation, party.enters(), !operation.failed());
+        case "pass" -> keep(operation, passes, operation.ok());
+        case "leave" -> keep(operation, party.leaves(), !operation.failed());
+        case "exit" -> keep(operation, exits, operation.ok());
         default ->
             throw HistoryException.unknown(
                 operation.invoke(), "a barrier supports enter, pass, leave and exit");

@@ -36,51 +36,43 @@ record EphemeralFindings(Terms terms) {
   }
 
   Story survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
-    return stillShown(
-        node,
-        list,
-        AFTER,
+    Story story =
         survivor(node, list, "although it had been removed")
             .then("Then let it be removed, confirmed at %s.", Words.end(drop))
-            .known(drop, "removed: %s is gone", node.id()));
+            .known(drop, "removed: %s is gone", node.id());
+    return stillShown(node, list, AFTER, story);
   }
 
   Story survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
-    return stillShown(
-        node,
-        list,
-        AFTER,
+    Story story =
         survivor(node, list, "although its session had been closed")
             .then("Then let the session be closed, confirmed at %s.", Words.end(leave))
-            .known(leave, "the session has ended: %s is gone", node.id()));
+            .known(leave, "the session has ended: %s is gone", node.id());
+    return stillShown(node, list, AFTER, story);
   }
 
   Story survivesExpiry(Node node, Entry expired, OperationRecord list) {
-    return stillShown(
-        node,
-        list,
-        AFTER,
+    Story story =
         survivor(node, list, "although a server had reported its session as expired")
             .then(
                 "Then let a server notify the client at %s that the session has expired.",
                 expired.moment())
-            .known(expired, "the session has ended: %s is gone", node.id()));
+            .known(expired, "the session has ended: %s is gone", node.id());
+    return stillShown(node, list, AFTER, story);
   }
 
   /** A node outlived its client's exit ({@code gone}) and the recovery ({@code serving}). */
   Story survivesTheEnd(
       Node node, Entry gone, Entry serving, long allowedMillis, OperationRecord list) {
-    return stillShown(
-        node,
-        list,
-        "",
+    Story story =
         survivor(node, list, "long after its client had stopped")
             .then(
                 "Then let its client stop at %s, and the system serve from %s on.",
                 gone.moment(), serving.moment())
             .then("Then the session had %d ms to expire (twice its timeout + 3 s).", allowedMillis)
             .known(gone, "its client has stopped")
-            .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis));
+            .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis);
+    return stillShown(node, list, "", story);
   }
 
   /** Begins the explanation of a node that a list shows after its end. */

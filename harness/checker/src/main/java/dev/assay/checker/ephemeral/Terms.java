@@ -40,8 +40,4 @@ record Terms(
           Set.of("join", "quit", "leave", "die", "members"),
           "member",
           "join as member");
-
-  Terms {
-    known = Set.copyOf(known);
-  }
 }

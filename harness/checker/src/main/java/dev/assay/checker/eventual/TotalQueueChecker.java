@@ -160,8 +160,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     }
 
     private void dequeued(OperationRecord dequeue) {
-      Entry completion = dequeue.completion();
-      Object value = completion == null ? null : completion.value();
+      Object value = dequeue.completion() == null ? null : dequeue.lastEntry().value();
       boolean ok = dequeue.ok();
       boolean nothing = value == null || value == Nil.NIL;
       drainedAt.put(String.valueOf(dequeue.node()), ok && nothing && phase.converged(dequeue));

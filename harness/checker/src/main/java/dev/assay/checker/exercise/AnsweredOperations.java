@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +36,13 @@ record AnsweredOperations(
           "closed");
 
   static AnsweredOperations of(List<Entry> history) {
-    boolean registers = Events.of(history, Events.RUN).anyMatch(AnsweredOperations::ofRegisters);
+    boolean registers = ofRegisters(Events.run(history));
     return new AnsweredOperations(Operations.ofClients(history), AskedNode.of(history), registers);
   }
 
   /** Whether this {@code run} event describes a register workload. */
-  static boolean ofRegisters(Entry run) {
-    return Events.fields(run).get("workload") instanceof String workload
-        && OF_REGISTERS.contains(workload);
+  static boolean ofRegisters(Map<?, ?> run) {
+    return run.get("workload") instanceof String workload && OF_REGISTERS.contains(workload);
   }
 
   /** The operations sent to these nodes before the given time, in order. */
@@ -60,7 +58,8 @@ record AnsweredOperations(
 
   /** The completion of the first answered operation sent to this node after an entry. */
   Optional<Entry> first(String node, Entry after) {
-    return since(after)
+    int first = prefix(operations, each -> each.invokeIndex() < after.index());
+    return operations.subList(first, operations.size()).stream()
         .filter(operation -> node.equals(whereabouts.node(operation.invoke())))
         .filter(this::isAnswered)
         .map(OperationRecord::lastEntry)
@@ -78,11 +77,6 @@ record AnsweredOperations(
             && (registers
                 ? REFUSALS.contains(error)
                 : NOT_CONNECTED.stream().noneMatch(error::startsWith)));
-  }
-
-  private Stream<OperationRecord> since(Entry line) {
-    int first = prefix(operations, each -> each.invokeIndex() < line.index());
-    return operations.subList(first, operations.size()).stream();
   }
 
   /** How many elements match, in a list where those that match come first. */

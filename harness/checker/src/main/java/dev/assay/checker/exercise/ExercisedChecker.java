@@ -67,7 +67,8 @@ public final class ExercisedChecker implements Checker {
   /** Whether all partitions missed the leader; most stale reads and lost writes need it cut off. */
   private static boolean missedLeader(List<Entry> history) {
     NavigableMap<Long, String> leaders = new TreeMap<>();
-    Events.of(history, Events.LEADER).forEach(each -> leaders.put(each.time(), leader(each)));
+    Events.of(history, Events.LEADER)
+        .forEach(each -> leaders.put(each.time(), "" + Events.fields(each).get("node")));
     List<RecordedFault> cuts =
         RecordedFault.all(history).stream()
             .filter(fault -> fault.proven != null && fault.kind.startsWith("partition"))
@@ -80,10 +81,6 @@ public final class ExercisedChecker implements Checker {
                   && !cut.kind.endsWith("-leader")
                   && !cut.nodes.contains(leader.getValue());
             });
-  }
-
-  private static String leader(Entry event) {
-    return String.valueOf(Events.fields(event).get("node"));
   }
 
   /** A bypass spoils the whole run; idle links do so only if a fault kind stayed unproven. */
@@ -125,8 +122,7 @@ public final class ExercisedChecker implements Checker {
     if (kinds.isEmpty()) {
       gaps.add("no client invoked an operation");
     }
-    Events.of(history, Events.RUN)
-        .flatMap(run -> Events.texts(Events.fields(run), "kinds").stream())
+    Events.texts(Events.run(history), "kinds").stream()
         .filter(kind -> !kinds.containsKey(kind))
         .forEach(kind -> gaps.add("no client invoked %s".formatted(kind)));
     kinds.forEach((kind, counts) -> {

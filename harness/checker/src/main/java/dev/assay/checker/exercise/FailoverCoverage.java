@@ -93,9 +93,9 @@ public final class FailoverCoverage {
   private void event(Entry entry, Map<?, ?> fields) {
     switch (entry.f()) {
       case Events.RUN -> {
-        voters = Events.texts(fields, fields.containsKey(Events.VOTERS) ? Events.VOTERS : "nodes");
+        voters = MajorityWindows.voters(fields);
         targets = Events.texts(fields, Events.FAILOVER_TEST);
-        registers = AnsweredOperations.ofRegisters(entry);
+        registers = AnsweredOperations.ofRegisters(fields);
       }
       case Events.LEADER -> {
         leaders.put(entry.time(), String.valueOf(fields.get("node")));
@@ -138,7 +138,7 @@ public final class FailoverCoverage {
     List<String> rest = new ArrayList<>(voters);
     rest.removeAll(fault.nodes);
     FaultMoment moment = new FaultMoment(fault);
-    moment.enter(FaultMoment.Stage.ACTIVE);
+    moment.stage = FaultMoment.Stage.ACTIVE;
     if (fault.nodes.isEmpty()
         || rest.size() <= voters.size() / 2
         || moment.harms(rest)

@@ -50,29 +50,6 @@ public record FaultStrike(
     damage = Map.copyOf(damage);
   }
 
-  /** Counts pending operations; must be queried with non-decreasing times. */
-  private static final class OpenOperations {
-    private final List<Entry> lines;
-    private final Map<Long, Entry> open = new HashMap<>();
-    private int next;
-
-    private OpenOperations(List<Entry> lines) {
-      this.lines = lines;
-    }
-
-    private int at(long nanos, List<String> nodes) {
-      while (next < lines.size() && lines.get(next).time() <= nanos) {
-        Entry line = lines.get(next++);
-        if (line.type() == EntryType.INVOKE) {
-          open.put(line.op(), line);
-        } else {
-          open.remove(line.op());
-        }
-      }
-      return (int) open.values().stream().filter(line -> nodes.contains(line.node())).count();
-    }
-  }
-
   /**
    * All faults that struck, in the order they took effect. A nearby entry of {@code evidence},
    * which shows a violation, is preferred as {@code last}.
@@ -86,10 +63,15 @@ public record FaultStrike(
     }
     faults.sort(Comparator.comparingLong(fault -> felt(fault, history)));
     Set<Long> telling = new TreeSet<>(evidence.stream().map(Entry::index).toList());
-    OpenOperations open = new OpenOperations(lines);
+    Map<Long, Entry> open = new HashMap<>();
+    int next = 0;
     List<FaultStrike> strikes = new ArrayList<>();
     for (RecordedFault fault : faults) {
       long felt = felt(fault, history);
+      while (next < lines.size() && lines.get(next).time() <= felt) {
+        Entry line = lines.get(next++);
+        open.compute(line.op(), (_, _) -> line.type() == EntryType.INVOKE ? line : null);
+      }
       List<String> nodes = fault.nodes.stream().sorted().toList();
       @Nullable Entry last = last(lines, felt, nodes, telling);
       strikes.add(
@@ -100,7 +82,7 @@ public record FaultStrike(
               felt - fault.begunNanos(),
               nodes,
               leader(history, felt),
-              open.at(felt, nodes),
+              (int) open.values().stream().filter(line -> nodes.contains(line.node())).count(),
               fault.damage(),
               last,
               last == null ? 0 : Math.max(0, felt - last.time())));

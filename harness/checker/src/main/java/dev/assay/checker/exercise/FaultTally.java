@@ -48,9 +48,6 @@ public record FaultTally(String kind, int asked, int applied, int proven, int he
 
   /** The requested fault kinds, from the {@code run} event. */
   public static List<String> kindsAskedFor(List<Entry> history) {
-    return Events.of(history, Events.RUN)
-        .findFirst()
-        .map(run -> Events.texts(Events.fields(run), "faults"))
-        .orElse(List.of());
+    return Events.texts(Events.run(history), "faults");
   }
 }

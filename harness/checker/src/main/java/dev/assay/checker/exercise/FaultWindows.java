@@ -76,9 +76,8 @@ public final class FaultWindows {
 
   /** The operation's greatest exposure between its invocation and completion. */
   public Extent around(OperationRecord operation) {
-    Entry completion = operation.completion();
     long from = operation.invokeIndex();
-    long to = completion == null ? Long.MAX_VALUE : completion.index();
+    long to = operation.completion() == null ? Long.MAX_VALUE : operation.lastEntry().index();
     if (proven.overlap(from, to)) {
       return Extent.PROVEN;
     }

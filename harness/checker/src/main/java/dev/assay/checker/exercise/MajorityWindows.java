@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,12 +84,7 @@ final class MajorityWindows {
 
   /** All windows of the voters named in the {@code run} event, ordered by their end. */
   static Found of(List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
-    List<String> nodes =
-        Events.of(history, Events.RUN)
-            .findFirst()
-            .map(Events::fields)
-            .map(run -> Events.texts(run, run.containsKey(Events.VOTERS) ? Events.VOTERS : "nodes"))
-            .orElse(List.of());
+    List<String> nodes = voters(Events.run(history));
     if (nodes.size() > MOST_NODES || faults.isEmpty()) {
       return new Found(List.of(), 0);
     }
@@ -100,6 +96,11 @@ final class MajorityWindows {
             .thenComparingLong(change -> change.entry().index()));
     found.look(history.getLast());
     return new Found(found.windows, found.unrecoveredNanos);
+  }
+
+  /** The voting nodes, from the fields of a {@code run} event. */
+  static List<String> voters(Map<?, ?> run) {
+    return Events.texts(run, run.containsKey(Events.VOTERS) ? Events.VOTERS : "nodes");
   }
 
   /** All minimal majorities of these nodes. */
@@ -116,8 +117,8 @@ final class MajorityWindows {
   private void add(RecordedFault fault) {
     FaultMoment now = new FaultMoment(fault);
     changes.add(new Change(fault.begunNanos(), fault.asked, () -> active.add(now)));
-    at(fault.proven, () -> now.enter(FaultMoment.Stage.ACTIVE));
-    at(fault.ending, () -> now.enter(FaultMoment.Stage.ENDING));
+    at(fault.proven, () -> now.stage = FaultMoment.Stage.ACTIVE);
+    at(fault.ending, () -> now.stage = FaultMoment.Stage.ENDING);
     if (fault.isOver()) {
       at(fault.ended, () -> active.remove(now));
     }
@@ -170,7 +171,7 @@ final class MajorityWindows {
       close(majority, change.nanos());
     } else if (majority.aloneNanos < 0) {
       majority.aloneNanos = change.nanos();
-      List<RecordedFault> faults = active.stream().map(FaultMoment::fault).toList();
+      List<RecordedFault> faults = active.stream().map(now -> now.fault).toList();
       well(majority, change.entry())
           .ifPresent(from -> majority.open = new Window(majority.nodes, from, -1, faults));
     }
@@ -211,7 +212,7 @@ final class MajorityWindows {
             .filter(node -> !majority.contains(node))
             .filter(node -> active.stream().anyMatch(now -> now.keepsOut(node, majority)))
             .toList();
-    return active.stream().anyMatch(now -> !now.isBeginning())
+    return active.stream().anyMatch(now -> now.stage != FaultMoment.Stage.BEGINNING)
         && active.stream().noneMatch(now -> now.isDoubtful(majority, out));
   }
 
@@ -227,23 +228,11 @@ final class MajorityWindows {
 
     private final RecordedFault fault;
     private final FaultKind.Effect effect;
-    private Stage stage = Stage.BEGINNING;
+    Stage stage = Stage.BEGINNING;
 
     FaultMoment(RecordedFault fault) {
       this.fault = fault;
       this.effect = fault.effect();
-    }
-
-    RecordedFault fault() {
-      return fault;
-    }
-
-    void enter(Stage next) {
-      stage = next;
-    }
-
-    boolean isBeginning() {
-      return stage == Stage.BEGINNING;
     }
 
     /** Whether the fault may impair these nodes, their links or their clients' access. */

@@ -14,6 +14,7 @@ import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.KnownThen;
+import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -49,8 +50,7 @@ public final class ProgressChecker implements Checker {
   /** A run that had to test failover and did not is unknown rather than valid. */
   private static Guarantee requireTested(List<Entry> history, Guarantee found) {
     if (found.verdict() != Verdict.VALID
-        || Events.of(history, Events.RUN)
-            .noneMatch(run -> Events.fields(run).containsKey(Events.FAILOVER_TEST))) {
+        || !Events.run(history).containsKey(Events.FAILOVER_TEST)) {
       return found;
     }
     FailoverCoverage coverage = new FailoverCoverage();
@@ -66,7 +66,7 @@ public final class ProgressChecker implements Checker {
 
   private static Guarantee judge(List<Entry> history) {
     List<RecordedFault> faults = RecordedFault.all(history);
-    long failover = failoverMillis(history);
+    long failover = Events.run(history).get(Events.FAILOVER) instanceof Long millis ? millis : -1;
     if (CoreProgress.isAskedFor(history, faults)) {
       Guarantee core = CoreProgress.judge(history, faults);
       if (failover <= 0 || core.verdict() == Verdict.INVALID) {
@@ -82,16 +82,6 @@ public final class ProgressChecker implements Checker {
     return failover < 0
         ? Guarantee.valid(NAME, "Not tested: the history declares no failover time.", Map.of())
         : MajorityProgress.judge(history, faults, failover);
-  }
-
-  /** The run's declared failover time; -1 if there is none. */
-  private static long failoverMillis(List<Entry> history) {
-    return Events.of(history, Events.RUN)
-        .map(run -> Events.fields(run).get(Events.FAILOVER))
-        .filter(Long.class::isInstance)
-        .mapToLong(Long.class::cast)
-        .findFirst()
-        .orElse(-1);
   }
 
   /**
@@ -131,7 +121,11 @@ public final class ProgressChecker implements Checker {
       String why = "no such fault was started";
       for (RecordedFault core : cores) {
         List<OperationRecord> onCore =
-            operations.stream().filter(operation -> onCore(operation, core, whereabouts)).toList();
+            operations.stream()
+                .filter(each ->
+                    whereabouts.node(each.invoke()) instanceof String node
+                        && !core.nodes.contains(node))
+                .toList();
         switch (say(core, faults, onCore, history.getLast())) {
           case Said.Stuck(Guarantee guarantee) -> {
             return guarantee;
@@ -173,8 +167,8 @@ public final class ProgressChecker implements Checker {
               .toList();
       Optional<Entry> first =
           asked.stream()
-              .map(OperationRecord::completion)
-              .filter(end -> end != null && end.type() == EntryType.OK && end.time() <= deadline)
+              .map(OperationRecord::lastEntry)
+              .filter(end -> end.type() == EntryType.OK && end.time() <= deadline)
               .findFirst();
       if (first.isPresent()) {
         return new Said.Served((first.get().time() - proven.time()) / NANOS_PER_MILLI);
@@ -183,12 +177,6 @@ public final class ProgressChecker implements Checker {
       return excuse.isEmpty()
           ? new Said.Stuck(stuck(core, proven, asked))
           : new Said.Nothing(excuse);
-    }
-
-    private static boolean onCore(
-        OperationRecord operation, RecordedFault core, AskedNode whereabouts) {
-      String node = whereabouts.node(operation.invoke());
-      return node != null && !core.nodes.contains(node);
     }
 
     private static String excuse(
@@ -220,20 +208,18 @@ public final class ProgressChecker implements Checker {
     private static Guarantee stuck(RecordedFault core, Entry proven, List<OperationRecord> asked) {
       String dead = String.join(", ", core.nodes.stream().sorted().toList());
       OperationRecord first = asked.getFirst();
-      List<Entry> evidence = new ArrayList<>(List.of(proven));
-      evidence.addAll(Finding.lines(first));
-      return Guarantee.invalid(
-          NAME,
-          "no-progress",
-          ("With %s dead and all else healed, none of %d operations on the other nodes succeeded"
-                  + " within %d ms.")
-              .formatted(dead, asked.size(), core.deadlineMillis),
-          List.of(
-              "Let %s be dead and all else healed, proven at %s.".formatted(dead, proven.moment()),
-              "Then let %s invoke %s at %s, and %d more operations follow on live nodes."
-                  .formatted(Words.who(first), first.f(), Words.begin(first), asked.size() - 1),
-              "However, within %d ms none of them succeeded.".formatted(core.deadlineMillis)),
-          evidence);
+      return Story.of(
+              "With %s dead and all else healed, none of %d operations on the other nodes succeeded"
+                  + " within %d ms",
+              dead, asked.size(), core.deadlineMillis)
+          .then("Let %s be dead and all else healed, proven at %s.", dead, proven.moment())
+          .then(
+              "Then let %s invoke %s at %s, and %d more operations follow on live nodes.",
+              Words.who(first), first.f(), Words.begin(first), asked.size() - 1)
+          .then("However, within %d ms none of them succeeded.", core.deadlineMillis)
+          .showing(proven)
+          .showing(first)
+          .invalid(NAME, "no-progress");
     }
   }
 

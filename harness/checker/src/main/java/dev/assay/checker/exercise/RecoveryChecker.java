@@ -9,6 +9,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
+import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -187,21 +188,17 @@ public final class RecoveryChecker implements Checker {
   }
 
   private static Guarantee late(Entry healed, Entry serving) {
-    return Guarantee.invalid(
-            NAME,
-            ANOMALY,
-            "The system served again only %d ms after everything was healed; %d ms were declared."
-                .formatted(millis(serving), deadlineMillis(healed)),
-            List.of(
-                "Everything was healed at %d ms.".formatted(atMillis(healed)),
-                "Then the system had %d ms to serve again.".formatted(deadlineMillis(healed)),
-                "However, it served again only after %d ms.".formatted(millis(serving))),
-            List.of(healed, serving))
-        .knowing(
-            List.of(
-                KnownThen.after(
-                    healed, "service is due within %d ms".formatted(deadlineMillis(healed))),
-                KnownThen.breaks(serving, "served after %d ms".formatted(millis(serving)))));
+    long took = millis(serving);
+    long declared = deadlineMillis(healed);
+    return Story.of(
+            "The system served again only %d ms after everything was healed; %d ms were declared",
+            took, declared)
+        .then("Everything was healed at %d ms.", atMillis(healed))
+        .then("Then the system had %d ms to serve again.", declared)
+        .then("However, it served again only after %d ms.", took)
+        .known(healed, "service is due within %d ms", declared)
+        .broken(serving, "served after %d ms", took)
+        .invalid(NAME, ANOMALY);
   }
 
   private static long atMillis(Entry entry) {

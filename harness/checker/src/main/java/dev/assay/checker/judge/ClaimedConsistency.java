@@ -18,13 +18,8 @@ record ClaimedConsistency(Function<Consistency, Checker> checker) implements Che
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    String claimed =
-        Events.of(history, Events.RUN)
-            .findFirst()
-            .map(Events::fields)
-            .filter(run -> run.containsKey(Events.CONSISTENCY))
-            .map(run -> String.valueOf(run.get(Events.CONSISTENCY)))
-            .orElse(Consistency.STRICT_SERIALIZABLE.word());
+    Object named = Events.run(history).get(Events.CONSISTENCY);
+    String claimed = named == null ? Consistency.STRICT_SERIALIZABLE.word() : named.toString();
     return Consistency.of(claimed)
         .map(model -> checker.apply(model).check(history, limits))
         .orElseGet(

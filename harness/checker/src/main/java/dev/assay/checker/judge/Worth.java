@@ -29,10 +29,7 @@ public record Worth(long density, OptionalInt found, int bugs) {
 
   /** The estimate for a valid run on a measured kind of cluster; otherwise empty. */
   static Optional<Worth> of(List<Entry> history, Verdict verdict, List<OperationTally> operations) {
-    boolean asMeasured =
-        Events.of(history, Events.RUN)
-            .map(run -> Events.fields(run).get("cluster"))
-            .anyMatch(cluster -> cluster instanceof String name && MEASURED.contains(name));
+    boolean asMeasured = MEASURED.contains(String.valueOf(Events.run(history).get("cluster")));
     return verdict == Verdict.VALID && asMeasured
         ? Optional.of(SeededRuns.measured().worth(density(operations)))
         : Optional.empty();

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Tries every order of a few operations and reports where each gets stuck. The result is a graph
@@ -34,11 +35,7 @@ final class DeadEnds<S, C> {
   private record Place<S>(List<Integer> taken, S state, int parent) {
     /** The taken operations as a bit mask. */
     int bits() {
-      int bits = 0;
-      for (int at : taken) {
-        bits |= 1 << at;
-      }
-      return bits;
+      return taken.stream().mapToInt(at -> 1 << at).sum();
     }
   }
 
@@ -144,10 +141,8 @@ final class DeadEnds<S, C> {
         lines.add(
             first < 0
                 ? named.name() + " (" + named.words() + ") is not possible in this state"
-                : named.name()
-                    + " must follow "
-                    + operations.get(first).name()
-                    + ", which completed before it began");
+                : "%s must follow %s, which completed before it began"
+                    .formatted(named.name(), operations.get(first).name()));
       }
     }
     return new FailureGraph.Node(lines, end);
@@ -166,9 +161,7 @@ final class DeadEnds<S, C> {
           reached
               ? KnownThen.after(operation, after(at))
               : KnownThen.breaks(operation, whyNot(at, ends.getFirst()));
-      if (then != null) {
-        known.add(then);
-      }
+      known.add(Objects.requireNonNull(then));
     }
     return known;
   }
@@ -228,23 +221,19 @@ final class DeadEnds<S, C> {
   }
 
   private List<Integer> mayFollow(int taken) {
-    List<Integer> candidates = new ArrayList<>();
-    for (int at = 0; at < operations.size(); at++) {
-      if ((taken >> at & 1) == 0 && waitsFor(at, taken) < 0) {
-        candidates.add(at);
-      }
-    }
-    return candidates;
+    return IntStream.range(0, operations.size())
+        .filter(at -> (taken >> at & 1) == 0 && waitsFor(at, taken) < 0)
+        .boxed()
+        .toList();
   }
 
   /** An untaken operation that must precede {@code at}; negative if there is none. */
   private int waitsFor(int at, int taken) {
     NamedOperation<C> operation = operations.get(at);
+    boolean changes = !model.readOnly(operation.call());
     for (int other = 0; other < operations.size(); other++) {
       if ((taken >> other & 1) == 0
-          && operations
-              .get(other)
-              .mustPrecede(operation, order, !model.readOnly(operation.call()))) {
+          && operations.get(other).mustPrecede(operation, order, changes)) {
         return other;
       }
     }

@@ -18,30 +18,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why the operations on one key have no legal order. */
-final class Explainer<S, C> {
+/**
+ * Explains why the operations on one key have no legal order.
+ *
+ * @param preface the summary of the omitted prefix; empty if there is none
+ */
+record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String preface) {
   /** A longer counterexample lists only its first and last operations. */
   private static final int LONGEST_STORY = 40;
 
   /** For a longer counterexample, the explainer tries to summarize the prefix. */
   private static final int SHORT = 10;
 
-  private final String guarantee;
-  private final Model<S, C> model;
-  private final Order order;
-
-  /** The summary of the omitted prefix; empty if there is none. */
-  private final String preface;
-
   Explainer(String guarantee, Model<S, C> model, Order order) {
     this(guarantee, model, order, "");
-  }
-
-  private Explainer(String guarantee, Model<S, C> model, Order order, String preface) {
-    this.guarantee = guarantee;
-    this.model = model;
-    this.order = order;
-    this.preface = preface;
   }
 
   /**
@@ -148,9 +138,9 @@ final class Explainer<S, C> {
   private String reason(
       OrderChecker.KeyHistory key, List<NamedOperation<C>> told, String anomaly, int invalidKeys) {
     NamedOperation<C> last = told.getLast();
-    return "%s (%s) on %s: no valid order allows %s%s."
+    return "Not %s (%s) on %s: no valid order allows %s%s."
         .formatted(
-            "Not " + guarantee,
+            guarantee,
             anomaly,
             OrderChecker.keyName(key.key()),
             last.sentence(),
@@ -189,11 +179,8 @@ final class Explainer<S, C> {
           "The value that %s replaced is taken as given; the operations that led to it are omitted."
               .formatted(String.join(" and ", given)));
     }
-    if (shape != null) {
-      story.add(shape.however());
-    } else {
-      story.add("However, no valid order of these operations exists.");
-    }
+    story.add(
+        shape != null ? shape.however() : "However, no valid order of these operations exists.");
     story.addAll(ends.sentences());
     return story;
   }
@@ -212,13 +199,9 @@ final class Explainer<S, C> {
           .formatted(words, Words.who(operation), Words.when(operation), outcome);
     }
 
-    boolean mandatory() {
-      return !operation.indeterminate();
-    }
-
     /** Whether this operation completed before the other was invoked. */
     boolean before(NamedOperation<C> other) {
-      return mandatory() && operation.returnIndex() < other.operation.invokeIndex();
+      return operation.returnIndex() < other.operation.invokeIndex();
     }
 
     /** Whether this must precede {@code other}; {@code changes} is true if that one writes. */
@@ -311,7 +294,7 @@ final class Explainer<S, C> {
       }
       for (NamedOperation<C> other : shrunk) {
         if (!other.name().equals(last.name())
-            && other.mandatory()
+            && !other.operation().indeterminate()
             && compares(other.call())
             && wanted.equals(required(other.call()))
             && shrunk.stream().filter(each -> wanted.equals(produced(each.call()))).count() <= 1) {
@@ -347,17 +330,14 @@ final class Explainer<S, C> {
     private Shape overwritten(
         NamedOperation<C> last, S wanted, NamedOperation<C> newer, S seen, boolean changed) {
       boolean lost = changed && !seenAfter(newer, seen, last);
+      String event =
+          changed ? "been acknowledged at" : "seen the newer " + model.describeState(seen) + " by";
       String however =
-          "However, %s, before %s began at %s, and no client wrote %s again after that%s."
+          "However, %s had %s %s, before %s began at %s, and no client wrote %s again after that%s."
               .formatted(
-                  changed
-                      ? "%s had been acknowledged at %s"
-                          .formatted(newer.name(), Words.end(newer.operation()))
-                      : "%s had seen the newer %s by %s"
-                          .formatted(
-                              newer.name(),
-                              model.describeState(seen),
-                              Words.end(newer.operation())),
+                  newer.name(),
+                  event,
+                  Words.end(newer.operation()),
                   last.name(),
                   Words.begin(last.operation()),
                   model.describeState(wanted),

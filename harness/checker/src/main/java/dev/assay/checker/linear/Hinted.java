@@ -19,8 +19,8 @@ final class Hinted {
   /** Returns null if the hints yield no legal order. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     int[] places =
-        history.order() == Order.REAL_TIME
-            ? order(history.model(), history.operations(), history.searches)
+        history.order == Order.REAL_TIME
+            ? order(history.model, history.operations(), history.searches)
             : null;
     return places == null ? null : history.reported(places);
   }

@@ -25,11 +25,11 @@ public record HintedItem<C>(
       return null;
     }
     Long hint = number(operation);
-    boolean optional = operation.indeterminate();
+
     return new HintedItem<>(
         place,
         operation.invokeIndex(),
-        optional ? Long.MAX_VALUE : operation.returnIndex(),
+        operation.returnIndex(),
         call,
         model.readOnly(call),
         hint != null,

@@ -2,6 +2,7 @@ package dev.assay.checker.linear;
 
 import dev.assay.checker.arrays.IntStack;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -79,12 +80,8 @@ final class HintedPlan<C> {
 
   /** Moves an item, shifting those in between. Does not check real-time order. */
   void move(int from, int to) {
-    HintedItem<C> item = items.get(from);
-    int step = from < to ? 1 : -1;
-    for (int at = from; at != to; at += step) {
-      items.set(at, items.get(at + step));
-    }
-    items.set(to, item);
+    Collections.rotate(
+        items.subList(Math.min(from, to), Math.max(from, to) + 1), from < to ? -1 : 1);
     note(Math.min(from, to), Math.max(from, to));
   }
 
@@ -94,9 +91,7 @@ final class HintedPlan<C> {
 
   /** Restores a range saved by {@code copy}. */
   void restore(int from, List<HintedItem<C>> copy) {
-    for (int at = 0; at < copy.size(); at++) {
-      items.set(from + at, copy.get(at));
-    }
+    Collections.copy(items.subList(from, from + copy.size()), copy);
     note(from, from + copy.size() - 1);
   }
 

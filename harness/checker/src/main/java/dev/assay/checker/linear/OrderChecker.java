@@ -49,7 +49,7 @@ public final class OrderChecker<S, C> implements Checker {
           OrderChecker::parts,
           UniqueQueue::decide,
           UniqueCounter::decide,
-          BrokenView::decide,
+          OrderChecker::brokenView,
           UniqueWrites::decide,
           Search::decide);
 
@@ -61,6 +61,9 @@ public final class OrderChecker<S, C> implements Checker {
 
   /** A register with more operations than this has them decoded on demand, not held. */
   private static final int MOST_HELD = 100_000;
+
+  /** The search of a view gets 1/SLICE of the remaining search time. */
+  private static final int SLICE = 8;
 
   private static final long EXPLAIN_MILLIS = 10_000;
   private static final int LONGEST_WITNESS = 1_000_000;
@@ -184,13 +187,13 @@ public final class OrderChecker<S, C> implements Checker {
    * linearizability is local (Herlihy and Wing 1990, theorem 1). Session order is not local.
    */
   private static <S, C> @Nullable Decision parts(Subhistory<S, C> history) {
-    if (history.order() != Order.REAL_TIME) {
+    if (history.order != Order.REAL_TIME) {
       return null;
     }
     SequencedMap<String, List<OperationRecord>> parts = new LinkedHashMap<>();
     for (OperationRecord operation : history.operations()) {
-      C call = history.model().interpret(operation);
-      String part = call == null ? null : history.model().part(call);
+      C call = history.model.interpret(operation);
+      String part = call == null ? null : history.model.part(call);
       if (call != null && part == null) {
         return null;
       }
@@ -295,37 +298,27 @@ public final class OrderChecker<S, C> implements Checker {
     return key == null ? "the object" : "key " + key;
   }
 
-  /** Looks for a view without a legal order. If all views have one, nothing follows. */
-  static final class BrokenView {
-    /** The search of a view gets 1/SLICE of the remaining search time. */
-    private static final int SLICE = 8;
-
-    private BrokenView() {}
-
-    /** Returns null if no violating view was found in time. */
-    static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
-      for (Model.View<?, ?> view : history.model().views(history.operations())) {
-        Decision broken = history.budget().timeIsUp() ? null : judge(view, history);
-        if (broken != null) {
-          return broken;
-        }
+  /** Looks for a view without a legal order; null if none was found in time. */
+  private static <S, C> @Nullable Decision brokenView(Subhistory<S, C> history) {
+    for (Model.View<?, ?> view : history.model.views(history.operations())) {
+      Decision broken = history.budget.timeIsUp() ? null : judge(view, history);
+      if (broken != null) {
+        return broken;
       }
-      return null;
     }
+    return null;
+  }
 
-    private static <S, C> @Nullable Decision judge(Model.View<S, C> view, Subhistory<?, ?> whole) {
-      Subhistory<S, C> seen =
-          new Subhistory<>(
-              new KeyHistory(whole.name(), view.operations()),
-              view.model(),
-              whole.order(),
-              whole.budget(),
-              whole.searches.slice(SLICE));
-      Decision decision = UniqueWrites.decide(seen);
-      return (decision == null ? Search.decide(seen) : decision)
-              instanceof Decision.Impossible broken
-          ? broken
-          : null;
-    }
+  private static <S, C> @Nullable Decision judge(Model.View<S, C> view, Subhistory<?, ?> whole) {
+    Subhistory<S, C> seen =
+        new Subhistory<>(
+            new KeyHistory(whole.name(), view.operations()),
+            view.model(),
+            whole.order,
+            whole.budget,
+            whole.searches.slice(SLICE));
+    Decision decision = UniqueWrites.decide(seen);
+    decision = decision == null ? Search.decide(seen) : decision;
+    return decision instanceof Decision.Impossible ? decision : null;
   }
 }

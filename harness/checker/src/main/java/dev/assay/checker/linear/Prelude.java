@@ -114,12 +114,10 @@ record Prelude<S>(S state, int before, List<OperationRecord> after) {
         }
         for (int at = 0; at < part.size(); at++) {
           C call = calls.get(at);
-          S after =
-              call == null
-                      || now.taken().get(at)
-                      || !complete(part, calls, now.taken(), part.get(at).invokeIndex())
-                  ? null
-                  : model.step(now.state(), call);
+          boolean ready =
+              !now.taken().get(at)
+                  && complete(part, calls, now.taken(), part.get(at).invokeIndex());
+          S after = call == null || !ready ? null : model.step(now.state(), call);
           if (after != null) {
             BitSet taken = (BitSet) now.taken().clone();
             taken.set(at);

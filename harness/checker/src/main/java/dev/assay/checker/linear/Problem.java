@@ -3,7 +3,6 @@ package dev.assay.checker.linear;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.model.Model;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -42,9 +41,7 @@ record Problem(
 
   /** Maps operation numbers to indexes in {@link #source}. */
   int[] places(int[] numbers) {
-    int[] places = new int[numbers.length];
-    Arrays.setAll(places, at -> place[numbers[at]]);
-    return places;
+    return ProblemBuilder.select(place, numbers);
   }
 
   int size() {

@@ -134,9 +134,7 @@ final class ProblemBuilder<S, C> {
 
   static int[] select(int[] values, int[] items) {
     int[] selected = new int[items.length];
-    for (int at = 0; at < items.length; at++) {
-      selected[at] = values[items[at]];
-    }
+    Arrays.setAll(selected, at -> values[items[at]]);
     return selected;
   }
 

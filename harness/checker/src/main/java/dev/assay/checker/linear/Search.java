@@ -51,7 +51,7 @@ final class Search {
       case SearchResult.Found(int[] found, long configurations) ->
           history.explained(problem.places(found), configurations);
       case SearchResult.Impossible _ ->
-          new Decision.Impossible(history.model(), history.operations());
+          new Decision.Impossible(history.model, history.operations());
       case SearchResult.GaveUp stop when stop.why().equals(PAUSED) -> new Decision.Paused();
       case SearchResult.GaveUp(String why, int most, long configurations) ->
           new Decision.GaveUp(
@@ -202,10 +202,6 @@ final class Search {
       table[slot] = store(row, length) + 1;
       size++;
       return true;
-    }
-
-    int size() {
-      return size;
     }
 
     long bytes() {

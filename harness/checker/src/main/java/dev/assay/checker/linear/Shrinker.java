@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,16 +78,10 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
 
   /** The history as it stood right after the entry at index {@code end}. */
   private static List<OperationRecord> prefix(List<OperationRecord> operations, long end) {
-    List<OperationRecord> prefix = new ArrayList<>();
-    for (OperationRecord operation : operations) {
-      if (operation.invokeIndex() < end) {
-        prefix.add(
-            operation.returnIndex() <= end
-                ? operation
-                : new OperationRecord(operation.invoke(), null));
-      }
-    }
-    return prefix;
+    return operations.stream()
+        .filter(each -> each.invokeIndex() < end)
+        .map(each -> each.returnIndex() <= end ? each : new OperationRecord(each.invoke(), null))
+        .toList();
   }
 
   /** The operations that the search would not drop, in invocation order. */
@@ -135,7 +130,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   private List<OperationRecord> withoutChunks(
       List<OperationRecord> operations, List<List<OperationRecord>> parts) {
     List<OperationRecord> kept = operations;
-    List<List<OperationRecord>> left = parts;
+    List<List<OperationRecord>> left = new ArrayList<>(parts);
     for (int chunk = Math.max(1, left.size() / 2); chunk > 0; chunk /= 2) {
       int at = 0;
       while (at < left.size() && !budget.timeIsUp()) {
@@ -143,19 +138,13 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
         List<OperationRecord> rest = without(kept, tried);
         if (rest != null && impossible(rest)) {
           kept = rest;
-          left = remove(left, at, tried.size());
+          tried.clear();
         } else {
           at += chunk;
         }
       }
     }
     return kept;
-  }
-
-  private static <T> List<T> remove(List<T> list, int from, int count) {
-    List<T> rest = new ArrayList<>(list.subList(0, from));
-    rest.addAll(list.subList(from + count, list.size()));
-    return rest;
   }
 
   /** The operations minus these parts, or null if removing them would be unsound. */
@@ -165,11 +154,10 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     parts.forEach(removed::addAll);
     List<OperationRecord> rest = new ArrayList<>(operations);
     rest.removeAll(removed.size() == 1 ? removed : new HashSet<>(removed));
-    boolean observe = true;
-    for (OperationRecord operation : removed) {
-      C call = model.interpret(operation);
-      observe &= call == null || model.readOnly(call);
-    }
+    boolean observe =
+        removed.stream()
+            .map(model::interpret)
+            .allMatch(call -> call == null || model.readOnly(call));
     return observe || new Removal<>(model, order, rest).mayRemove(removed) ? rest : null;
   }
 
@@ -219,11 +207,8 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
         OperationRecord operation = rest.get(at);
         C call = calls.get(at);
         Effect<S> effect = call == null ? null : model.effect(call);
-        if (call == null) {
-          continue;
-        }
-        if (effect == null) {
-          closed = false;
+        if (call == null || effect == null) {
+          closed &= call == null;
           continue;
         }
         S required = effect.requires();
@@ -271,24 +256,12 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     }
 
     boolean mayRemove(Collection<OperationRecord> operations) {
-      for (OperationRecord operation : operations) {
-        if (!mayRemove(operation)) {
-          return !(model instanceof RegisterLike)
-              && model.separable(calls(operations), calls(rest));
-        }
-      }
-      return true;
+      return operations.stream().allMatch(this::mayRemove)
+          || (!(model instanceof RegisterLike) && model.separable(calls(operations), calls(rest)));
     }
 
     private List<C> calls(Collection<OperationRecord> operations) {
-      List<C> calls = new ArrayList<>();
-      for (OperationRecord operation : operations) {
-        C call = model.interpret(operation);
-        if (call != null) {
-          calls.add(call);
-        }
-      }
-      return calls;
+      return operations.stream().map(model::interpret).filter(Objects::nonNull).toList();
     }
 
     private boolean mayRemove(OperationRecord operation) {

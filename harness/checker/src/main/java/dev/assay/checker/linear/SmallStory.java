@@ -26,27 +26,24 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
       List<OperationRecord> shown,
       Budget budget) {
     TrustingRegister<S, C> none = new TrustingRegister<>(register, Set.of());
-    SmallStory<S, C> story = believed(none, order, all, shown, budget);
-    if (story == null) {
-      story = new SmallStory<>(none, all);
-    }
-    story = story.shrunk(order, budget);
-    SmallStory<S, C> smaller = story;
-    while (smaller != null) {
+    SmallStory<S, C> story = believed(none, order, all, shown, budget).shrunk(order, budget);
+    for (SmallStory<S, C> smaller = story;
+        smaller != null;
+        smaller = story.loosened(order, budget)) {
       story = smaller;
-      smaller = story.loosened(order, budget);
     }
     return story;
   }
 
-  private static <S, C> @Nullable SmallStory<S, C> believed(
+  /** The operations {@code shown} if they prove the violation, otherwise all. */
+  private static <S, C> SmallStory<S, C> believed(
       TrustingRegister<S, C> none,
       Order order,
       List<OperationRecord> all,
       List<OperationRecord> shown,
       Budget budget) {
     if (shown.size() == all.size()) {
-      return null;
+      return new SmallStory<>(none, all);
     }
     TrustingRegister<S, C> model = none;
     Set<S> produced = new HashSet<>(Set.of(none.initial()));
@@ -67,7 +64,7 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
     Shrinker<S, TrustingRegister.Call<C>> shrinker = new Shrinker<>(model, order, budget);
     return new Removal<>(model, order, shown).mayRemove(left) && !shrinker.possible(shown)
         ? new SmallStory<>(model, shown)
-        : null;
+        : new SmallStory<>(none, all);
   }
 
   private SmallStory<S, C> shrunk(Order order, Budget budget) {

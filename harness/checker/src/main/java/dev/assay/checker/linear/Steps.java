@@ -24,13 +24,19 @@ sealed interface Steps {
   long bytes();
 
   /** The only state in which the call is legal, or {@link #ILLEGAL} if none is known. */
-  int requires(int call);
+  default int requires(int call) {
+    return ILLEGAL;
+  }
 
   /** The state after the call, or {@link #ILLEGAL} if it is unchanged or not known. */
-  int produces(int call);
+  default int produces(int call) {
+    return ILLEGAL;
+  }
 
   /** The number of states; 0 if the model has no closed form. */
-  int closedStates();
+  default int closedStates() {
+    return 0;
+  }
 
   /** Steps for closed-form effects. States that no call tests merge into state 0 (rule 4). */
   static final class EffectSteps implements Steps {
@@ -179,21 +185,6 @@ sealed interface Steps {
     @Override
     public long bytes() {
       return bytes;
-    }
-
-    @Override
-    public int requires(int call) {
-      return ILLEGAL;
-    }
-
-    @Override
-    public int produces(int call) {
-      return ILLEGAL;
-    }
-
-    @Override
-    public int closedStates() {
-      return 0;
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.assay.checker.linear;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -13,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The operations on one object, and the budget that a {@link Decider} may spend on them. */
 final class Subhistory<S, C> {
   private final OrderChecker.KeyHistory key;
-  private final Model<S, C> model;
-  private final Order order;
-  private final Budget budget;
+  final Model<S, C> model;
+  final Order order;
+  final Budget budget;
   final Budget searches;
   private @Nullable Problem problem;
 
@@ -34,27 +33,14 @@ final class Subhistory<S, C> {
     return key.key() == null ? "" : key.key();
   }
 
-  Model<S, C> model() {
-    return model;
-  }
-
-  Order order() {
-    return order;
-  }
-
   List<OperationRecord> operations() {
     return key.operations();
   }
 
-  Budget budget() {
-    return budget;
-  }
-
   /** The operations prepared for the search; built on first use. */
   Problem problem() {
-    Problem made = problem == null ? Problem.of(model, operations(), order) : problem;
-    problem = made;
-    return made;
+    problem = problem == null ? Problem.of(model, operations(), order) : problem;
+    return problem;
   }
 
   /** Verifies an order of list indexes; throws {@code IllegalStateException} if illegal. */
@@ -76,9 +62,7 @@ final class Subhistory<S, C> {
     for (int place = 0; place < operations().size(); place++) {
       places.put(operations().get(place), place);
     }
-    int[] found = new int[ordered.size()];
-    Arrays.setAll(found, at -> places.get(ordered.get(at)));
-    return found;
+    return ordered.stream().mapToInt(places::get).toArray();
   }
 
   /**

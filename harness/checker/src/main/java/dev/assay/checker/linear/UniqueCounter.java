@@ -100,9 +100,9 @@ public final class UniqueCounter {
 
   /** Returns null if the history must be left to the search. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
-    if (!(history.model() instanceof CounterModel model)
+    if (!(history.model instanceof CounterModel model)
         || model.midway()
-        || history.order() != Order.REAL_TIME) {
+        || history.order != Order.REAL_TIME) {
       return null;
     }
     UniqueCounter counter = new UniqueCounter(model, history.operations());

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -154,7 +155,7 @@ public final class UniqueQueue {
 
   /** Returns null if this decider does not apply or cannot decide. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
-    if (!(history.model() instanceof QueueModel model) || history.order() != Order.REAL_TIME) {
+    if (!(history.model instanceof QueueModel model) || history.order != Order.REAL_TIME) {
       return null;
     }
     List<Conflict> found = new ArrayList<>();
@@ -209,10 +210,9 @@ public final class UniqueQueue {
   }
 
   private void fail(Anomaly anomaly, int dequeue, int others, Supplier<Stream<Element>> elements) {
+    OperationRecord by = operations.get(dequeue);
     conflicts.accept(
-        anomaly,
-        () ->
-            new Conflict(elements.get().map(this::stay).toList(), operations.get(dequeue), others));
+        anomaly, () -> new Conflict(elements.get().map(this::stay).toList(), by, others));
   }
 
   private Stay stay(Element element) {
@@ -327,13 +327,9 @@ public final class UniqueQueue {
       }
       moment = Math.max(moment, until);
       if (moment > until(empty)) {
-        fail(
-            Anomaly.MISSED,
-            empty,
-            0,
-            () ->
-                cover.stream()
-                    .filter(each -> each.takeFrom > from(empty) && each.putUntil < until(empty)));
+        Predicate<Element> held =
+            each -> each.takeFrom > from(empty) && each.putUntil < until(empty);
+        fail(Anomaly.MISSED, empty, 0, () -> cover.stream().filter(held));
       }
       moments.add(new Element(empty, moment, moment));
     }

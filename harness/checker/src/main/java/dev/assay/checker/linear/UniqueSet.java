@@ -34,7 +34,7 @@ record UniqueSet(
     List<List<OperationRecord>> steps) {
   /** Returns null unless this is a real-time check of a set with unique adds. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
-    if (!(history.model() instanceof SetModel model) || history.order() != Order.REAL_TIME) {
+    if (!(history.model instanceof SetModel model) || history.order != Order.REAL_TIME) {
       return null;
     }
     UniqueSet set = of(model, history.operations());
@@ -113,14 +113,7 @@ record UniqueSet(
       before = read.elements();
       last = read;
     }
-    List<OperationRecord> rest = new ArrayList<>();
-    for (Object element : unseen) {
-      OperationRecord add = adds.get(element);
-      if (add != null && add.ok()) {
-        rest.add(add);
-      }
-    }
-    steps.add(rest);
+    steps.add(unseen.stream().map(adds::get).filter(add -> add != null && add.ok()).toList());
     return against(story);
   }
 

@@ -1,15 +1,12 @@
 package dev.assay.checker.linear;
 
 import dev.assay.checker.arrays.IntStack;
-import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.linear.Steps.EffectSteps;
 import dev.assay.checker.zones.RegisterHistory;
 import dev.assay.checker.zones.ZoneOrder;
 import dev.assay.checker.zones.Zones;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,13 +119,10 @@ final class UniqueWrites {
   private @Nullable Decision decideByZones(Subhistory<?, ?> history) {
     RegisterHistory register = history();
     return switch (Zones.decide(register)) {
-      case Zones.Answer.Impossible(String _, int[] shown) -> {
-        List<OperationRecord> operations = new ArrayList<>();
-        for (int operation : shown) {
-          operations.add(problem.operations().get(original.at(operation)));
-        }
-        yield new Decision.Impossible(history.model(), operations);
-      }
+      case Zones.Answer.Impossible(String _, int[] shown) ->
+          new Decision.Impossible(
+              history.model,
+              Arrays.stream(shown).map(original::at).mapToObj(problem.operations()::get).toList());
       case Zones.Answer.NotUnique _ -> null;
       case Zones.Answer.Possible(Zones zones) -> {
         int[] order = order(register, zones);

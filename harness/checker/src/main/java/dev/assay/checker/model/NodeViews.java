@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the nodes that the operations on a tree concern, and builds their views. */
@@ -92,13 +93,12 @@ final class NodeViews {
   private static Map<String, Long> seenWith(String path, List<OperationRecord> own) {
     Map<String, Long> seen = new HashMap<>();
     Map<String, Long> needed = new HashMap<>();
-    List<ZnodeModel.Call> calls = new ArrayList<>();
-    for (OperationRecord operation : own) {
-      ZnodeModel.Call call = TREE.interpret(operation);
-      if (call != null && call.path().equals(path) && call.error().isEmpty()) {
-        calls.add(call);
-      }
-    }
+    List<ZnodeModel.Call> calls =
+        own.stream()
+            .map(TREE::interpret)
+            .filter(Objects::nonNull)
+            .filter(call -> call.path().equals(path) && call.error().isEmpty())
+            .toList();
     for (ZnodeModel.Call call : calls) {
       if (call.f().equals("get") && call.version() >= 0) {
         seen.merge(

@@ -85,8 +85,7 @@ final class ZnodeTree implements Model.Walk<Call> {
   public boolean back() {
     Before before = backlog.pop();
     if (before != null && before.node() != null) {
-      nodes.put(before.path(), before.node());
-      attach(before.path());
+      put(before.path(), before.node());
     } else if (before != null && !before.path().isEmpty()) {
       delete(before.path());
     }
@@ -116,7 +115,7 @@ final class ZnodeTree implements Model.Walk<Call> {
 
   private boolean perform(Call call, @Nullable Znode node) {
     return switch (call.f()) {
-      case "create" -> create(call);
+      case "create" -> put(call.path(), new Znode(call.data(), 0));
       case "delete" -> delete(call.path());
       case "set" -> set(call, node);
       case "exists" -> call.version() == (node == null ? -1 : node.version());
@@ -130,9 +129,9 @@ final class ZnodeTree implements Model.Walk<Call> {
     };
   }
 
-  private boolean create(Call call) {
-    nodes.put(call.path(), new Znode(call.data(), 0));
-    attach(call.path());
+  private boolean put(String path, Znode node) {
+    nodes.put(path, node);
+    attach(path);
     return true;
   }
 

@@ -91,16 +91,16 @@ public record UnknownBeginning(
 
   private Guarantee doubt(Guarantee invalid, FirstValue value) {
     String option = "--initial " + Remarks.brief(value.initial());
+    String shown = Remarks.brief(value.shown());
     if (!strict) {
       return Guarantee.unknown(
           invalid.name(),
-          "The verdict depends on the initial value: the %s at index %d shows %s, which no client"
-                  .formatted(value.by().f(), value.by().returnIndex(), Remarks.brief(value.shown()))
-              + " had written. If that was the initial value, pass %s; if not, --initial %s."
-                  .formatted(option, nothing));
+          ("The verdict depends on the initial value: the %s at index %d shows %s, which no client"
+                  + " had written. If that was the initial value, pass %s; if not, --initial %s.")
+              .formatted(value.by().f(), value.by().returnIndex(), shown, option, nothing));
     }
     String hint = "If %s was the initial value, pass %s.";
-    return invalid.followedBy(List.of(hint.formatted(Remarks.brief(value.shown()), option)));
+    return invalid.followedBy(List.of(hint.formatted(shown, option)));
   }
 
   /**

@@ -167,11 +167,8 @@ public final class SessionOrderChecker implements Checker {
       if (sameValue != null
           && sameValue.version() != sighting.version()
           && (writing == null || !writing.several())) {
-        tally.violation(
-            "repeated",
-            () ->
-                SessionFindings.repeated(
-                    sameValue, sighting, writing == null ? null : writing.first()));
+        Step write = writing == null ? null : writing.first();
+        tally.violation("repeated", () -> SessionFindings.repeated(sameValue, sighting, write));
       }
     }
 

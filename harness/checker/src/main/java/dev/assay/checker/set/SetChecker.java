@@ -172,8 +172,8 @@ public final class SetChecker implements Checker {
 
     private void compare(OperationRecord read, Set<Object> shown) {
       for (Element element : elements.values()) {
-        if (element.knownAt(read.invokeIndex()) && !shown.contains(element.value())) {
-          element.missingIn(read);
+        if (element.knownAt(read.invokeIndex()) && !shown.contains(element.value)) {
+          element.missedIn = element.missedIn == null ? read : element.missedIn;
         }
       }
     }
@@ -188,7 +188,7 @@ public final class SetChecker implements Checker {
       for (Map.Entry<String, OperationRecord> node : lastFinal.entrySet()) {
         boolean had = element.knownAt(node.getValue().invokeIndex());
         Set<Object> shown = finals.getOrDefault(node.getKey(), Set.of());
-        if (had && !shown.contains(element.value())) {
+        if (had && !shown.contains(element.value)) {
           tally.violation("lost", () -> SetFindings.lost(key, element, node.getValue()));
           return;
         }
@@ -207,7 +207,7 @@ public final class SetChecker implements Checker {
 
   /** The adds and observations of one element. */
   static final class Element {
-    private final Object value;
+    final Object value;
     @Nullable OperationRecord add;
     private @Nullable OperationRecord failed;
     private long firstInvoked = Long.MAX_VALUE;
@@ -219,10 +219,6 @@ public final class SetChecker implements Checker {
 
     Element(Object value) {
       this.value = value;
-    }
-
-    Object value() {
-      return value;
     }
 
     /** Records an add, keeping the strongest: acknowledged, then unknown, then failed. */
@@ -270,12 +266,6 @@ public final class SetChecker implements Checker {
     void seenIn(OperationRecord read) {
       knownIndex = Math.min(knownIndex, read.returnIndex());
       lastWith = read;
-    }
-
-    void missingIn(OperationRecord read) {
-      if (missedIn == null) {
-        missedIn = read;
-      }
     }
   }
 }

@@ -24,16 +24,16 @@ final class SetFindings {
             read)
         .thenIf(shown, "Then %s was the last to show it.", last)
         .then("However, %s does not show it: it is lost.", read)
-        .known(last, "%s is still present", text(element.value()))
-        .broken(read, "%s is missing", text(element.value()));
+        .known(last, "%s is still present", text(element.value))
+        .broken(read, "%s is missing", text(element.value));
   }
 
   static Story stale(String key, Element element, OperationRecord missed, OperationRecord again) {
     return added(key, element, "%s was in the set, is missing from %s, and then reappears", missed)
         .then("However, %s, which began later, does not show it.", missed)
         .then("Then %s shows it again: the read in between was stale.", again)
-        .broken(missed, "%s is missing", text(element.value()))
-        .known(again, "%s is present again", text(element.value()));
+        .broken(missed, "%s is missing", text(element.value))
+        .known(again, "%s is present again", text(element.value));
   }
 
   static Story duplicated(String key, Object value, OperationRecord read) {
@@ -65,19 +65,19 @@ final class SetFindings {
   private static Story added(String key, Element element, String sentence, Object... parts) {
     OperationRecord add = element.add;
     boolean sure = element.acknowledged();
-    List<Object> all = new ArrayList<>(List.of(name(key, element.value())));
+    List<Object> all = new ArrayList<>(List.of(name(key, element.value)));
     all.addAll(List.of(parts));
     Story story = Story.of(sentence, all.toArray());
     if (add != null) {
       story.then(
           "Let %s add %s at %s, %s.",
           Words.who(add),
-          name(key, element.value()),
+          name(key, element.value),
           Words.begin(add),
           sure ? "acknowledged at " + Words.end(add) : "with unknown outcome");
     }
     return story.known(
-        add, sure ? "%s is in the set from now on" : "%s may be in the set", text(element.value()));
+        add, sure ? "%s is in the set from now on" : "%s may be in the set", text(element.value));
   }
 
   private static String text(Object element) {

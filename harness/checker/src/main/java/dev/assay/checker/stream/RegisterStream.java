@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one register that can still affect future operations. */
-final class RegisterStream implements StreamingObjects.ObjectStream {
+final class RegisterStream extends StreamingObjects.ObjectStream {
   /** Approximate bytes per seen value, unseen value, open operation and register. */
   private static final long VALUE_BYTES = 800;
 
@@ -35,7 +35,7 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
   private final Refusals refusals = new Refusals();
   private final LinkedHashSet<Long> seers = new LinkedHashSet<>();
   private @Nullable Block touched;
-  private @Nullable Violation violation;
+
   private long possible;
 
   RegisterStream(String key) {
@@ -48,18 +48,13 @@ final class RegisterStream implements StreamingObjects.ObjectStream {
     values.put(Nil.NIL, absent);
   }
 
-  @Override
-  public @Nullable Violation violation() {
-    return violation;
-  }
-
   /** The number of values whose refused compare-and-sets are undecided. */
   long undecided() {
     return refusals.undecided(blocks.all(), values.values());
   }
 
   @Override
-  public OpenState openState() {
+  OpenState openState() {
     return new OpenState(
         0,
         values.size() - possible,

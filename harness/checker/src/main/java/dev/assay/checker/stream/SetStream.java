@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one set that still matters; {@link StreamingLinearSet} has the proof. */
-final class SetStream implements StreamingObjects.ObjectStream {
+final class SetStream extends StreamingObjects.ObjectStream {
   private static final long ELEMENT_BYTES = 150;
   private static final long OWN_BYTES = 1000;
   private static final String PHANTOM =
@@ -70,7 +70,6 @@ final class SetStream implements StreamingObjects.ObjectStream {
   final Set<String> finalNodes = new TreeSet<>();
 
   long acknowledged;
-  private @Nullable Violation violation;
 
   /** Unless {@code linearizable}, a read may show a later element without an earlier one. */
   SetStream(String key, boolean linearizable) {
@@ -79,12 +78,7 @@ final class SetStream implements StreamingObjects.ObjectStream {
   }
 
   @Override
-  public @Nullable Violation violation() {
-    return violation;
-  }
-
-  @Override
-  public OpenState openState() {
+  OpenState openState() {
     return new OpenState(
         0,
         settled.size() + recent.size(),
@@ -331,7 +325,6 @@ final class SetStream implements StreamingObjects.ObjectStream {
    * are not stored here.
    */
   static final class ReadChain {
-    private static final long ELEMENT_BYTES = 150;
     private static final long STEP_BYTES = 200;
 
     /** The step of an element that no read has shown. */

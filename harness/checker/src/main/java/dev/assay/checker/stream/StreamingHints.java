@@ -8,7 +8,6 @@ import dev.assay.checker.model.Model;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -72,7 +71,8 @@ public final class StreamingHints<S, C>
     return super.finish();
   }
 
-  private long placed() {
+  @Override
+  long checked() {
     return objects().stream().mapToLong(object -> object.placed).sum();
   }
 
@@ -80,17 +80,7 @@ public final class StreamingHints<S, C>
   Optional<String> gap() {
     return invoked() == 0
         ? Optional.of("The history has no client operations.")
-        : placed() == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : Optional.empty();
-  }
-
-  @Override
-  String kept() {
-    return OrderChecker.explained(keys(), placed());
-  }
-
-  @Override
-  Map<String, Object> details() {
-    return Map.of("keys", keys(), "operations", placed());
+        : checked() == 0 ? Optional.of(OrderChecker.NOTHING_SAID) : Optional.empty();
   }
 
   /**
@@ -98,7 +88,7 @@ public final class StreamingHints<S, C>
    * once everything that began before its completion has completed, since all later ones must
    * follow it.
    */
-  static final class HintedStream<S, C> implements StreamingObjects.ObjectStream {
+  static final class HintedStream<S, C> extends StreamingObjects.ObjectStream {
     /** How many indeterminate or nearby operations are tried before an illegal one. */
     private static final int MOST_TRIED = 500;
 
@@ -169,7 +159,7 @@ public final class StreamingHints<S, C>
     }
 
     @Override
-    public OpenState openState() {
+    OpenState openState() {
       long waiting = (long) ended.size() + adrift.size() + open.size();
       long bytes = BYTES * waiting + walk.bytes() + second.bytes();
       return new OpenState(open.size(), ended.size(), adrift.size(), bytes);
@@ -205,16 +195,9 @@ public final class StreamingHints<S, C>
       }
       if (!take(next) && !takeWithHelp(next) && !loosen(next)) {
         stuckAt = next.start();
-        clear();
+        List.of(hinted, ended, loose, adrift).forEach(NavigableSet::clear);
       }
       return true;
-    }
-
-    private void clear() {
-      hinted.clear();
-      ended.clear();
-      loose.clear();
-      adrift.clear();
     }
 
     /** Discards the hint of an operation that is illegal at its hinted position. */

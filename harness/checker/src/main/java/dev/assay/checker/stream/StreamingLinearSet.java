@@ -6,7 +6,6 @@ import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.UnreadSets;
 import dev.assay.checker.stream.SetStream.ReadChain;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +89,7 @@ public final class StreamingLinearSet extends StreamingObjects<SetStream> {
   }
 
   @Override
-  Map<String, Object> details() {
-    return Map.of("keys", keys(), "operations", known);
+  long checked() {
+    return known;
   }
 }

@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Story.Violation;
@@ -27,13 +28,11 @@ import org.jspecify.annotations.Nullable;
 abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     implements StreamingChecker {
   /** The state of one object that can still affect future operations. */
-  interface ObjectStream {
+  abstract static class ObjectStream {
     /** The violation found; null if none. */
-    default @Nullable Violation violation() {
-      return null;
-    }
+    @Nullable Violation violation;
 
-    OpenState openState();
+    abstract OpenState openState();
   }
 
   private final List<String> anomalies;
@@ -79,9 +78,18 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   abstract Optional<String> gap();
 
   /** The reason text of a valid verdict. */
-  abstract String kept();
+  String kept() {
+    return OrderChecker.explained(keys(), checked());
+  }
 
-  abstract Map<String, Object> details();
+  Map<String, Object> details() {
+    return Map.of("keys", keys(), "operations", checked());
+  }
+
+  /** The number of operations that the verdict covers. */
+  long checked() {
+    return invoked();
+  }
 
   /** All objects being checked. */
   final Collection<T> objects() {
@@ -126,7 +134,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     try {
       if (done != null) {
         end(object, done);
-        note(object.violation());
+        note(object.violation);
       } else if (cannotBegin(object, key, entry)) {
         bytes -= before;
         return;
@@ -168,7 +176,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
 
   /** Ends the operations that are still open as indeterminate. */
   final void endOpenOperations() {
-    for (Entry open : operations.left()) {
+    for (Entry open : List.copyOf(operations.open.values())) {
       T object = objects.get(key(open));
       if (object != null) {
         step(key(open), open, new OperationRecord(open, null));
@@ -204,11 +212,6 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     private final Map<Object, Entry> open = new HashMap<>();
     private long lastIndex = -1;
     private long invoked;
-
-    /** The open invocations. */
-    List<Entry> left() {
-      return List.copyOf(open.values());
-    }
 
     /** The operation that this entry completes, or null. Throws if the history is malformed. */
     @Nullable OperationRecord accept(Entry entry) {

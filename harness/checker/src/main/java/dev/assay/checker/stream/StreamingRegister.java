@@ -11,7 +11,6 @@ import dev.assay.checker.model.RegisterCall;
 import dev.assay.checker.model.RegisterModel;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -97,17 +96,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            "Only a search of the whole history can check the refused compare-and-sets of %d values."
+            "Only a whole-history search can check the refused compare-and-sets of %d values."
                 .formatted(undecided));
-  }
-
-  @Override
-  String kept() {
-    return OrderChecker.explained(keys(), invoked());
-  }
-
-  @Override
-  Map<String, Object> details() {
-    return Map.of("keys", keys(), "operations", invoked());
   }
 }

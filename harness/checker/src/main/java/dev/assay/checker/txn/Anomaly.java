@@ -16,10 +16,6 @@ record Anomaly(
     List<String> story,
     List<Integer> transactions,
     FailureGraph graph) {
-  Anomaly {
-    story = List.copyOf(story);
-    transactions = List.copyOf(transactions);
-  }
 
   /** An anomaly without a graph. */
   Anomaly(AnomalyKind kind, String sentence, List<String> story, List<Integer> transactions) {

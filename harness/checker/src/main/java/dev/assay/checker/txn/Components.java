@@ -1,7 +1,6 @@
 package dev.assay.checker.txn;
 
 import dev.assay.checker.arrays.IntStack;
-import java.util.Arrays;
 
 /**
  * The strongly connected components of a graph by Tarjan's algorithm (SIAM J. Comput. 1972),
@@ -27,21 +26,21 @@ final class Components {
   /** Whether some component has more than one node. */
   boolean cyclic;
 
-  private Components(DependencyGraph graph, int mask) {
+  /** Finds the components of the graph restricted to the edge types in the mask. */
+  Components(DependencyGraph graph, int mask) {
     this.graph = graph;
     this.mask = mask;
     int nodes = graph.nodes();
-    this.of = new int[nodes];
-    this.low = new int[nodes];
+    this.of = IntStack.filled(nodes, UNSEEN);
+    this.low = IntStack.filled(nodes, UNSEEN);
     this.nextEdge = new int[nodes];
     this.stack = new int[nodes];
-  }
-
-  /** The components of the graph restricted to the edge types in the mask. */
-  static Components of(DependencyGraph graph, int mask) {
-    Components components = new Components(graph, mask);
-    components.run();
-    return components;
+    IntStack path = new IntStack();
+    for (int root = 0; root < nodes; root++) {
+      if (low[root] == UNSEEN) {
+        visit(root, path);
+      }
+    }
   }
 
   int count() {
@@ -59,17 +58,6 @@ final class Components {
       sizes[component]++;
     }
     return sizes;
-  }
-
-  private void run() {
-    Arrays.fill(of, UNSEEN);
-    Arrays.fill(low, UNSEEN);
-    IntStack path = new IntStack();
-    for (int root = 0; root < of.length; root++) {
-      if (low[root] == UNSEEN) {
-        visit(root, path);
-      }
-    }
   }
 
   /**

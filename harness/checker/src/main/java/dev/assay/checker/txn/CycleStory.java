@@ -4,6 +4,7 @@ import dev.assay.checker.verdict.FailureGraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Explains a cycle as Elle does: "Let … Then: T1 &lt; T2, because …; however T2 &lt; T1, because …:
@@ -39,19 +40,18 @@ record CycleStory(TxnHistory history, boolean lists) {
       transactions.add(nodes[at]);
     }
     List<FailureGraph.Edge> edges = new ArrayList<>();
-    CycleReasons reasons = new CycleReasons(history, lists);
+
     for (int at = 0; at < nodes.length; at++) {
       int next = (at + 1) % nodes.length;
       boolean last = at + 1 == nodes.length;
-      CycleReasons.Reason reason =
-          reasons.of(nodes[at], at + 1, nodes[next], next + 1, cycle.types()[at]);
+      Reason reason = reason(nodes[at], nodes[next], cycle.types()[at]);
       story.add(
           "%s T%d is before T%d, because %s%s"
               .formatted(
                   last ? "However," : at == 0 ? "Then" : "And",
                   at + 1,
                   next + 1,
-                  reason.words(),
+                  reason.words(at + 1, next + 1),
                   last ? ": a contradiction." : "."));
       String on = reason.key().isEmpty() ? "" : " on " + reason.key();
       edges.add(new FailureGraph.Edge(at, next, word(cycle.types()[at]) + on));
@@ -123,187 +123,164 @@ record CycleStory(TxnHistory history, boolean lists) {
   }
 
   private String describeOperation(int op) {
-    String key = history.key(history.opKey[op]);
+    String key = history.keyOf(op);
     return switch (history.opKind[op]) {
       case TxnHistory.WRITE ->
-          "%s %s to %s"
-              .formatted(lists ? "append" : "write", history.value(history.opElement[op]), key);
-      case TxnHistory.READ ->
-          "read %s as %s"
-              .formatted(key, history.listText(history.opElement[op], history.opLength[op]));
+          "%s %s to %s".formatted(lists ? "append" : "write", history.written(op), key);
+      case TxnHistory.READ -> "read %s as %s".formatted(key, history.readText(op));
       default -> "read " + key;
     };
   }
 
-  /** Explains why one transaction of a cycle precedes the next, and on which key. */
-  record CycleReasons(TxnHistory history, boolean lists) {
-
-    /** A reason and its key; the key is empty if no key or several could be the cause. */
-    record Reason(String words, String key) {}
-
-    Reason of(int from, int fromName, int to, int toName, int type) {
-      return switch (type) {
-        case DependencyGraph.WW -> writeWrite(from, fromName, to, toName);
-        case DependencyGraph.WR -> writeRead(from, fromName, to, toName);
-        case DependencyGraph.RW -> readWrite(from, fromName, to, toName);
-        case DependencyGraph.WW_REALTIME ->
-            new Reason(
-                "T%d's write existed before T%d's write was last observed"
-                    .formatted(fromName, toName),
-                onlyKey(from, TxnHistory.WRITE, to));
-        case DependencyGraph.WW_FRACTURED ->
-            new Reason(
-                "a transaction that read another write of T%d saw T%d's write instead"
-                    .formatted(fromName, toName),
-                onlyKey(from, TxnHistory.WRITE, to));
-        case DependencyGraph.RW_REALTIME ->
-            new Reason(
-                "the version that T%d read existed before T%d's write was last observed"
-                    .formatted(fromName, toName),
-                onlyKey(from, TxnHistory.READ, to));
-        case DependencyGraph.PROCESS ->
-            new Reason(
-                "process %d completed T%d before it began T%d"
-                    .formatted(history.process[from], fromName, toName),
-                "");
-        default -> new Reason("T%d completed before T%d began".formatted(fromName, toName), "");
-      };
+  /**
+   * A reason and its key, which is empty if no key or several could be the cause. The pattern's
+   * arguments are the numbers of the two transactions, the key, and then {@code parts}.
+   */
+  private record Reason(String pattern, String key, Object... parts) {
+    String words(int from, int to) {
+      return pattern.formatted(Stream.concat(Stream.of(from, to, key), Stream.of(parts)).toArray());
     }
+  }
 
-    private Reason writeWrite(int from, int fromName, int to, int toName) {
-      for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
-        for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
-          if (history.opKind[op] == TxnHistory.WRITE
-              && history.opKind[other] == TxnHistory.WRITE
-              && history.opKey[op] == history.opKey[other]
-              && replaces(history.opElement[op], to, other)) {
-            String key = history.key(history.opKey[op]);
-            String words =
-                "T%d wrote %s to %s after T%d had written %s"
-                    .formatted(
-                        toName,
-                        history.value(history.opElement[other]),
-                        key,
-                        fromName,
-                        history.value(history.opElement[op]));
-            return new Reason(words, key);
+  /** Why one transaction of a cycle precedes the next, and on which key. */
+  private Reason reason(int from, int to, int type) {
+    return switch (type) {
+      case DependencyGraph.WW -> writeWrite(from, to);
+      case DependencyGraph.WR -> writeRead(from, to);
+      case DependencyGraph.RW -> readWrite(from, to);
+      case DependencyGraph.WW_REALTIME ->
+          new Reason(
+              "T%1$d's write existed before T%2$d's write was last observed",
+              onlyKey(from, TxnHistory.WRITE, to));
+      case DependencyGraph.WW_FRACTURED ->
+          new Reason(
+              "a transaction that read another write of T%1$d saw T%2$d's write instead",
+              onlyKey(from, TxnHistory.WRITE, to));
+      case DependencyGraph.RW_REALTIME ->
+          new Reason(
+              "the version that T%1$d read existed before T%2$d's write was last observed",
+              onlyKey(from, TxnHistory.READ, to));
+      case DependencyGraph.PROCESS ->
+          new Reason(
+              "process %4$d completed T%1$d before it began T%2$d", "", history.process[from]);
+      default -> new Reason("T%1$d completed before T%2$d began", "");
+    };
+  }
+
+  private Reason writeWrite(int from, int to) {
+    for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
+      for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
+        if (history.opKind[op] == TxnHistory.WRITE
+            && history.opKind[other] == TxnHistory.WRITE
+            && history.opKey[op] == history.opKey[other]
+            && replaces(history.opElement[op], to, other)) {
+          String words = "T%2$d wrote %4$s to %3$s after T%1$d had written %5$s";
+          return new Reason(words, history.keyOf(op), history.written(other), history.written(op));
+        }
+      }
+    }
+    return new Reason("T%2$d wrote after T%1$d", "");
+  }
+
+  /**
+   * Whether a write came after an element of the same key. For lists, a read shows them in that
+   * order or shows only the element; for registers, the write's transaction read the element.
+   */
+  private boolean replaces(int element, int txn, int write) {
+    if (!lists) {
+      return reads(txn, history.opKey[write], element);
+    }
+    int later = history.opElement[write];
+    boolean shownAlone = false;
+    for (int op = 0; op < history.opKind.length; op++) {
+      if (history.opKind[op] == TxnHistory.READ && history.opKey[op] == history.opKey[write]) {
+        int place = place(op, element);
+        int laterPlace = place(op, later);
+        if (place >= 0 && laterPlace >= 0) {
+          return place < laterPlace;
+        }
+        if (laterPlace >= 0) {
+          return false;
+        }
+        shownAlone |= place >= 0;
+      }
+    }
+    return shownAlone;
+  }
+
+  /** Whether the transaction read this element from the register. */
+  private boolean reads(int txn, int key, int element) {
+    for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
+      if (history.opKind[op] == TxnHistory.READ
+          && history.opKey[op] == key
+          && RegisterReads.shown(history, op) == element) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Reason writeRead(int from, int to) {
+    for (int op = history.opStart[to]; op < history.opStart[to + 1]; op++) {
+      if (history.opKind[op] == TxnHistory.READ) {
+        for (int at = history.opLength[op] - 1; at >= 0; at--) {
+          int element = history.shown(op, at);
+          if (history.writer[element] == from) {
+            String words = "T%2$d's read of %3$s shows %4$s, which T%1$d wrote";
+            return new Reason(words, history.keyOf(op), history.value(element));
           }
         }
       }
-      return new Reason("T%d wrote after T%d".formatted(toName, fromName), "");
     }
+    return new Reason("T%2$d read what T%1$d wrote", "");
+  }
 
-    /**
-     * Whether a write came after an element of the same key. For lists, a read shows them in that
-     * order or shows only the element; for registers, the write's transaction read the element.
-     */
-    private boolean replaces(int element, int txn, int write) {
-      if (!lists) {
-        return reads(txn, history.opKey[write], element);
-      }
-      int later = history.opElement[write];
-      boolean shownAlone = false;
-      for (int op = 0; op < history.opKind.length; op++) {
-        if (history.opKind[op] == TxnHistory.READ && history.opKey[op] == history.opKey[write]) {
-          int place = place(op, element);
-          int laterPlace = place(op, later);
-          if (place >= 0 && laterPlace >= 0) {
-            return place < laterPlace;
-          }
-          if (laterPlace >= 0) {
-            return false;
-          }
-          shownAlone |= place >= 0;
-        }
-      }
-      return shownAlone;
-    }
-
-    /** Whether the transaction read this element from the register. */
-    private boolean reads(int txn, int key, int element) {
-      for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
+  private Reason readWrite(int from, int to) {
+    for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
+      for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
         if (history.opKind[op] == TxnHistory.READ
-            && history.opKey[op] == key
-            && RegisterReads.shown(history, op) == element) {
-          return true;
+            && history.opKind[other] == TxnHistory.WRITE
+            && history.opKey[op] == history.opKey[other]
+            && missed(op, to, other)) {
+          String words = "T%1$d's read of %3$s, %4$s, does not show %5$s, which T%2$d wrote";
+          return new Reason(words, history.keyOf(op), history.readText(op), history.written(other));
         }
       }
-      return false;
     }
+    return new Reason("T%1$d did not see what T%2$d wrote", "");
+  }
 
-    private Reason writeRead(int from, int fromName, int to, int toName) {
-      for (int op = history.opStart[to]; op < history.opStart[to + 1]; op++) {
-        if (history.opKind[op] == TxnHistory.READ) {
-          for (int at = history.opLength[op] - 1; at >= 0; at--) {
-            int element = history.pool[history.opElement[op] + at];
-            if (history.writer[element] == from) {
-              String key = history.key(history.opKey[op]);
-              String words =
-                  "T%d's read of %s shows %s, which T%d wrote"
-                      .formatted(toName, key, history.value(element), fromName);
-              return new Reason(words, key);
-            }
-          }
-        }
+  /** Whether the read predates the write; for a register, it saw nil or the replaced value. */
+  private boolean missed(int read, int txn, int write) {
+    if (lists) {
+      return place(read, history.opElement[write]) < 0;
+    }
+    int shown = RegisterReads.shown(history, read);
+    return shown == TxnHistory.NONE || reads(txn, history.opKey[write], shown);
+  }
+
+  /** The element's index in the read's result; negative if absent. */
+  private int place(int read, int element) {
+    for (int at = 0; at < history.opLength[read]; at++) {
+      if (history.shown(read, at) == element) {
+        return at;
       }
-      return new Reason("T%d read what T%d wrote".formatted(toName, fromName), "");
     }
+    return -1;
+  }
 
-    private Reason readWrite(int from, int fromName, int to, int toName) {
-      for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
-        for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
-          if (history.opKind[op] == TxnHistory.READ
-              && history.opKind[other] == TxnHistory.WRITE
-              && history.opKey[op] == history.opKey[other]
-              && missed(op, to, other)) {
-            String key = history.key(history.opKey[op]);
-            String words =
-                "T%d's read of %s, %s, does not show %s, which T%d wrote"
-                    .formatted(
-                        fromName,
-                        key,
-                        history.listText(history.opElement[op], history.opLength[op]),
-                        history.value(history.opElement[other]),
-                        toName);
-            return new Reason(words, key);
-          }
-        }
-      }
-      return new Reason("T%d did not see what T%d wrote".formatted(fromName, toName), "");
-    }
+  private String onlyKey(int from, byte kind, int to) {
+    int[] keys =
+        keys(from, kind)
+            .filter(key -> keys(to, TxnHistory.WRITE).anyMatch(own -> own == key))
+            .toArray();
+    return keys.length == 1 ? history.key(keys[0]) : "";
+  }
 
-    /** Whether the read predates the write; for a register, it saw nil or the replaced value. */
-    private boolean missed(int read, int txn, int write) {
-      if (lists) {
-        return place(read, history.opElement[write]) < 0;
-      }
-      int shown = RegisterReads.shown(history, read);
-      return shown == TxnHistory.NONE || reads(txn, history.opKey[write], shown);
-    }
-
-    /** The element's index in the read's result; negative if absent. */
-    private int place(int read, int element) {
-      for (int at = 0; at < history.opLength[read]; at++) {
-        if (history.pool[history.opElement[read] + at] == element) {
-          return at;
-        }
-      }
-      return -1;
-    }
-
-    private String onlyKey(int from, byte kind, int to) {
-      int[] keys =
-          keys(from, kind)
-              .filter(key -> keys(to, TxnHistory.WRITE).anyMatch(own -> own == key))
-              .toArray();
-      return keys.length == 1 ? history.key(keys[0]) : "";
-    }
-
-    private IntStream keys(int txn, byte kind) {
-      return IntStream.range(history.opStart[txn], history.opStart[txn + 1])
-          .filter(op -> history.opKind[op] == kind)
-          .map(op -> history.opKey[op])
-          .distinct();
-    }
+  private IntStream keys(int txn, byte kind) {
+    return IntStream.range(history.opStart[txn], history.opStart[txn + 1])
+        .filter(op -> history.opKind[op] == kind)
+        .map(op -> history.opKey[op])
+        .distinct();
   }
 }

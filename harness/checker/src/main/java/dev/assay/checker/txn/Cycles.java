@@ -68,7 +68,7 @@ final class Cycles {
 
   /** The cycles of the classes that the model counts, shortest first. */
   static List<Cycle> find(DependencyGraph whole, Consistency consistency, Meter meter) {
-    DependencyGraph.Part part = whole.cyclicPart(Components.of(whole, DependencyGraph.ALL));
+    DependencyGraph.Part part = whole.cyclicPart(new Components(whole, DependencyGraph.ALL));
     Cycles cycles = new Cycles(part.graph(), consistency, meter);
     try {
       for (AnomalyKind kind : AnomalyKind.CYCLES) {

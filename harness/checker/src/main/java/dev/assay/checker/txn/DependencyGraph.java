@@ -79,8 +79,7 @@ final class DependencyGraph {
     }
     PriorityQueue<Integer> free = new PriorityQueue<>(first);
     IntStream.range(0, before.length).filter(node -> before[node] == 0).forEach(free::add);
-    int[] places = new int[before.length];
-    Arrays.fill(places, before.length);
+    int[] places = IntStack.filled(before.length, before.length);
     for (int place = 0; !free.isEmpty(); place++) {
       int node = free.remove();
       places[node] = place;
@@ -126,16 +125,15 @@ final class DependencyGraph {
   static final class Builder {
     private final int transactions;
     private int nodes;
-    private final IntColumn from;
-    private final IntColumn to;
+    private final IntColumn from = new IntColumn();
+    private final IntColumn to = new IntColumn();
     private byte[] types;
     private boolean complete = true;
 
     Builder(int transactions, int expectedEdges) {
       this.transactions = transactions;
       this.nodes = transactions;
-      this.from = new IntColumn();
-      this.to = new IntColumn();
+
       this.types = new byte[Math.max(1, expectedEdges)];
     }
 

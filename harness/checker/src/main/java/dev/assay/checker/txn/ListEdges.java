@@ -1,11 +1,14 @@
 package dev.assay.checker.txn;
 
+import static dev.assay.checker.txn.TxnHistory.NONE;
+
 import dev.assay.checker.Meter;
 import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.txn.OrderEdges.Chain;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * The dependencies of list-append transactions, given the version order. Elements are never
@@ -28,7 +31,15 @@ final class ListEdges implements TxnAnalysis.Data {
     this.versions = versions;
     this.part = part;
     this.meter = meter;
-    findUnread();
+    for (int key = 0; key < history.keyCount(); key++) {
+      unread.add(new IntStack(1));
+    }
+    for (int element = 0; element < versions.position.length; element++) {
+      int writer = history.writer[element];
+      if (versions.position[element] == NONE && writer != NONE && part[writer]) {
+        unread.get(history.elementKey[element]).push(writer);
+      }
+    }
   }
 
   @Override
@@ -43,10 +54,53 @@ final class ListEdges implements TxnAnalysis.Data {
     }
   }
 
-  /** Adds the edges between all versions, not only adjacent ones. */
+  /**
+   * Adds edges for all pairs that a list's version order relates, not only adjacent ones. An
+   * appender precedes later appenders and readers of its element, and follows readers that missed
+   * it. A reported cycle then needs no merely connecting transactions.
+   */
   @Override
   public void addPairsTo(DependencyGraph.Builder graph, boolean[] among) {
-    new ListPairs(among).addTo(graph);
+    // By key: each read's length and transaction, packed into one long.
+    List<List<Long>> reads = new ArrayList<>();
+    unread.forEach(_ -> reads.add(new ArrayList<>(0)));
+    history.forEachCommittedRead((txn, op) -> {
+      int seen = among[txn] ? history.seen(txn, op, true) : NONE;
+      if (seen >= 0) {
+        reads.get(history.opKey[op]).add((long) seen << Integer.SIZE | txn);
+      }
+    });
+    for (int key = 0; key < reads.size(); key++) {
+      addPairs(
+          graph, among, key, reads.get(key).stream().mapToLong(read -> read).sorted().toArray());
+    }
+  }
+
+  private void addPairs(DependencyGraph.Builder graph, boolean[] among, int key, long[] reads) {
+    Chain writes = new Chain(graph, DependencyGraph.WW);
+    Chain writesAndReads = new Chain(graph, DependencyGraph.WR);
+    Chain readsAndWrites = new Chain(graph, DependencyGraph.RW);
+    IntConsumer write = ((IntConsumer) readsAndWrites::follow).andThen(writes::follow);
+    int read = 0;
+    int last = NONE;
+    for (int place = 0; place <= versions.length[key]; place++) {
+      int writer = place < versions.length[key] ? writer(among, key, place) : NONE;
+      for (; read < reads.length && reads[read] >> Integer.SIZE == place; read++) {
+        int reader = (int) reads[read];
+        writesAndReads.follow(reader);
+        // A reader that wrote the next version already precedes later writers through ww.
+        if (reader != writer) {
+          readsAndWrites.join(reader);
+        }
+      }
+      if (writer != NONE && writer != last) {
+        write.accept(writer);
+        writes.join(writer);
+        writesAndReads.join(writer);
+        last = writer;
+      }
+    }
+    Arrays.stream(unread.get(key).toArray()).filter(txn -> among[txn]).forEach(write);
   }
 
   /** For each key, the versions whose elements no read shows. */
@@ -60,26 +114,12 @@ final class ListEdges implements TxnAnalysis.Data {
   @Override
   public boolean missed(int read, int seen, int write) {
     int position = versions.position[history.opElement[write]];
-    return position == TxnHistory.NONE || position >= seen;
-  }
-
-  private void findUnread() {
-    for (int key = 0; key < history.keyCount(); key++) {
-      unread.add(new IntStack(1));
-    }
-    for (int element = 0; element < versions.position.length; element++) {
-      int writer = history.writer[element];
-      if (versions.position[element] == TxnHistory.NONE
-          && writer != TxnHistory.NONE
-          && part[writer]) {
-        unread.get(history.elementKey[element]).push(writer);
-      }
-    }
+    return position == NONE || position >= seen;
   }
 
   private int writer(boolean[] among, int key, int place) {
     int writer = history.writer[versions.element(key, place)];
-    return writer != TxnHistory.NONE && among[writer] ? writer : TxnHistory.NONE;
+    return writer != NONE && among[writer] ? writer : NONE;
   }
 
   /** Adds all edges to one graph. */
@@ -93,15 +133,15 @@ final class ListEdges implements TxnAnalysis.Data {
 
     private void writes() {
       for (int key = 0; key < history.keyCount(); key++) {
-        int before = TxnHistory.NONE;
+        int before = NONE;
         for (int place = 0; place < versions.length[key]; place++) {
           int writer = writer(part, key, place);
-          if (before != TxnHistory.NONE && writer != TxnHistory.NONE) {
+          if (before != NONE && writer != NONE) {
             graph.add(before, writer, DependencyGraph.WW);
           }
-          before = writer == TxnHistory.NONE ? before : writer;
+          before = writer == NONE ? before : writer;
         }
-        if (before != TxnHistory.NONE) {
+        if (before != NONE) {
           toUnread(key, before, DependencyGraph.WW);
         }
       }
@@ -130,95 +170,16 @@ final class ListEdges implements TxnAnalysis.Data {
     private void read(int txn, int op) {
       int key = history.opKey[op];
       int seen = history.seen(txn, op, true);
-      if (seen == TxnHistory.NONE || seen > versions.length[key]) {
+      if (seen == NONE || seen > versions.length[key]) {
         return;
       }
-      if (seen > 0 && writer(part, key, seen - 1) != TxnHistory.NONE) {
+      if (seen > 0 && writer(part, key, seen - 1) != NONE) {
         graph.add(writer(part, key, seen - 1), txn, DependencyGraph.WR);
       }
       if (seen == versions.length[key]) {
         toUnread(key, txn, DependencyGraph.RW);
-      } else if (writer(part, key, seen) != TxnHistory.NONE) {
+      } else if (writer(part, key, seen) != NONE) {
         graph.add(txn, writer(part, key, seen), DependencyGraph.RW);
-      }
-    }
-  }
-
-  /**
-   * Adds edges for all pairs that a list's version order relates, not only the adjacent ones of
-   * {@link ListEdges}. An appender precedes later appenders and readers of its element, and follows
-   * readers that missed it. A reported cycle then needs no merely connecting transactions.
-   */
-  private final class ListPairs {
-    private final boolean[] among;
-
-    /** By key: each read's length and transaction, packed into one long. */
-    private final List<List<Long>> reads = new ArrayList<>();
-
-    /** Considers only the transactions marked in {@code among}. */
-    ListPairs(boolean[] among) {
-      this.among = among;
-      for (int key = 0; key < history.keyCount(); key++) {
-        reads.add(new ArrayList<>(0));
-      }
-      for (int txn = 0; txn < history.size(); txn++) {
-        for (int op = history.opStart[txn]; among[txn] && op < history.opStart[txn + 1]; op++) {
-          int seen = history.outcome[txn] == TxnHistory.OK ? history.seen(txn, op, true) : -1;
-          if (seen >= 0) {
-            reads.get(history.opKey[op]).add((long) seen << Integer.SIZE | txn);
-          }
-        }
-      }
-    }
-
-    void addTo(DependencyGraph.Builder graph) {
-      for (int key = 0; key < reads.size(); key++) {
-        long[] sorted = reads.get(key).stream().mapToLong(read -> read).sorted().toArray();
-        new OfKey(graph).add(key, sorted);
-      }
-    }
-
-    /** The pairs of one list. */
-    private final class OfKey {
-      private final Chain writes;
-      private final Chain writesAndReads;
-      private final Chain readsAndWrites;
-
-      private OfKey(DependencyGraph.Builder graph) {
-        this.writes = new Chain(graph, DependencyGraph.WW);
-        this.writesAndReads = new Chain(graph, DependencyGraph.WR);
-        this.readsAndWrites = new Chain(graph, DependencyGraph.RW);
-      }
-
-      private void add(int key, long[] sorted) {
-        int read = 0;
-        int last = TxnHistory.NONE;
-        for (int place = 0; place <= versions.length[key]; place++) {
-          int writer = place < versions.length[key] ? writer(among, key, place) : TxnHistory.NONE;
-          for (; read < sorted.length && sorted[read] >> Integer.SIZE == place; read++) {
-            read((int) sorted[read], writer);
-          }
-          if (writer != TxnHistory.NONE && writer != last) {
-            write(writer);
-            writes.join(writer);
-            writesAndReads.join(writer);
-            last = writer;
-          }
-        }
-        Arrays.stream(unread.get(key).toArray()).filter(txn -> among[txn]).forEach(this::write);
-      }
-
-      /** A reader that wrote the next version already precedes later writers through ww. */
-      private void read(int reader, int next) {
-        writesAndReads.follow(reader);
-        if (reader != next) {
-          readsAndWrites.join(reader);
-        }
-      }
-
-      private void write(int writer) {
-        readsAndWrites.follow(writer);
-        writes.follow(writer);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.assay.checker.txn;
 
 import dev.assay.checker.Meter;
+import dev.assay.checker.arrays.IntStack;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -25,29 +26,25 @@ final class ListVersions {
   /** Each element's position in its key's order; {@link TxnHistory#NONE} if never read. */
   final int[] position;
 
-  private ListVersions(TxnHistory history, Anomalies anomalies) {
+  ListVersions(TxnHistory history, Anomalies anomalies, Meter meter) {
     this.history = history;
     this.anomalies = anomalies;
     this.start = new int[history.keyCount()];
     this.length = new int[history.keyCount()];
-    this.reader = new int[history.keyCount()];
-    this.position = new int[history.elementKey.length];
-  }
+    this.reader = IntStack.filled(history.keyCount(), TxnHistory.NONE);
+    this.position = IntStack.filled(history.elementKey.length, TxnHistory.NONE);
 
-  static ListVersions of(TxnHistory history, Anomalies anomalies, Meter meter) {
-    ListVersions versions = new ListVersions(history, anomalies);
-    versions.findLongest();
-    versions.number();
+    findLongest();
+    number();
     for (int txn = 0; txn < history.size(); txn++) {
       meter.step();
       if (history.outcome[txn] != TxnHistory.FAIL) {
-        versions.checkAppends(txn);
+        checkAppends(txn);
       }
       if (history.outcome[txn] == TxnHistory.OK) {
-        versions.check(txn);
+        check(txn);
       }
     }
-    return versions;
   }
 
   /** The element at a position in a key's order. */
@@ -56,7 +53,7 @@ final class ListVersions {
   }
 
   private void findLongest() {
-    Arrays.fill(reader, TxnHistory.NONE);
+
     history.forEachCommittedRead((txn, op) -> {
       int key = history.opKey[op];
       if (history.opLength[op] > length[key]) {
@@ -68,7 +65,7 @@ final class ListVersions {
   }
 
   private void number() {
-    Arrays.fill(position, TxnHistory.NONE);
+
     for (int key = 0; key < start.length; key++) {
       for (int place = 0; place < length[key]; place++) {
         int element = element(key, place);
@@ -113,10 +110,7 @@ final class ListVersions {
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
             "the list %s was read with %s but without %s before it, which the same transaction"
-                    .formatted(
-                        history.key(key),
-                        history.value(history.opElement[op]),
-                        history.value(history.opElement[before]))
+                    .formatted(history.key(key), history.written(op), history.written(before))
                 + " appended first",
             txn,
             reader[key]);
@@ -187,7 +181,7 @@ final class ListVersions {
     if (history.opLength[op] == 0) {
       return;
     }
-    int last = history.pool[history.opElement[op] + history.opLength[op] - 1];
+    int last = history.shown(op, history.opLength[op] - 1);
     int writer = history.writer[last];
     if (writer != TxnHistory.NONE
         && writer != txn
@@ -195,7 +189,7 @@ final class ListVersions {
       anomalies.add(
           AnomalyKind.G1B,
           "a read of the list %s ends with %s, which was not its writer's last append"
-              .formatted(history.key(history.opKey[op]), history.value(last)),
+              .formatted(history.keyOf(op), history.value(last)),
           writer,
           txn);
     }
@@ -209,7 +203,7 @@ final class ListVersions {
         anomalies.add(
             AnomalyKind.FUTURE_READ,
             "a transaction read the list %s with %s, which it appended only later"
-                .formatted(history.key(history.opKey[op]), history.value(history.opElement[write])),
+                .formatted(history.keyOf(op), history.written(write)),
             txn);
         return;
       }
@@ -240,21 +234,20 @@ final class ListVersions {
         expected.clear();
         known = true;
         for (int at = 0; at < history.opLength[before]; at++) {
-          expected.add(history.pool[history.opElement[before] + at]);
+          expected.add(history.shown(before, at));
         }
       }
     }
     int surplus = history.opLength[op] - expected.size();
     boolean agrees = known ? surplus == 0 : surplus >= 0;
     for (int at = 0; agrees && at < expected.size(); at++) {
-      agrees = history.pool[history.opElement[op] + surplus + at] == expected.get(at);
+      agrees = history.shown(op, surplus + at) == expected.get(at);
     }
     if (!agrees) {
       anomalies.add(
           AnomalyKind.INTERNAL,
           "a transaction read the list %s as %s, which contradicts its own earlier operations"
-              .formatted(
-                  history.key(key), history.listText(history.opElement[op], history.opLength[op])),
+              .formatted(history.key(key), history.readText(op)),
           txn);
     }
   }

@@ -1,6 +1,6 @@
 package dev.assay.checker.txn;
 
-import java.util.Arrays;
+import dev.assay.checker.arrays.IntStack;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +63,7 @@ final class OrderEdges {
       int end = history.completed[txn];
       positions = Math.max(positions, end == TxnHistory.NEVER ? history.invoked[txn] : end);
     }
-    int[] events = new int[positions + 1];
-    Arrays.fill(events, TxnHistory.NONE);
+    int[] events = IntStack.filled(positions + 1, TxnHistory.NONE);
     for (int txn = 0; txn < history.size(); txn++) {
       if (part[txn]) {
         events[history.invoked[txn]] = 2 * txn;

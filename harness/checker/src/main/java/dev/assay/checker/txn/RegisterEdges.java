@@ -1,5 +1,7 @@
 package dev.assay.checker.txn;
 
+import static dev.assay.checker.txn.TxnHistory.NONE;
+
 import dev.assay.checker.Meter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -58,11 +60,11 @@ final class RegisterEdges implements TxnAnalysis.Data {
   /** Collects each key's versions, omitting intermediate writes; nil comes first. */
   private void findVersions() {
     for (int key = 0; key < history.keyCount(); key++) {
-      versions.add(new ArrayList<>(List.of(new Version(TxnHistory.NONE))));
+      versions.add(new ArrayList<>(List.of(new Version(NONE))));
     }
     for (int element = 0; element < byElement.length; element++) {
       int writer = history.writer[element];
-      if (writer != TxnHistory.NONE
+      if (writer != NONE
           && part[writer]
           && history.lastWriteOfKey(writer, history.writerOp[element])) {
         Version version = new Version(writer);
@@ -84,11 +86,11 @@ final class RegisterEdges implements TxnAnalysis.Data {
 
   /** The version read, if this is its transaction's first access to the key; else null. */
   private @Nullable Version seen(int txn, int op) {
-    if (history.seen(txn, op, false) == TxnHistory.NONE) {
+    if (history.seen(txn, op, false) == NONE) {
       return null;
     }
     int shown = RegisterReads.shown(history, op);
-    return shown == TxnHistory.NONE ? versions.get(history.opKey[op]).getFirst() : byElement[shown];
+    return shown == NONE ? versions.get(history.opKey[op]).getFirst() : byElement[shown];
   }
 
   /** Adds all edges to one graph. */
@@ -125,7 +127,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
       if (!history.lastWriteOfKey(txn, op)) {
         overwritten(version, txn, DependencyGraph.RW);
       }
-      if (version.writer != TxnHistory.NONE) {
+      if (version.writer != NONE) {
         graph.add(version.writer, txn, DependencyGraph.WR);
         wholly(version.writer, txn);
       }
@@ -141,7 +143,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
             op++) {
           Version seen = history.opKey[op] == history.opKey[write] ? seen(txn, op) : null;
           if (seen != null
-              && seen.writer != TxnHistory.NONE
+              && seen.writer != NONE
               && seen.writer != writer
               && fractured.add((long) history.opElement[write] << Integer.SIZE | seen.writer)) {
             follows(version, seen.writer, DependencyGraph.WW_FRACTURED, DependencyGraph.RW);
@@ -151,7 +153,7 @@ final class RegisterEdges implements TxnAnalysis.Data {
     }
 
     private void follows(Version version, int writer, int ww, int rw) {
-      if (version.writer != TxnHistory.NONE) {
+      if (version.writer != NONE) {
         graph.add(version.writer, writer, ww);
       }
       overwritten(version, writer, rw);
@@ -182,11 +184,11 @@ final class RegisterEdges implements TxnAnalysis.Data {
           continue;
         }
         for (Version each : frontier) {
-          if (each != version && version.writer != TxnHistory.NONE) {
+          if (each != version && version.writer != NONE) {
             follows(each, version.writer, DependencyGraph.WW_REALTIME, DependencyGraph.RW_REALTIME);
           }
         }
-        if (version.firstEnd < bound.position() && version.writer != TxnHistory.NONE) {
+        if (version.firstEnd < bound.position() && version.writer != NONE) {
           frontier.removeIf(each -> each != version);
         }
       }

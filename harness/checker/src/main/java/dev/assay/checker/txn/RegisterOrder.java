@@ -1,6 +1,9 @@
 package dev.assay.checker.txn;
 
+import static dev.assay.checker.txn.TxnHistory.NONE;
+
 import dev.assay.checker.Meter;
+import dev.assay.checker.arrays.IntStack;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,19 +47,13 @@ final class RegisterOrder {
     this.part = part;
     this.level = level;
     this.meter = meter;
-    this.content = filled(history.keyCount());
+    this.content = IntStack.filled(history.keyCount(), NONE);
     this.unread = new int[history.elementKey.length + history.keyCount()];
     this.placed = new boolean[history.size()];
-    this.before = filled(history.size());
-    this.firstWaiting = filled(unread.length + history.size());
-    this.nextWaiting = filled(history.size());
+    this.before = IntStack.filled(history.size(), NONE);
+    this.firstWaiting = IntStack.filled(unread.length + history.size(), NONE);
+    this.nextWaiting = IntStack.filled(history.size(), NONE);
     this.ready = new PriorityQueue<>(this::earlier);
-  }
-
-  private static int[] filled(int size) {
-    int[] array = new int[size];
-    Arrays.fill(array, TxnHistory.NONE);
-    return array;
   }
 
   private int earlier(int txn, int other) {
@@ -77,7 +74,7 @@ final class RegisterOrder {
     for (int txn = 0; txn < history.size(); txn++) {
       int process = history.process[txn];
       if (part[txn] && process >= 0) {
-        before[txn] = last.getOrDefault(process, TxnHistory.NONE);
+        before[txn] = last.getOrDefault(process, NONE);
         if (history.completed[txn] != TxnHistory.NEVER) {
           last.put(process, txn);
         }
@@ -99,7 +96,7 @@ final class RegisterOrder {
     for (int at = 0; at < count; at++) {
       next = open(open, next);
       int chosen = choose();
-      if (chosen == TxnHistory.NONE) {
+      if (chosen == NONE) {
         return Arrays.copyOf(order, at);
       }
       place(chosen);
@@ -133,19 +130,19 @@ final class RegisterOrder {
   private int choose() {
     while (!ready.isEmpty()) {
       int txn = ready.remove();
-      if (obstacle(txn) == TxnHistory.NONE) {
+      if (obstacle(txn) == NONE) {
         return txn;
       }
       queue(txn);
     }
-    return TxnHistory.NONE;
+    return NONE;
   }
 
   /** Marks the transaction ready, or adds it to the waiting list of its obstacle. */
   private void queue(int txn) {
     meter.look();
     int obstacle = obstacle(txn);
-    if (obstacle == TxnHistory.NONE) {
+    if (obstacle == NONE) {
       ready.add(txn);
     } else {
       nextWaiting[txn] = firstWaiting[obstacle];
@@ -155,8 +152,8 @@ final class RegisterOrder {
 
   private void wake(int slot) {
     int txn = firstWaiting[slot];
-    firstWaiting[slot] = TxnHistory.NONE;
-    while (txn != TxnHistory.NONE) {
+    firstWaiting[slot] = NONE;
+    while (txn != NONE) {
       int next = nextWaiting[txn];
       queue(txn);
       txn = next;
@@ -164,12 +161,12 @@ final class RegisterOrder {
   }
 
   private int slot(int key, int element) {
-    return element == TxnHistory.NONE ? history.elementKey.length + key : element;
+    return element == NONE ? history.elementKey.length + key : element;
   }
 
   private void reads(int txn, int change) {
     for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
-      if (history.seen(txn, op, false) != TxnHistory.NONE) {
+      if (history.seen(txn, op, false) != NONE) {
         unread[slot(history.opKey[op], RegisterReads.shown(history, op))] += change;
       }
     }
@@ -177,7 +174,7 @@ final class RegisterOrder {
 
   /** The slot that must change before the transaction is eligible; NONE if it is eligible. */
   private int obstacle(int txn) {
-    if (before[txn] != TxnHistory.NONE && !placed[before[txn]]) {
+    if (before[txn] != NONE && !placed[before[txn]]) {
       return unread.length + before[txn];
     }
     for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
@@ -194,7 +191,7 @@ final class RegisterOrder {
         return there;
       }
     }
-    return TxnHistory.NONE;
+    return NONE;
   }
 
   private void place(int txn) {

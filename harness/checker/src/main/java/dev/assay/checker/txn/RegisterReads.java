@@ -51,8 +51,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
   }
 
   private String what(int op, int shown) {
-    return "the register %s was read as %s"
-        .formatted(history.key(history.opKey[op]), history.value(shown));
+    return "the register %s was read as %s".formatted(history.keyOf(op), history.value(shown));
   }
 
   private void checkInternal(int txn, int op, int shown) {
@@ -68,8 +67,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
         anomalies.add(
             AnomalyKind.INTERNAL,
             "a transaction read the register %s as %s after it had written or read %s"
-                .formatted(
-                    history.key(history.opKey[op]), history.value(shown), history.value(expected)),
+                .formatted(history.keyOf(op), history.value(shown), history.value(expected)),
             txn);
       }
       return;

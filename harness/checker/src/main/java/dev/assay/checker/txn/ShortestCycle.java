@@ -81,8 +81,8 @@ final class ShortestCycle {
   /** The shortest cycle, or null. Unless {@code needed}, the search may give up early. */
   Cycles.@Nullable Cycle find(AnomalyKind kind, boolean needed) {
     boolean[] starts = CycleStarts.of(graph, shape);
-    boolean[] againstTime = AgainstTime.of(graph, shape.first());
-    Components components = Components.of(graph, shape.first() | shape.others());
+    boolean[] againstTime = againstTime(shape.first());
+    Components components = new Components(graph, shape.first() | shape.others());
     Cycles.Cycle best = null;
     int bound = Integer.MAX_VALUE;
     for (int turn = 0; turn < 2; turn++) {
@@ -242,46 +242,40 @@ final class ShortestCycle {
     return array;
   }
 
-  /** Finds edges against real time. Each lies on a cycle of two, the shortest possible. */
-  static final class AgainstTime {
-    private AgainstTime() {}
-
-    /**
-     * Marks the transactions with an edge of these types to one that completed before they began.
-     * Auxiliary nodes are numbered in {@link Chain} order, so a lower real-time node is earlier.
-     */
-    static boolean[] of(DependencyGraph graph, int types) {
-      int[] over = new int[graph.nodes()];
-      int[] begun = new int[graph.transactions];
-      Arrays.fill(over, Integer.MAX_VALUE);
-      Arrays.fill(begun, -1);
-      for (int node = graph.nodes() - 1; node >= 0; node--) {
-        for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
-          int target = graph.target[edge];
-          if (graph.type(edge) == DependencyGraph.REALTIME && target >= graph.transactions) {
-            over[node] = target;
-          } else if (graph.type(edge) == DependencyGraph.REALTIME) {
-            begun[target] = node;
-          }
+  /**
+   * Marks the transactions with an edge of these types to one that completed before they began.
+   * Each such edge lies on a cycle of two, the shortest possible. Auxiliary nodes are numbered in
+   * {@link Chain} order, so a lower real-time node is earlier.
+   */
+  private boolean[] againstTime(int types) {
+    int[] over = IntStack.filled(graph.nodes(), Integer.MAX_VALUE);
+    int[] begun = IntStack.filled(graph.transactions, -1);
+    for (int node = graph.nodes() - 1; node >= 0; node--) {
+      for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
+        int target = graph.target[edge];
+        if (graph.type(edge) == DependencyGraph.REALTIME && target >= graph.transactions) {
+          over[node] = target;
+        } else if (graph.type(edge) == DependencyGraph.REALTIME) {
+          begun[target] = node;
         }
       }
-      soonest(graph, over);
-      boolean[] against = new boolean[graph.transactions];
-      for (int txn = 0; txn < against.length; txn++) {
-        for (int edge = graph.first[txn]; edge < graph.first[txn + 1]; edge++) {
-          against[txn] |= (graph.type(edge) & types) != 0 && over[graph.target[edge]] <= begun[txn];
-        }
-      }
-      return against;
     }
+    soonest(over);
+    boolean[] against = new boolean[graph.transactions];
+    for (int txn = 0; txn < against.length; txn++) {
+      for (int edge = graph.first[txn]; edge < graph.first[txn + 1]; edge++) {
+        against[txn] |= (graph.type(edge) & types) != 0 && over[graph.target[edge]] <= begun[txn];
+      }
+    }
+    return against;
+  }
 
-    /** For each auxiliary node, the earliest completion among the transactions it leads to. */
-    private static void soonest(DependencyGraph graph, int[] over) {
-      for (int node = graph.nodes() - 1; node >= graph.transactions; node--) {
-        for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
-          if (graph.type(edge) != DependencyGraph.REALTIME) {
-            over[node] = Math.min(over[node], over[graph.target[edge]]);
-          }
+  /** For each auxiliary node, the earliest completion among the transactions it leads to. */
+  private void soonest(int[] over) {
+    for (int node = graph.nodes() - 1; node >= graph.transactions; node--) {
+      for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
+        if (graph.type(edge) != DependencyGraph.REALTIME) {
+          over[node] = Math.min(over[node], over[graph.target[edge]]);
         }
       }
     }
@@ -295,7 +289,7 @@ final class ShortestCycle {
 
     /** Marks the transactions at which a cycle of this shape may start. */
     static boolean[] of(DependencyGraph graph, Shape shape) {
-      Components components = Components.of(graph, shape.first() | shape.others());
+      Components components = new Components(graph, shape.first() | shape.others());
       boolean[] starts = new boolean[graph.transactions];
       if (!components.cyclic) {
         return starts;
@@ -305,7 +299,7 @@ final class ShortestCycle {
       int[] earliest = places == null ? new int[graph.nodes()] : finder.earliest(places);
       Components apart =
           shape.rule() == Rule.APART
-              ? Components.of(finder.pairs(components), DependencyGraph.ALL)
+              ? new Components(finder.pairs(components), DependencyGraph.ALL)
               : null;
       int[] sizes = apart == null ? new int[0] : apart.sizes();
       for (int node = 0; node < starts.length; node++) {

@@ -2,6 +2,7 @@ package dev.assay.checker.txn;
 
 import dev.assay.checker.LimitReached;
 import dev.assay.checker.Meter;
+import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.txn.VersionSearch.VersionTrial;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
             && history.outcome[txn] != TxnHistory.FAIL
             && history.writerOp[element] != op) {
           return "The value %s is written to %s twice, so a read of it is ambiguous."
-              .formatted(history.value(element), history.key(history.opKey[op]));
+              .formatted(history.value(element), history.keyOf(op));
         }
       }
     }
@@ -83,9 +84,9 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       Data data = data(part, strict);
       new LostUpdates(history, anomalies).find();
       DependencyGraph graph = builder(data, part, !strict).build();
-      Components components = Components.of(graph, DependencyGraph.ALL);
+      Components components = new Components(graph, DependencyGraph.ALL);
       if (components.cyclic || !graph.complete) {
-        FracturedReads.find(history, lists, data, anomalies);
+        new FracturedReads(history, lists, data, anomalies).find();
       }
       if (components.cyclic) {
         CycleStory story = new CycleStory(history, lists);
@@ -112,7 +113,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
 
     private Data data(boolean[] part, boolean strict) {
       if (lists) {
-        return new ListEdges(history, ListVersions.of(history, anomalies, meter), part, meter);
+        return new ListEdges(history, new ListVersions(history, anomalies, meter), part, meter);
       }
       RegisterReads.check(history, anomalies);
       return new RegisterEdges(history, part, strict, meter);
@@ -135,7 +136,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
 
     private void markWriters(boolean[] part, int op) {
       for (int at = history.opLength[op] - 1; at >= 0; at--) {
-        int writer = history.writer[history.pool[history.opElement[op] + at]];
+        int writer = history.writer[history.shown(op, at)];
         if (writer != TxnHistory.NONE && history.outcome[writer] == TxnHistory.INFO) {
           part[writer] = true;
         }
@@ -220,9 +221,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
      * Ties go to the transaction that completed first.
      */
     private int[] earliestFirst(DependencyGraph graph, int mask) {
-      Components components = Components.of(graph, DependencyGraph.ALL);
-      int[] end = new int[graph.nodes()];
-      Arrays.fill(end, -1);
+      Components components = new Components(graph, DependencyGraph.ALL);
+      int[] end = IntStack.filled(graph.nodes(), -1);
       System.arraycopy(history.completed, 0, end, 0, history.size());
       for (int node = 0; node < history.size(); node++) {
         for (int edge = graph.first[node]; edge < graph.first[node + 1]; edge++) {
@@ -243,7 +243,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       if (!consistency.ordered()) {
         return new TxnAnalysis(anomalies, NO_ORDER, "");
       }
-      int[] order = topological(Components.of(trial.last(), DependencyGraph.ALL), part);
+      int[] order = topological(new Components(trial.last(), DependencyGraph.ALL), part);
       String fault = TxnReplay.fault(history, order, lists, consistency.level());
       return new TxnAnalysis(
           anomalies,
@@ -254,8 +254,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     }
 
     private int[] topological(Components components, boolean[] part) {
-      int[] byComponent = new int[components.count()];
-      Arrays.fill(byComponent, TxnHistory.NONE);
+      int[] byComponent = IntStack.filled(components.count(), TxnHistory.NONE);
       for (int txn = 0; txn < history.size(); txn++) {
         if (part[txn]) {
           byComponent[components.count() - 1 - components.of[txn]] = txn;
@@ -278,25 +277,20 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
 
     private boolean own(int txn, int op) {
       int length = history.opLength[op];
-      return length > 0 && history.writer[history.pool[history.opElement[op] + length - 1]] == txn;
+      return length > 0 && history.writer[history.shown(op, length - 1)] == txn;
     }
 
     private void look(Map<Long, Integer> replaced, int txn, int op) {
       int length = history.opLength[op];
-      int last = length == 0 ? 0 : history.pool[history.opElement[op] + length - 1] + 1;
+      int last = length == 0 ? 0 : history.shown(op, length - 1) + 1;
       Integer other = replaced.putIfAbsent((long) history.opKey[op] << 32 | last, txn);
       if (other != null) {
+        String sentence = "two transactions read %s as %s and both replaced it";
         anomalies.add(
             AnomalyKind.LOST_UPDATE,
-            () ->
-                new Anomaly(
-                    AnomalyKind.LOST_UPDATE,
-                    "two transactions read %s as %s and both replaced it"
-                        .formatted(
-                            history.key(history.opKey[op]),
-                            history.listText(history.opElement[op], length)),
-                    List.of(),
-                    List.of(other, txn)));
+            sentence.formatted(history.keyOf(op), history.readText(op)),
+            other,
+            txn);
       }
     }
   }
@@ -308,11 +302,10 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
    */
   record FracturedReads(TxnHistory history, boolean lists, Data versions, Anomalies anomalies) {
 
-    static void find(TxnHistory history, boolean lists, Data versions, Anomalies anomalies) {
-      FracturedReads reads = new FracturedReads(history, lists, versions, anomalies);
+    void find() {
       for (int txn = 0; txn < history.size(); txn++) {
         if (history.outcome[txn] == TxnHistory.OK) {
-          reads.look(txn);
+          look(txn);
         }
       }
     }
@@ -322,7 +315,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
         int seen = history.seen(txn, op, lists);
         if (seen > 0) {
-          int writer = history.writer[history.pool[history.opElement[op] + seen - 1]];
+          int writer = history.writer[history.shown(op, seen - 1)];
           if (writer != TxnHistory.NONE
               && history.outcome[writer] != TxnHistory.FAIL
               && looked.add(writer)
@@ -352,7 +345,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
 
     /** Whether the version read is the writer's own, in which case the read is not fractured. */
     private boolean shows(int read, int seen, int writer) {
-      return seen > 0 && history.writer[history.pool[history.opElement[read] + seen - 1]] == writer;
+      return seen > 0 && history.writer[history.shown(read, seen - 1)] == writer;
     }
 
     private void add(int writer, int reader) {

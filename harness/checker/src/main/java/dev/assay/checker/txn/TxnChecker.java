@@ -60,7 +60,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
   private Guarantee judge(List<Entry> entries, Limits limits) {
     List<OperationRecord> operations = transactions(entries);
-    TxnHistory history = TxnReader.read(operations, lists);
+    TxnHistory history = new TxnReader().read(operations);
     return conclude(history, judge(history, limits), operations);
   }
 
@@ -78,7 +78,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
   /** Converts a history for {@link #verdict}; throws {@code HistoryException} if malformed. */
   public TxnHistory read(List<Entry> entries) {
-    return TxnReader.read(transactions(entries), lists);
+    return new TxnReader().read(transactions(entries));
   }
 
   /** Returns "valid", the counts of the anomalies found, or "unknown: " and the reason. */
@@ -212,21 +212,15 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
    * {@code append} and {@code r} for lists, or {@code w} and {@code r} for registers. Transactions
    * keep the order of the operations.
    */
-  static final class TxnReader {
+  private final class TxnReader {
     private static final int[] NO_ELEMENTS = {};
 
     private final TxnHistoryBuilder builder = new TxnHistoryBuilder();
-    private final boolean lists;
-
-    private TxnReader(boolean lists) {
-      this.lists = lists;
-    }
 
     /** Throws {@code HistoryException}, naming the index, if a transaction is malformed. */
-    static TxnHistory read(List<OperationRecord> operations, boolean lists) {
-      TxnReader reader = new TxnReader(lists);
-      operations.forEach(reader::accept);
-      return reader.builder.build();
+    TxnHistory read(List<OperationRecord> operations) {
+      operations.forEach(this::accept);
+      return builder.build();
     }
 
     private void accept(OperationRecord operation) {
@@ -272,13 +266,11 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
     private void write(Entry entry, int key, @Nullable Object value, boolean right, String word) {
       if (!right || value == null || value == Nil.NIL) {
-        throw HistoryException.at(
-            entry,
-            "%s",
+        String why =
             right
-                ? word + " has no value"
-                : "%s is not allowed in a history of %s"
-                    .formatted(word, lists ? "list-append" : "registers"));
+                ? "has no value"
+                : "is not allowed in a history of " + (lists ? "list-append" : "registers");
+        throw HistoryException.at(entry, "%s %s", word, why);
       }
       builder.write(key, builder.element(key, value));
     }

@@ -1,5 +1,6 @@
 package dev.assay.checker.txn;
 
+import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.IntColumn;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Transactions in arrays, numbered from 0 in invocation order, so that a million fit in little
@@ -71,14 +73,8 @@ public final class TxnHistory {
     this.elementKey = built.elementKey.toArray();
     this.elementValue = Arrays.copyOf(built.elementValue, elementKey.length);
     this.keys = List.copyOf(built.keys);
-    this.writer = new int[elementKey.length];
-    this.writerOp = new int[elementKey.length];
-    findWriters();
-  }
-
-  private void findWriters() {
-    Arrays.fill(writer, NONE);
-    Arrays.fill(writerOp, NONE);
+    this.writer = IntStack.filled(elementKey.length, NONE);
+    this.writerOp = IntStack.filled(elementKey.length, NONE);
     for (int txn = 0; txn < size(); txn++) {
       for (int op = opStart[txn]; op < opStart[txn + 1]; op++) {
         if (opKind[op] == WRITE) {
@@ -99,11 +95,7 @@ public final class TxnHistory {
 
   /** The number of transactions known to have committed. */
   int committed() {
-    int committed = 0;
-    for (byte how : outcome) {
-      committed += how == OK ? 1 : 0;
-    }
-    return committed;
+    return (int) IntStream.range(0, size()).filter(txn -> outcome[txn] == OK).count();
   }
 
   /** The total number of reads and writes. */
@@ -121,6 +113,24 @@ public final class TxnHistory {
 
   String value(int element) {
     return element == NONE ? "nil" : EntryJson.valueText(elementValue[element]);
+  }
+
+  String keyOf(int op) {
+    return key(opKey[op]);
+  }
+
+  /** The value that a write wrote, as text. */
+  String written(int op) {
+    return value(opElement[op]);
+  }
+
+  String readText(int op) {
+    return listText(opElement[op], opLength[op]);
+  }
+
+  /** The element at this index of a read's result. */
+  int shown(int op, int at) {
+    return pool[opElement[op] + at];
   }
 
   interface OperationVisitor {

@@ -169,7 +169,7 @@ final class VersionSearch {
       meter.look();
       DependencyGraph graph = graphs.of(chosen, null);
       last = graph;
-      Components components = Components.of(graph, DependencyGraph.ALL);
+      Components components = new Components(graph, DependencyGraph.ALL);
       if (!components.cyclic) {
         return true;
       }

@@ -93,6 +93,12 @@ public final class Story {
     return new Finding(sentence, story, evidence, known);
   }
 
+  /** The result of a check that found only this violation. */
+  public Guarantee invalid(String name, String anomaly) {
+    return Guarantee.invalid(name, anomaly, Words.sentence(sentence), story, finding().evidence())
+        .knowing(known);
+  }
+
   public record Violation(String anomaly, Finding finding) {}
 
   public Violation violation(String anomaly) {

@@ -1,22 +1,17 @@
 package dev.assay.checker.verdict;
 
 import java.util.List;
+import java.util.Locale;
 
 /** The result of a check. When merged, invalid overrides unknown, and unknown overrides valid. */
 public enum Verdict {
-  VALID("valid"),
-  INVALID("invalid"),
-  UNKNOWN("unknown");
-
-  private final String word;
-
-  Verdict(String word) {
-    this.word = word;
-  }
+  VALID,
+  INVALID,
+  UNKNOWN;
 
   /** The word used in files and on the command line. */
   public String word() {
-    return word;
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /** Merges verdicts; an empty list is unknown, since nothing was checked. */

@@ -24,46 +24,28 @@ final class Chains {
   /** By value: whether the register certainly held it. */
   private final boolean[] live;
 
-  private int[] conflict = {};
-  private String why = "";
+  /** The operations that show the violation. */
+  int[] conflict = {};
+
+  /** Why there is no legal order; empty if no violation has been found. */
+  String why = "";
 
   /** Whether no value was written twice, and the initial value never. */
   boolean unique = true;
 
-  private Chains(RegisterHistory history) {
-    this.history = history;
-    this.writer = filled(NONE);
-    this.firstEnd = filled(NEVER);
-    this.lastStart = filled(NONE);
-    this.next = filled(NONE);
-    this.live = new boolean[history.values()];
-  }
-
-  private int[] filled(int value) {
-    int[] array = new int[history.values()];
-    Arrays.fill(array, value);
-    return array;
-  }
-
   /** Builds the chains and checks rule 1. */
-  static Chains of(RegisterHistory history) {
-    Chains chains = new Chains(history);
-    chains.findWriters();
-    if (chains.unique) {
-      chains.findLive();
-      chains.touch();
+  Chains(RegisterHistory history) {
+    this.history = history;
+    this.writer = IntStack.filled(history.values(), NONE);
+    this.firstEnd = IntStack.filled(history.values(), NEVER);
+    this.lastStart = IntStack.filled(history.values(), NONE);
+    this.next = IntStack.filled(history.values(), NONE);
+    this.live = new boolean[history.values()];
+    findWriters();
+    if (unique) {
+      findLive();
+      touch();
     }
-    return chains;
-  }
-
-  /** Why there is no legal order; empty if no violation has been found. */
-  String why() {
-    return why;
-  }
-
-  /** The operations that show the violation. */
-  int[] conflict() {
-    return conflict;
   }
 
   boolean live(int value) {

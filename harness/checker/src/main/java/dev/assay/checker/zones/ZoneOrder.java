@@ -20,7 +20,10 @@ public final class ZoneOrder {
   private final RegisterHistory history;
   private final Chains chains;
   private final Zones zones;
+
+  /** The order, each operation's linearization point, and the value after it. */
   private final IntStack order = new IntStack();
+
   private final IntStack moments = new IntStack();
   private final IntStack held = new IntStack();
 
@@ -40,8 +43,7 @@ public final class ZoneOrder {
   public static int @Nullable [] find(Zones zones, int[] others) {
     ZoneOrder order = new ZoneOrder(zones);
     order.chains();
-    return new Fitting(zones.history, order.chains, order.order, order.moments, order.held, others)
-        .fit();
+    return order.new Fitting(others).fit();
   }
 
   private void chains() {
@@ -130,14 +132,7 @@ public final class ZoneOrder {
    * after the next change of value. If the value stays until they complete, either the next change
    * is moved earlier or an unseen indeterminate write is inserted. Single-use, one thread.
    */
-  static final class Fitting {
-    private final RegisterHistory history;
-
-    /** The order, each operation's linearization point, and the value after it. */
-    private final IntStack order;
-
-    private final IntStack moments;
-    private final IntStack held;
+  private final class Fitting {
 
     /** Triples of start, end and excluded value. */
     private final int[] others;
@@ -162,27 +157,14 @@ public final class ZoneOrder {
     /** An operation that replaces a value at a moment before the next change as placed. */
     private record Between(int operation, int moment) {}
 
-    Fitting(
-        RegisterHistory history,
-        Chains chains,
-        IntStack order,
-        IntStack moments,
-        IntStack held,
-        int[] others) {
-      this.history = history;
-      this.order = order;
-      this.moments = moments;
-      this.held = held;
+    Fitting(int[] others) {
       this.others = others;
       this.nextChange = new int[order.size() + 1];
       nextChange[order.size()] = order.size();
       for (int at = order.size() - 1; at >= 0; at--) {
         nextChange[at] = held.at(at) != heldBefore(at) ? at : nextChange[at + 1];
       }
-      findSpares(chains);
-    }
 
-    private void findSpares(Chains chains) {
       for (int operation = 0; operation < history.size(); operation++) {
         int produced = history.produces()[operation];
         if (history.optional(operation) && produced != NONE && !chains.live(produced)) {
@@ -252,10 +234,8 @@ public final class ZoneOrder {
 
     /** Replaces a value before any of the late operations completes; false if it cannot. */
     private boolean divide(int change, IntStack ofChange) {
-      int moment = Integer.MAX_VALUE;
-      for (int at = 0; at < ofChange.size(); at++) {
-        moment = Math.min(moment, end(ofChange.at(at)));
-      }
+      int moment = Arrays.stream(ofChange.toArray()).map(this::end).min().orElseThrow();
+
       if (change > 0 && moments.at(change - 1) > moment) {
         return false;
       }

@@ -4,6 +4,7 @@ import static dev.assay.checker.zones.RegisterHistory.NEVER;
 import static dev.assay.checker.zones.RegisterHistory.NONE;
 
 import dev.assay.checker.arrays.IntStack;
+import java.util.Arrays;
 
 /** Decides linearizability by zones; see the package comment. Single-use, one thread. */
 public final class Zones {
@@ -34,28 +35,26 @@ public final class Zones {
   }
 
   public static Answer decide(RegisterHistory history) {
-    Chains chains = Chains.of(history);
+    Chains chains = new Chains(history);
     if (!chains.unique) {
       return new Answer.NotUnique();
     }
     Zones zones = new Zones(history, chains);
-    if (chains.why().isEmpty()) {
+    if (chains.why.isEmpty()) {
       zones.measure();
-      if (chains.why().isEmpty()) {
+      if (chains.why.isEmpty()) {
         zones.sweep();
       }
     }
-    return chains.why().isEmpty()
+    return chains.why.isEmpty()
         ? new Answer.Possible(zones)
-        : new Answer.Impossible(chains.why(), justified(history, chains));
+        : new Answer.Impossible(chains.why, justified(history, chains));
   }
 
   /** The conflicting operations, plus proof that each indeterminate one took effect. */
   private static int[] justified(RegisterHistory history, Chains chains) {
     IntStack shown = new IntStack();
-    for (int operation : chains.conflict()) {
-      shown.push(operation);
-    }
+    Arrays.stream(chains.conflict).forEach(shown::push);
     for (int at = 0; at < shown.size(); at++) {
       int produced = history.produces()[shown.at(at)];
       for (int other = 0; history.optional(shown.at(at)) && other < history.size(); other++) {
@@ -85,13 +84,13 @@ public final class Zones {
   private void measure() {
     int inChains = 0;
     int living = 0;
-    for (int value = 0; value < history.values() && chains.why().isEmpty(); value++) {
+    for (int value = 0; value < history.values() && chains.why.isEmpty(); value++) {
       living += chains.live(value) ? 1 : 0;
       if (chains.live(value) && chains.root(value)) {
         inChains += measure(value);
       }
     }
-    if (chains.why().isEmpty() && inChains < living) {
+    if (chains.why.isEmpty() && inChains < living) {
       circle();
     }
   }

@@ -73,8 +73,8 @@ class BarrierCheckerTest {
         did(0, "pass"));
     assertThat(judge(did(0, "enter", "pass")).reason())
         .isEqualTo(
-            "Process 0 passed the barrier of r, which has 2 parties, when only [0] had begun to"
-                + " enter.");
+            "Process 0 passed the barrier of r, which has 2 parties, when only parties [0] had"
+                + " begun to enter.");
   }
 
   @Test

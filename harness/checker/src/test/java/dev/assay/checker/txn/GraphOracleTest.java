@@ -55,7 +55,7 @@ final class GraphOracleTest {
   }
 
   private static Set<Set<Integer>> own(DependencyGraph graph) {
-    Components components = Components.of(graph, DependencyGraph.ALL);
+    Components components = new Components(graph, DependencyGraph.ALL);
     return Set.copyOf(
         IntStream.range(0, graph.nodes())
             .boxed()

@@ -67,11 +67,6 @@ public enum GeneratedModel implements Subject {
   }
 
   @Override
-  public boolean keyed() {
-    return true;
-  }
-
-  @Override
   public List<Plant> all() {
     return store.apply(Store.How.unused()).plants();
   }

@@ -73,11 +73,6 @@ public enum GeneratedWorkload implements Subject {
   }
 
   @Override
-  public boolean repeats() {
-    return false;
-  }
-
-  @Override
   public boolean keyed() {
     return keys > 0;
   }

@@ -83,7 +83,7 @@ public final class HistoryGenerator {
     List<Planting> plantings = new ArrayList<>();
     for (String name : plants) {
       Place place = places.get();
-      Plant plant = Plant.named(name, place.store.plants(), subject);
+      Plant plant = subject.named(name, place.store.plants());
       plantings.add(new Planting(random.nextInt(settings.operations() + 1), plant, place));
     }
     plantings.sort(Comparator.comparingInt(Planting::before));

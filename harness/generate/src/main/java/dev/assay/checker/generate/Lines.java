@@ -90,13 +90,8 @@ final class Lines {
   }
 
   private void write(Begun begun, Answer answer, @Nullable Hint hint) {
-    write(
-        new Actor.Client(begun.process()),
-        begun.request().f(),
-        begun.op(),
-        begun.key(),
-        answer,
-        hint);
+    Actor client = new Actor.Client(begun.process());
+    write(client, begun.request().f(), begun.op(), begun.key(), answer, hint);
   }
 
   private long event(Actor actor, String f, @Nullable String key, Object value) {

@@ -25,12 +25,28 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
    * @throws IllegalArgumentException if the plant is unknown; the message lists the known ones
    */
   default String anomaly(String plant) {
-    return Plant.named(plant, all(), this).anomaly();
+    return named(plant, all()).anomaly();
+  }
+
+  /** The plant of this name. Throws {@link IllegalArgumentException} if there is none. */
+  default Plant named(String name, List<Plant> among) {
+    for (Plant plant : among) {
+      if (plant.name().equals(name)) {
+        return plant;
+      }
+    }
+    String known = String.join(", ", plants().keySet());
+    throw new IllegalArgumentException(
+        "%s has no violation %s; expected one of: %s".formatted(word(), name, known));
   }
 
   /** Whether {@link HistorySettings#values} applies. */
-  boolean repeats();
+  default boolean repeats() {
+    return false;
+  }
 
   /** Whether {@link HistorySettings#keys} applies. */
-  boolean keyed();
+  default boolean keyed() {
+    return true;
+  }
 }

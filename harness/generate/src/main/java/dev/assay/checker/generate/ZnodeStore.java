@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class ZnodeStore extends Store.Randomized {
   private static final String[] KINDS = {"create", "set", "set", "get", "get", "exists", "delete"};
   private static final int CHILDREN = 10;
+  private static final String OLD = "old";
+  private static final String NEW = "new";
 
   private record Znode(String data, long version) {}
 
@@ -112,135 +114,128 @@ final class ZnodeStore extends Store.Randomized {
 
   @Override
   public List<Plant> plants() {
-    return ZnodePlants.ALL;
+    return PLANTS;
   }
 
-  /** The violations of a znode tree; each uses its own node below the root. */
-  static final class ZnodePlants {
-    private static final String OLD = "old";
-    private static final String NEW = "new";
+  /** Each plant uses its own node below the root. */
+  private static final List<Plant> PLANTS =
+      List.of(
+          existing(
+              "stale-read",
+              "stale-read",
+              "a get shows data that was replaced",
+              (script, path) -> {
+                script.did("set", holding(path, NEW));
+                script.did("get", Map.of("path", path));
+                got(script, path, OLD);
+              }),
+          existing(
+              "lost-write",
+              "lost-write",
+              "an acknowledged set is never seen",
+              (script, path) -> {
+                set(script, path, 1);
+                script.did("get", Map.of("path", path));
+              }),
+          existing(
+              "phantom-read",
+              "phantom-read",
+              "a get shows data that no client wrote",
+              (script, path) -> got(script, path, "nobody wrote this")),
+          existing(
+              "wrong-version",
+              "phantom-value",
+              "a set returns a version other than the next one",
+              (script, path) -> set(script, path, 2)),
+          existing(
+              "created-twice",
+              "double-cas",
+              "a create succeeds although the node exists",
+              ZnodeStore::created),
+          missing(
+              "orphan",
+              "non-linearizable",
+              "a node is created without its parent",
+              (script, path) -> created(script, path + "/child")),
+          missing(
+              "wrong-refusal",
+              "non-linearizable",
+              "a create fails with node-exists although the node is absent",
+              (script, path) -> refused(script, "create", holding(path, OLD), "node-exists")),
+          existing(
+              "vanished",
+              "lost-write",
+              "a created node is missing",
+              (script, path) -> refused(script, "get", Map.of("path", path), "no-node")),
+          existing(
+              "resurrected",
+              "lost-write",
+              "a deleted node still exists",
+              (script, path) -> {
+                script.did("delete", Map.of("path", path));
+                got(script, path, OLD);
+              }),
+          existing(
+              "missing-child",
+              "lost-write",
+              "a child that was created is not listed",
+              (script, path) -> {
+                script.did("create", holding(path + "/child", OLD));
+                listed(script, path, List.of());
+              }),
+          existing(
+              "phantom-child",
+              "non-linearizable",
+              "a child that no client created is listed",
+              (script, path) -> listed(script, path, List.of("child"))));
 
-    private static final List<Plant> ALL =
-        List.of(
-            plant(
-                "stale-read",
-                "stale-read",
-                "a get shows data that was replaced",
-                (script, path) -> {
-                  script.did("set", holding(path, NEW));
-                  script.did("get", Map.of("path", path));
-                  got(script, path, OLD);
-                }),
-            plant(
-                "lost-write",
-                "lost-write",
-                "an acknowledged set is never seen",
-                (script, path) -> {
-                  set(script, path, 1);
-                  script.did("get", Map.of("path", path));
-                }),
-            plant(
-                "phantom-read",
-                "phantom-read",
-                "a get shows data that no client wrote",
-                (script, path) -> got(script, path, "nobody wrote this")),
-            plant(
-                "wrong-version",
-                "phantom-value",
-                "a set returns a version other than the next one",
-                (script, path) -> set(script, path, 2)),
-            plant(
-                "created-twice",
-                "double-cas",
-                "a create succeeds although the node exists",
-                ZnodePlants::created),
-            missing(
-                "orphan",
-                "non-linearizable",
-                "a node is created without its parent",
-                (script, path) -> created(script, path + "/child")),
-            missing(
-                "wrong-refusal",
-                "non-linearizable",
-                "a create fails with node-exists although the node is absent",
-                (script, path) -> refused(script, "create", holding(path, OLD), "node-exists")),
-            plant(
-                "vanished",
-                "lost-write",
-                "a created node is missing",
-                (script, path) -> refused(script, "get", Map.of("path", path), "no-node")),
-            plant(
-                "resurrected",
-                "lost-write",
-                "a deleted node still exists",
-                (script, path) -> {
-                  script.did("delete", Map.of("path", path));
-                  got(script, path, OLD);
-                }),
-            plant(
-                "missing-child",
-                "lost-write",
-                "a child that was created is not listed",
-                (script, path) -> {
-                  script.did("create", holding(path + "/child", OLD));
-                  listed(script, path, List.of());
-                }),
-            plant(
-                "phantom-child",
-                "non-linearizable",
-                "a child that no client created is listed",
-                (script, path) -> listed(script, path, List.of("child"))));
+  /** A plant on an absent node, whose path is made unique by a fresh process number. */
+  private static Plant missing(
+      String name, String anomaly, String says, BiConsumer<Script, String> script) {
+    return new Plant(name, anomaly, says, each -> script.accept(each, "/plant" + each.process()));
+  }
 
-    private ZnodePlants() {}
+  /** A plant on a node that is created first. */
+  private static Plant existing(
+      String name, String anomaly, String says, BiConsumer<Script, String> script) {
+    return missing(
+        name,
+        anomaly,
+        says,
+        (each, path) -> {
+          each.did("create", holding(path, OLD));
+          script.accept(each, path);
+        });
+  }
 
-    /** A plant on an absent node, whose path is made unique by a fresh process number. */
-    private static Plant missing(
-        String name, String anomaly, String says, BiConsumer<Script, String> script) {
-      return new Plant(name, anomaly, says, each -> script.accept(each, "/plant" + each.process()));
-    }
+  private static Map<String, Object> holding(String path, String data) {
+    return Fields.of("path", path, "data", data);
+  }
 
-    /** A plant on a node that is created first. */
-    private static Plant plant(
-        String name, String anomaly, String says, BiConsumer<Script, String> script) {
-      return missing(
-          name,
-          anomaly,
-          says,
-          (each, path) -> {
-            each.did("create", holding(path, OLD));
-            script.accept(each, path);
-          });
-    }
+  /** Records an untrue operation whose response adds {@code seen} to the request. */
+  private static void shows(Script script, String f, Map<String, ?> asked, Map<String, ?> seen) {
+    Map<String, Object> all = new TreeMap<>(asked);
+    all.putAll(seen);
+    script.says(f, asked, Answer.ok(all));
+  }
 
-    private static Map<String, Object> holding(String path, String data) {
-      return Fields.of("path", path, "data", data);
-    }
+  private static void refused(Script script, String f, Object asked, String error) {
+    script.says(f, asked, Answer.fail(asked, error));
+  }
 
-    /** Records an untrue operation whose response adds {@code seen} to the request. */
-    private static void shows(Script script, String f, Map<String, ?> asked, Map<String, ?> seen) {
-      Map<String, Object> all = new TreeMap<>(asked);
-      all.putAll(seen);
-      script.says(f, asked, Answer.ok(all));
-    }
+  private static void got(Script script, String path, String data) {
+    shows(script, "get", Map.of("path", path), Map.of("data", data, "version", 0L));
+  }
 
-    private static void refused(Script script, String f, Object asked, String error) {
-      script.says(f, asked, Answer.fail(asked, error));
-    }
+  private static void set(Script script, String path, long version) {
+    shows(script, "set", holding(path, NEW), Map.of("version", version));
+  }
 
-    private static void got(Script script, String path, String data) {
-      shows(script, "get", Map.of("path", path), Map.of("data", data, "version", 0L));
-    }
+  private static void created(Script script, String path) {
+    script.says("create", holding(path, NEW), Answer.ok(holding(path, NEW)));
+  }
 
-    private static void set(Script script, String path, long version) {
-      shows(script, "set", holding(path, NEW), Map.of("version", version));
-    }
-
-    private static void created(Script script, String path) {
-      script.says("create", holding(path, NEW), Answer.ok(holding(path, NEW)));
-    }
-
-    private static void listed(Script script, String path, List<String> names) {
-      shows(script, "children", Map.of("path", path), Map.of("children", names));
-    }
+  private static void listed(Script script, String path, List<String> names) {
+    shows(script, "children", Map.of("path", path), Map.of("children", names));
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.checker.edn;
 
+import dev.assay.checker.history.HistoryException;
 import java.io.IOException;
 import java.io.Reader;
 
@@ -107,7 +108,7 @@ final class EdnInput {
         || (unit >= ENDS_TOKEN.length && (Character.isSpaceChar(unit) || unit == 0xfeff));
   }
 
-  EdnException broken(String what) {
-    return new EdnException("line %d: %s".formatted(line, what));
+  HistoryException broken(String what) {
+    return new HistoryException("line %d: %s".formatted(line, what));
   }
 }

@@ -21,7 +21,7 @@ public final class EdnReader {
     this.in = new EdnInput(in);
   }
 
-  /** The next value, or Java's null at the end. Throws {@code EdnException} if malformed. */
+  /** The next value, or Java's null at the end. Throws {@code HistoryException} if malformed. */
   public @Nullable Object next() throws IOException {
     Object value = nextOrClosing();
     if (value instanceof Closing(char bracket)) {

@@ -1,7 +1,6 @@
 package dev.assay.checker.formats;
 
 import dev.assay.checker.edn.Edn;
-import dev.assay.checker.edn.EdnException;
 import dev.assay.checker.edn.EdnReader;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
@@ -33,12 +32,8 @@ final class EdnHistoryReader implements EntrySource {
       reader.countLine();
       return entry;
     }
-    try {
-      Object value = nextValue();
-      return value == null ? null : entry(fields(value));
-    } catch (EdnException e) {
-      throw new HistoryException(e.getMessage() == null ? "not EDN" : e.getMessage(), e);
-    }
+    Object value = nextValue();
+    return value == null ? null : entry(fields(value));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.assay.checker.formats;
 
+import dev.assay.checker.history.JsonLine;
 import dev.assay.checker.history.Nil;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,24 +93,10 @@ final class EdnText {
   }
 
   void quote(String text) {
-    out.append('"');
-    for (int at = 0; at < text.length(); at++) {
-      char unit = text.charAt(at);
-      switch (unit) {
-        case '"' -> out.append("\\\"");
-        case '\\' -> out.append("\\\\");
-        case '\n' -> out.append("\\n");
-        case '\r' -> out.append("\\r");
-        case '\t' -> out.append("\\t");
-        default -> {
-          if (unit < ' ' || unit == 0x7f || Character.isSurrogate(unit)) {
-            out.append("\\u").append(HexFormat.of().toHexDigits(unit));
-          } else {
-            out.append(unit);
-          }
-        }
-      }
-    }
-    out.append('"');
+    JsonLine.quote(out, text, at -> isCoded(text.charAt(at)));
+  }
+
+  private static boolean isCoded(char unit) {
+    return unit < ' ' || unit == 0x7f || Character.isSurrogate(unit);
   }
 }

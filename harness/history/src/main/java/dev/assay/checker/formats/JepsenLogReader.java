@@ -1,7 +1,6 @@
 package dev.assay.checker.formats;
 
 import dev.assay.checker.edn.Edn;
-import dev.assay.checker.edn.EdnException;
 import dev.assay.checker.edn.EdnReader;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
@@ -174,7 +173,7 @@ final class JepsenLogReader implements EntrySource {
         Object error = reader.next();
         values.addAll(error == null ? List.of() : List.of(error));
       }
-    } catch (EdnException | IOException e) {
+    } catch (HistoryException | IOException e) {
       if (values.isEmpty()) {
         throw new HistoryException(String.valueOf(e.getMessage()), e);
       }

@@ -143,7 +143,10 @@ final class LooseEntries {
     }
     String asked = open.remove(identity);
     if (asked == null) {
-      demandNothingInvoked();
+      if (invoked) {
+        throw new HistoryException("this completion has no open invocation");
+      }
+      completionsAlone = true;
     }
     named = named == null ? asked : named;
     if (named == null) {
@@ -154,13 +157,6 @@ final class LooseEntries {
           "a completion of %s follows an invocation of %s".formatted(named, asked));
     }
     return named;
-  }
-
-  private void demandNothingInvoked() {
-    if (invoked) {
-      throw new HistoryException("this completion has no open invocation");
-    }
-    completionsAlone = true;
   }
 
   private Entry anonymous(LineFields fields, EntryType type, @Nullable String f) {

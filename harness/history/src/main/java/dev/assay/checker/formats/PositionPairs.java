@@ -41,19 +41,14 @@ final class PositionPairs {
     List<Open> named = open.stream().filter(each -> f == null || f.equals(each.f())).toList();
     List<Open> fitting = named.stream().filter(each -> fits(each.value(), value)).toList();
     List<Open> candidates = fitting.isEmpty() ? named : fitting;
-    Open found = null;
-    if (candidates.size() == 1) {
-      found = candidates.getFirst();
-    } else if (!candidates.isEmpty() && candidates.getLast().index() == index - 1) {
-      found = candidates.getLast();
-    }
-    if (found == null) {
+    if (candidates.isEmpty()
+        || (candidates.size() > 1 && candidates.getLast().index() != index - 1)) {
       throw new HistoryException(
           "this completion matches %d open operations, and no line names a process"
               .formatted(candidates.size()));
     }
-    open.remove(found);
-    return found;
+    open.remove(candidates.getLast());
+    return candidates.getLast();
   }
 
   private static boolean fits(@Nullable Object asked, @Nullable Object answered) {

@@ -1,18 +1,16 @@
 package dev.assay.checker.history;
 
+import java.util.Locale;
+
 /** The type of a history line. */
 public enum EntryType {
-  INVOKE("invoke"),
-  OK("ok"),
-  FAIL("fail"),
-  INFO("info"),
-  EVENT("event");
+  INVOKE,
+  OK,
+  FAIL,
+  INFO,
+  EVENT;
 
-  private final String word;
-
-  EntryType(String word) {
-    this.word = word;
-  }
+  private final String word = name().toLowerCase(Locale.ROOT);
 
   /** The word used in files. */
   public String word() {

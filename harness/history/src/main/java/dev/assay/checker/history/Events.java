@@ -144,6 +144,11 @@ public final class Events {
         .filter(entry -> entry.type() == EntryType.EVENT && entry.f().equals(name));
   }
 
+  /** The fields of the {@link #RUN} event; empty if there is none. */
+  public static Map<?, ?> run(List<Entry> history) {
+    return of(history, RUN).findFirst().<Map<?, ?>>map(Events::fields).orElse(Map.of());
+  }
+
   /** Whether the harness ran the nodes itself, and so could observe their processes. */
   public static boolean ours(List<Entry> history) {
     return of(history, RUN).noneMatch(run -> Boolean.FALSE.equals(fields(run).get(OURS)));

@@ -4,13 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one line of JSON. Lone surrogates in a value are escaped, so that a malformed string from
  * a server survives UTF-8 encoding.
  */
-final class JsonLine {
+public final class JsonLine {
   private final StringBuilder out = new StringBuilder(160);
 
   @Override
@@ -68,6 +69,11 @@ final class JsonLine {
   }
 
   private void quote(String text) {
+    quote(out, text, at -> isControl(text.charAt(at)) || isHalfPair(text, at));
+  }
+
+  /** Appends a string literal of JSON or EDN, with numeric escapes at the {@code coded} indexes. */
+  public static void quote(StringBuilder out, String text, IntPredicate coded) {
     out.append('"');
     for (int at = 0; at < text.length(); at++) {
       char unit = text.charAt(at);
@@ -78,7 +84,7 @@ final class JsonLine {
         case '\r' -> out.append("\\r");
         case '\t' -> out.append("\\t");
         default -> {
-          if (isControl(unit) || isHalfPair(text, at)) {
+          if (coded.test(at)) {
             out.append("\\u").append(HexFormat.of().toHexDigits(unit));
           } else {
             out.append(unit);

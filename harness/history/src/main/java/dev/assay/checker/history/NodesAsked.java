@@ -24,10 +24,7 @@ public final class NodesAsked {
       boolean last = operation.invokeIndex() > finalPhase && operation.f().equals(f);
       if (last && operation.ok()) {
         asked = true;
-        String node = operation.node();
-        if (node != null) {
-          missing.remove(node);
-        }
+        Optional.ofNullable(operation.node()).ifPresent(missing::remove);
       }
     }
     if (!asked) {
@@ -45,15 +42,12 @@ public final class NodesAsked {
   }
 
   public static boolean followLeader(List<Entry> history) {
-    return Events.of(history, Events.RUN)
-        .anyMatch(run -> Boolean.TRUE.equals(Events.fields(run).get(Events.FOLLOWS_LEADER)));
+    return Boolean.TRUE.equals(Events.run(history).get(Events.FOLLOWS_LEADER));
   }
 
   /** All nodes named by the {@code run} event or by an operation. */
   public static Set<String> nodes(List<Entry> history, Collection<OperationRecord> operations) {
-    Set<String> nodes = new TreeSet<>();
-    Events.of(history, Events.RUN)
-        .forEach(run -> nodes.addAll(Events.texts(Events.fields(run), "nodes")));
+    Set<String> nodes = new TreeSet<>(Events.texts(Events.run(history), "nodes"));
     operations.stream().map(OperationRecord::node).filter(Objects::nonNull).forEach(nodes::add);
     return nodes;
   }

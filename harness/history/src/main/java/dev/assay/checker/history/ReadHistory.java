@@ -230,14 +230,4 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
   public int size() {
     return entries.size();
   }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return super.equals(other);
-  }
-
-  @Override
-  public int hashCode() {
-    return super.hashCode();
-  }
 }

@@ -24,7 +24,7 @@ public record TimeOrder(long backwards, long line) {
     long latest = -1;
     long most = 0;
     long line = -1;
-    BigInteger grain = BigInteger.ZERO;
+
     for (Entry entry : entries) {
       if (!Events.isOfOperation(entry)) {
         continue;
@@ -41,11 +41,11 @@ public record TimeOrder(long backwards, long line) {
     if (most == 0) {
       return Optional.empty();
     }
-    for (Entry entry : entries) {
-      if (Events.isOfOperation(entry)) {
-        grain = grain.gcd(BigInteger.valueOf(entry.time()));
-      }
-    }
+    BigInteger grain =
+        entries.stream()
+            .filter(Events::isOfOperation)
+            .map(entry -> BigInteger.valueOf(entry.time()))
+            .reduce(BigInteger.ZERO, BigInteger::gcd);
     return most > grain.longValue() ? Optional.of(new TimeOrder(most, line)) : Optional.empty();
   }
 

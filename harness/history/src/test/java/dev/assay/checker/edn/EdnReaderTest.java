@@ -3,6 +3,7 @@ package dev.assay.checker.edn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import java.io.IOException;
 import java.io.StringReader;
@@ -118,23 +119,24 @@ class EdnReaderTest {
         "\"\\u00g0\""
       })
   void saysThatATextIsBroken(String text) {
-    assertThatThrownBy(() -> OneValue.parse(text)).isInstanceOf(EdnException.class);
+    assertThatThrownBy(() -> OneValue.parse(text)).isInstanceOf(HistoryException.class);
   }
 
   @Test
   void namesTheLine() {
     assertThatThrownBy(() -> OneValue.parse("[1\n2\n3x]"))
-        .isInstanceOf(EdnException.class)
+        .isInstanceOf(HistoryException.class)
         .hasMessage("line 3: not a number: 3x");
   }
 
   @Test
   void boundsTheDepth() {
     assertThatThrownBy(() -> OneValue.parse("[".repeat(100_000)))
-        .isInstanceOf(EdnException.class)
+        .isInstanceOf(HistoryException.class)
         .hasMessageContaining("nested more than 500 deep");
     assertThatThrownBy(() -> OneValue.parse("#a ".repeat(100_000)))
-        .isInstanceOf(EdnException.class);
-    assertThatThrownBy(() -> OneValue.parse("#_".repeat(100_000))).isInstanceOf(EdnException.class);
+        .isInstanceOf(HistoryException.class);
+    assertThatThrownBy(() -> OneValue.parse("#_".repeat(100_000)))
+        .isInstanceOf(HistoryException.class);
   }
 }

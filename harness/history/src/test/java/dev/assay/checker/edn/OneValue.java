@@ -1,5 +1,6 @@
 package dev.assay.checker.edn;
 
+import dev.assay.checker.history.HistoryException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -8,13 +9,13 @@ import java.io.UncheckedIOException;
 public final class OneValue {
   private OneValue() {}
 
-  /** Throws {@link EdnException} unless the text holds exactly one well-formed value. */
+  /** Throws {@link HistoryException} unless the text holds exactly one well-formed value. */
   public static Object parse(String text) {
     EdnReader reader = new EdnReader(new StringReader(text));
     try {
       Object value = reader.next();
       if (value == null || reader.next() != null) {
-        throw new EdnException("expected one value: " + text);
+        throw new HistoryException("expected one value: " + text);
       }
       return value;
     } catch (IOException e) {
