@@ -122,9 +122,8 @@ public final class ProgressChecker implements Checker {
       for (RecordedFault core : cores) {
         List<OperationRecord> onCore =
             operations.stream()
-                .filter(each ->
-                    whereabouts.node(each.invoke()) instanceof String node
-                        && !core.nodes.contains(node))
+                .filter(each -> whereabouts.node(each.invoke()) != null)
+                .filter(each -> !core.nodes.contains(whereabouts.node(each.invoke())))
                 .toList();
         switch (say(core, faults, onCore, history.getLast())) {
           case Said.Stuck(Guarantee guarantee) -> {

@@ -99,8 +99,8 @@ public record UnknownBeginning(
                   + " had written. If that was the initial value, pass %s; if not, --initial %s.")
               .formatted(value.by().f(), value.by().returnIndex(), shown, option, nothing));
     }
-    String hint = "If %s was the initial value, pass %s.";
-    return invalid.followedBy(List.of(hint.formatted(shown, option)));
+    String hint = "If %s was the initial value, pass %s.".formatted(shown, option);
+    return invalid.followedBy(List.of(hint));
   }
 
   /**

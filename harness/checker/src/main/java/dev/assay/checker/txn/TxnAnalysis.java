@@ -285,12 +285,10 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       int last = length == 0 ? 0 : history.shown(op, length - 1) + 1;
       Integer other = replaced.putIfAbsent((long) history.opKey[op] << 32 | last, txn);
       if (other != null) {
-        String sentence = "two transactions read %s as %s and both replaced it";
-        anomalies.add(
-            AnomalyKind.LOST_UPDATE,
-            sentence.formatted(history.keyOf(op), history.readText(op)),
-            other,
-            txn);
+        String sentence =
+            "two transactions read %s as %s and both replaced it"
+                .formatted(history.keyOf(op), history.readText(op));
+        anomalies.add(AnomalyKind.LOST_UPDATE, sentence, other, txn);
       }
     }
   }
