@@ -56,7 +56,7 @@ public record SuitePage(SuiteTable table, Html html) {
         html.fact(Wording.capitalized(status.word()), Wording.count(table.count(status)));
       }
     }
-    long proven = table.kinds().size() - table.notProven().size();
+    int proven = table.kinds().size() - table.notProven().size();
     html.fact("Fault kinds proven", proven + " of " + table.kinds().size());
     html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Time budget", table.budget());
