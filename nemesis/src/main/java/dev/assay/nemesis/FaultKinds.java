@@ -4,6 +4,7 @@ import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -142,10 +143,8 @@ public final class FaultKinds {
     for (String word : words) {
       if (GROUPS.contains(word)) {
         List<String> group = possible(word, nodes, means);
-        if (group.isEmpty()) {
-          throw new IllegalArgumentException(
-              "no fault of the group %s is possible here".formatted(word));
-        }
+        Arguments.refuse(
+            group.isEmpty(), "no fault of the group %s is possible here".formatted(word));
         kinds.addAll(group);
       } else if (!word.equals(NONE)) {
         kinds.add(named(word, nodes, means).word());
@@ -197,16 +196,13 @@ public final class FaultKinds {
         FaultKind.of(word)
             .orElseThrow(
                 () -> new IllegalArgumentException(KnownNames.unknown("fault", word, known())));
-    if (kind.leastNodes() > nodes) {
-      throw new IllegalArgumentException(
-          "the fault %s needs at least %d nodes, but there are %d"
-              .formatted(word, kind.leastNodes(), nodes));
-    }
+    Arguments.refuse(
+        kind.leastNodes() > nodes,
+        "the fault %s needs at least %d nodes, but there are %d"
+            .formatted(word, kind.leastNodes(), nodes));
     String lack = means.lack(kind, nodes);
-    if (!lack.isEmpty()) {
-      throw new IllegalArgumentException(
-          "the fault %s is not possible here: %s".formatted(word, lack));
-    }
+    Arguments.refuse(
+        !lack.isEmpty(), "the fault %s is not possible here: %s".formatted(word, lack));
     return kind;
   }
 

@@ -120,10 +120,8 @@ public final class PlannedNemesis implements Nemesis {
       replay(begun, then.get());
     } else if (trigger.isPresent()) {
       await(begun, trigger.get());
-    } else if (begun.kind.hitsLeader()) {
-      LeaderSearch.start(cluster, driver, leader -> inject(begun, leader));
-    } else if (begun.fault.has(Parameters.LEADER)) {
-      LeaderSearch.once(cluster, driver, leader -> inject(begun, leader));
+    } else if (begun.kind.hitsLeader() || begun.fault.has(Parameters.LEADER)) {
+      LeaderSearch.start(cluster, driver, begun.kind.hitsLeader(), leader -> inject(begun, leader));
     } else {
       inject(begun, "");
     }
@@ -146,11 +144,7 @@ public final class PlannedNemesis implements Nemesis {
                 () -> driver.at(driver.now() + then.delayNanos(), strike));
           }
         };
-    if (begun.kind.hitsLeader()) {
-      LeaderSearch.start(cluster, driver, found);
-    } else {
-      LeaderSearch.once(cluster, driver, found);
-    }
+    LeaderSearch.start(cluster, driver, begun.kind.hitsLeader(), found);
   }
 
   /** Waits for the trigger, for at most the fault's duration. */
@@ -254,7 +248,8 @@ public final class PlannedNemesis implements Nemesis {
               if (begun.kind == FaultKind.RESTART) {
                 begun.restarted = healed;
               }
-              begun.answer(report(begun.fault, "begin", action, both(evidence, healed)));
+              Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
+              begun.answer(report(begun.fault, "begin", action, both));
             }));
   }
 
@@ -272,13 +267,6 @@ public final class PlannedNemesis implements Nemesis {
     if (!begun.ending && period instanceof Number millis) {
       begun.flapping = new Flapping(action, millis.longValue() * 1_000_000);
     }
-  }
-
-  private static Evidence both(Evidence stopped, Evidence started) {
-    Map<String, Object> details = new LinkedHashMap<>(stopped.details());
-    details.putAll(started.details());
-    boolean proven = stopped.proven() && started.proven();
-    return new Evidence(proven, stopped.proof() + "; then: " + started.proof(), details);
   }
 
   @Override
@@ -320,18 +308,11 @@ public final class PlannedNemesis implements Nemesis {
           evidence ->
               driver.post(() -> {
                 queue(ended.kind).release(fault.id());
-                done.accept(report(fault, "end", action, counted(ended, evidence)));
+                Flapping flapped = ended.flapping;
+                Evidence all = flapped == null ? evidence : evidence.with("flaps", flapped.turns);
+                done.accept(report(fault, "end", action, all));
               }));
     }
-  }
-
-  private static Evidence counted(Active ended, Evidence evidence) {
-    if (ended.flapping == null) {
-      return evidence;
-    }
-    Map<String, Object> details = new LinkedHashMap<>(evidence.details());
-    details.put("flaps", ended.flapping.turns());
-    return new Evidence(evidence.proven(), evidence.proof(), details);
   }
 
   static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
@@ -402,6 +383,8 @@ public final class PlannedNemesis implements Nemesis {
     private final long periodNanos;
     private boolean closed = true;
     private boolean stopped;
+
+    /** How often the cut was healed or reapplied. */
     private long turns;
 
     /** Starts with the cut in effect, and first heals it after one period. */
@@ -414,11 +397,6 @@ public final class PlannedNemesis implements Nemesis {
     /** Makes no more changes; one that was already requested may still take effect. */
     void stop() {
       stopped = true;
-    }
-
-    /** How often the cut was healed or reapplied. */
-    long turns() {
-      return turns;
     }
 
     private void later() {
@@ -469,14 +447,12 @@ public final class PlannedNemesis implements Nemesis {
       this.deadline = driver.now() + limitNanos;
     }
 
-    /** Calls {@code found} once, on the driver, with the leader or an empty string. */
-    static void start(Cluster cluster, Driver driver, Consumer<String> found) {
-      new LeaderSearch(cluster, driver, GIVE_UP_NANOS, found).round();
-    }
-
-    /** A brief {@link #start}, for callers that can proceed if no node reports that it leads. */
-    static void once(Cluster cluster, Driver driver, Consumer<String> found) {
-      new LeaderSearch(cluster, driver, ONCE_NANOS, found).round();
+    /**
+     * Calls {@code found} once, on the driver, with the leader or an empty string. The search is
+     * brief unless the caller cannot proceed without a leader ({@code needed}).
+     */
+    static void start(Cluster cluster, Driver driver, boolean needed, Consumer<String> found) {
+      new LeaderSearch(cluster, driver, needed ? GIVE_UP_NANOS : ONCE_NANOS, found).round();
     }
 
     private void round() {

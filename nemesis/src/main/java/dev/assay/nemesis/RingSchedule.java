@@ -5,7 +5,6 @@ import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -49,10 +48,6 @@ final class RingSchedule {
               lasts,
               Parameters.draw(FaultKind.RING_CHANGE, nodes, random)));
     }
-    plan.sort(Comparator.comparingLong(PlannedFault::atNanos));
-    for (int id = 0; id < plan.size(); id++) {
-      plan.set(id, plan.get(id).at(id, plan.get(id).atNanos()));
-    }
-    return plan;
+    return Schedule.numbered(plan);
   }
 }

@@ -9,8 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -26,9 +24,7 @@ final class Rolling {
   private final FaultAction action;
   private final Consumer<Evidence> done;
   private final Deque<String> waiting;
-  private final List<String> seen = new ArrayList<>();
-  private final Map<String, Object> details = new TreeMap<>();
-  private boolean proven = true;
+  private final List<Evidence> seen = new ArrayList<>();
   private boolean hurried;
 
   private Rolling(Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
@@ -55,7 +51,7 @@ final class Rolling {
   private void next() {
     String node = waiting.poll();
     if (node == null) {
-      done.accept(new Evidence(proven, String.join("; ", seen), details));
+      done.accept(Evidence.all(seen, "; "));
       return;
     }
     FaultAction turn = action.on(List.of(node));
@@ -63,25 +59,19 @@ final class Rolling {
   }
 
   private void injected(String node, FaultAction turn, Evidence evidence) {
-    add(evidence);
+    seen.add(evidence);
     // A kill only stops the node, and healing starts it again; other actions do both.
     if (action.kind() == ActionKind.KILL) {
       cluster.heal(
           turn,
           again ->
               driver.post(() -> {
-                add(again);
+                seen.add(again);
                 serves(node);
               }));
     } else {
       serves(node);
     }
-  }
-
-  private void add(Evidence evidence) {
-    proven &= evidence.proven();
-    seen.add(evidence.proof());
-    details.putAll(evidence.details());
   }
 
   private void serves(String node) {

@@ -206,6 +206,15 @@ public final class Schedule {
     return new PlannedFault(id, FaultKind.CORE.word(), at.toNanos(), lasts.toNanos(), parameters);
   }
 
+  /** Sorts faults by their start and numbers them in that order, in place. */
+  public static List<PlannedFault> numbered(List<PlannedFault> plan) {
+    plan.sort(Comparator.comparingLong(PlannedFault::atNanos));
+    for (int id = 0; id < plan.size(); id++) {
+      plan.set(id, plan.get(id).at(id, plan.get(id).atNanos()));
+    }
+    return plan;
+  }
+
   private List<PlannedFault> plan(FaultPolicy policy) {
     if (policy.paced()) {
       drawPaced(policy);

@@ -50,6 +50,7 @@ public final class StepwiseNemesis implements Nemesis {
       LeaderSearch.start(
           cluster,
           driver,
+          /* needed= */ true,
           leader -> {
             giveRoles(leader);
             awaitTrigger(fault, done);
@@ -115,9 +116,7 @@ public final class StepwiseNemesis implements Nemesis {
   }
 
   private static long waitNanos(PlannedFault fault) {
-    return fault.parameters().get(PlanStep.WAIT_MILLIS) instanceof Long millis
-        ? millis * 1_000_000
-        : SERVES_WITHIN_NANOS;
+    return fault.figure(PlanStep.WAIT_MILLIS, SERVES_WITHIN_NANOS / 1_000_000) * 1_000_000;
   }
 
   /** The fault with its roles resolved to nodes. */

@@ -4,7 +4,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
-import dev.assay.core.generator.Generators.KeyGenerators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Context;
@@ -15,6 +14,7 @@ import dev.assay.core.spi.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -119,20 +119,10 @@ interface TreeWorkload extends Workload {
   record Keys(String prefix, int operations) {
     /** Works on {@code active} keys at once, at least one; {@code ofKey} gets a key's number. */
     Generator generator(Seed seed, int active, BiFunction<Seed, Long, Generator> ofKey) {
-      KeyGenerators keys =
-          new KeyGenerators() {
-            @Override
-            public String key(long number) {
-              return prefix + number;
-            }
-
-            @Override
-            public Generator generator(long number) {
-              return Generators.limit(
-                  operations, ofKey.apply(seed.fork("key").fork(number), number));
-            }
-          };
-      return Generators.perKey(seed.fork("keys"), Math.max(1, active), keys);
+      LongFunction<Generator> limited =
+          number ->
+              Generators.limit(operations, ofKey.apply(seed.fork("key").fork(number), number));
+      return Generators.perKey(seed.fork("keys"), Math.max(1, active), prefix, limited);
     }
   }
 

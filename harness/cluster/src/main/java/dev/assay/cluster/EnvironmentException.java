@@ -17,4 +17,10 @@ public final class EnvironmentException extends IOException {
   public EnvironmentException(String message, IOException cause) {
     super(message, cause);
   }
+
+  public static void refuse(boolean wrong, String why) throws EnvironmentException {
+    if (wrong) {
+      throw new EnvironmentException(why);
+    }
+  }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reserves free ports of 127.0.0.1 until they are released. They lie below the kernel's ephemeral
@@ -117,9 +118,13 @@ public final class Ports implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() throws IOException {
+  public synchronized void close() {
     for (ServerSocket socket : held.values()) {
-      socket.close();
+      try {
+        socket.close();
+      } catch (IOException e) {
+        LoggerFactory.getLogger(Ports.class).warn("cannot release a port: {}", e.toString());
+      }
     }
     held.clear();
     owned.forEach(DatagramSocket::close);

@@ -1,5 +1,7 @@
 package dev.assay.engine;
 
+import static dev.assay.core.run.Arguments.require;
+
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
@@ -118,7 +120,7 @@ public final class FaultSchedule {
   private void add(String line) {
     if (line.matches("\\w+\\s*=.*")) {
       String[] pair = line.split("\\s*=\\s*", 2);
-      require("key", KEYS, pair[0], List.of(pair[1]));
+      requireForm("key", KEYS, pair[0], List.of(pair[1]));
       require(keys.put(pair[0], pair[1]) == null, pair[0] + " is given twice");
     } else if (!line.isEmpty()) {
       steps.add(completed(WrittenPlan.step(line)));
@@ -144,7 +146,7 @@ public final class FaultSchedule {
     PlannedFault given = new PlannedFault(0, step.kind(), 0, 0, step.parameters());
     step.parameters()
         .forEach((name, value) -> {
-          require("parameter", forms, name, given.texts(name));
+          requireForm("parameter", forms, name, given.texts(name));
           boolean list = name.equals(PlanStep.AFTER) || ROLE.equals(forms.get(name));
           require(list || !(value instanceof List), name + " takes one value");
         });
@@ -169,19 +171,13 @@ public final class FaultSchedule {
     return drawn;
   }
 
-  private static void require(
+  private static void requireForm(
       String what, Map<String, String> forms, String name, List<String> values) {
     require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
     for (String value : values) {
       require(
           value.matches(forms.getOrDefault(name, "")),
           "'%s' is not a valid value for %s (see docs/explore.md)".formatted(value, name));
-    }
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
     }
   }
 

@@ -29,11 +29,8 @@ public final class NoInputException extends RuntimeException {
 
   /** For a cause whose message already names the file. */
   public static NoInputException of(Exception cause) {
-    String message =
-        cause instanceof NoSuchFileException
-            ? cause.getMessage() + ": it does not exist"
-            : String.valueOf(cause.getMessage());
-    return new NoInputException("cannot read " + message, cause);
+    String absent = cause instanceof NoSuchFileException ? ": it does not exist" : "";
+    return new NoInputException("cannot read " + cause.getMessage() + absent, cause);
   }
 
   /** An exception that names the file and the reason, in words rather than class names. */

@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.TimeRange;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -15,10 +16,8 @@ public final class TimeSpan {
   /** Throws {@link IllegalArgumentException} for a malformed or zero duration. */
   public static Duration parse(String text) {
     Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException(
-          "'" + text + "' is not a duration; write 500ms, 30s, 5m or 1h");
-    }
+    Arguments.refuse(
+        !matcher.matches(), "'" + text + "' is not a duration; write 500ms, 30s, 5m or 1h");
     long number = Long.parseLong(matcher.group(1));
     Duration duration =
         switch (matcher.group(2)) {
@@ -27,18 +26,16 @@ public final class TimeSpan {
           case "m" -> Duration.ofMinutes(number);
           default -> Duration.ofHours(number);
         };
-    if (duration.isZero()) {
-      throw new IllegalArgumentException("a duration must be greater than zero");
-    }
+    Arguments.refuse(duration.isZero(), "a duration must be greater than zero");
     return duration;
   }
 
   /** Parses {@code 5s} or {@code 2s-8s}; throws {@link IllegalArgumentException} otherwise. */
   public static TimeRange range(String text) {
     String[] ends = text.split("-", -1);
-    if (ends.length > 2 || !Stream.of(ends).allMatch(FORM.asMatchPredicate())) {
-      throw new IllegalArgumentException("'" + text + "' is not a time like 5s or 2s-8s");
-    }
+    Arguments.refuse(
+        ends.length > 2 || !Stream.of(ends).allMatch(FORM.asMatchPredicate()),
+        "'" + text + "' is not a time like 5s or 2s-8s");
     return new TimeRange(parse(ends[0]).toMillis(), parse(ends[ends.length - 1]).toMillis());
   }
 }

@@ -2,9 +2,10 @@ package dev.assay.engine;
 
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
+import dev.assay.nemesis.Schedule;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,9 +35,9 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   public WrittenPlan {
     steps = List.copyOf(steps);
-    if (periodMillis <= 0 || steps.isEmpty()) {
-      throw new IllegalArgumentException("a scripted fault schedule needs a period and faults");
-    }
+    Arguments.refuse(
+        periodMillis <= 0 || steps.isEmpty(),
+        "a scripted fault schedule needs a period and faults");
   }
 
   /** The distinct kinds of its faults. */
@@ -53,15 +54,11 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   static Step step(String text) {
     String[] words = text.split("\\s+", -1);
-    if (words.length < 3) {
-      throw new IllegalArgumentException("a fault needs kind, start and duration: " + text);
-    }
+    Arguments.refuse(words.length < 3, "a fault needs kind, start and duration: " + text);
     Map<String, Object> parameters = new TreeMap<>();
     for (int i = 3; i < words.length; i++) {
       int equals = words[i].indexOf('=');
-      if (equals < 1) {
-        throw new IllegalArgumentException("a parameter must be name=value, not " + words[i]);
-      }
+      Arguments.refuse(equals < 1, "a parameter must be name=value, not " + words[i]);
       parameters.put(words[i].substring(0, equals), value(words[i].substring(equals + 1)));
     }
     return new Step(words[0], number(words[1]), number(words[2]), parameters);
@@ -78,9 +75,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
   }
 
   private static long number(String text) {
-    if (!text.matches("\\d{1,9}")) {
-      throw new IllegalArgumentException("times must be whole milliseconds, not " + text);
-    }
+    Arguments.refuse(!text.matches("\\d{1,9}"), "times must be whole milliseconds, not " + text);
     return Long.parseLong(text);
   }
 
@@ -96,7 +91,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
       parameters.put(PlanStep.STEPWISE, true);
       faults.add(step.at(step.atMillis()).with(parameters));
     }
-    return numbered(faults);
+    return Schedule.numbered(faults);
   }
 
   /** A plan of as many whole periods as fit in the limit. */
@@ -108,15 +103,6 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
         faults.add(step.at(begin + step.atMillis() + dice.nextLong(CHANCE_MILLIS + 1)));
       }
     }
-    return numbered(faults);
-  }
-
-  private static List<PlannedFault> numbered(List<PlannedFault> faults) {
-    faults.sort(Comparator.comparingLong(PlannedFault::atNanos));
-    List<PlannedFault> plan = new ArrayList<>();
-    for (PlannedFault fault : faults) {
-      plan.add(fault.at(plan.size(), fault.atNanos()));
-    }
-    return plan;
+    return Schedule.numbered(faults);
   }
 }

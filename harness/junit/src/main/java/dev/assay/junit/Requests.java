@@ -78,9 +78,7 @@ record Requests(
     Map<String, String> settings = new TreeMap<>();
     for (String pair : pairs) {
       int equals = pair.indexOf('=');
-      if (equals < 1) {
-        throw new UsageException("a setting must be key=value, not " + pair);
-      }
+      UsageException.refuse(equals < 1, "a setting must be key=value, not " + pair);
       settings.put(pair.substring(0, equals), pair.substring(equals + 1));
     }
     return settings;
@@ -98,10 +96,9 @@ record Requests(
     if (test.seeds().length > 0) {
       return LongStream.of(test.seeds()).boxed().toList();
     }
-    if (test.runs() < 1 || test.runs() > MOST_RUNS) {
-      throw new UsageException(
-          "runs must be between 1 and %d, not %d".formatted(MOST_RUNS, test.runs()));
-    }
+    UsageException.refuse(
+        test.runs() < 1 || test.runs() > MOST_RUNS,
+        "runs must be between 1 and %d, not %d".formatted(MOST_RUNS, test.runs()));
     return new SecureRandom()
         .ints(test.runs(), 0, Integer.MAX_VALUE)
         .mapToObj(Long::valueOf)

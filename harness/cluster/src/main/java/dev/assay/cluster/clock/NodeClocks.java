@@ -226,7 +226,7 @@ public final class NodeClocks implements AutoCloseable {
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
       List<String> down = processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return new Evidence(false, "not running: " + String.join(", ", down), Map.of());
+        return Evidence.unproven("not running: " + String.join(", ", down));
       }
       if (action.kind() == ActionKind.CLOCK_DRIFT) {
         return drift(action);

@@ -109,11 +109,10 @@ public final class CommandChecks {
       for (Check check : checks) {
         String line = check.command().replace("{node}", PastedCommand.quoted(name));
         ShellCommand result = ShellCommand.run(line, limit);
-        if (result.status() != 0) {
-          throw new EnvironmentException(
-              "no fault was injected: on %s, %s; the check %s; %s"
-                  .formatted(name, check.problem(), result.outcome(), check.remedy()));
-        }
+        EnvironmentException.refuse(
+            result.status() != 0,
+            "no fault was injected: on %s, %s; the check %s; %s"
+                .formatted(name, check.problem(), result.outcome(), check.remedy()));
       }
     }
   }
@@ -122,11 +121,10 @@ public final class CommandChecks {
       throws IOException, InterruptedException {
     if (!proof.isEmpty()) {
       ShellCommand result = ShellCommand.run(proof, limit);
-      if (result.status() != FaultCommands.NOT_IN_EFFECT) {
-        throw new EnvironmentException(
-            "no fault was injected: on %s, %s.proof must exit with 1 while the node runs, but %s"
-                .formatted(name, kind, result.text()));
-      }
+      EnvironmentException.refuse(
+          result.status() != FaultCommands.NOT_IN_EFFECT,
+          "no fault was injected: on %s, %s.proof must exit with 1 while the node runs, but %s"
+              .formatted(name, kind, result.text()));
     }
   }
 }

@@ -8,6 +8,7 @@ import static dev.assay.cluster.command.FaultCommands.PROOF;
 
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -60,10 +60,6 @@ public final class CommandFaults implements FaultFamily {
   private final Set<Broken> restarted = ConcurrentHashMap.newKeySet();
 
   private record Broken(ActionKind kind, String node, String name) {}
-
-  private interface Step {
-    Evidence on(Broken node) throws IOException, InterruptedException;
-  }
 
   /**
    * Creates the faults without running a command.
@@ -109,7 +105,7 @@ public final class CommandFaults implements FaultFamily {
     if (has(node, PROOF)) {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
-        return unproven(
+        return Evidence.unproven(
             "not injected: %s before the fault, but must exit with 1".formatted(before.text()));
       }
     }
@@ -117,7 +113,7 @@ public final class CommandFaults implements FaultFamily {
     broken.put(node, NOT_HEALED);
     ShellCommand done = run(node, "", deadline);
     if (done.status() != 0) {
-      return unproven(done.text());
+      return Evidence.unproven(done.text());
     }
     Evidence seen = await(node, IN_EFFECT, id, deadline);
     return new Evidence(seen.proven(), done.text() + ", then " + seen.proof(), Map.of());
@@ -186,7 +182,7 @@ public final class CommandFaults implements FaultFamily {
   private Evidence await(Broken node, int expected, String idBefore, Deadline deadline)
       throws IOException, InterruptedException {
     if (!has(node, PROOF)) {
-      return unproven("there is no command %s.proof".formatted(node.kind()));
+      return Evidence.unproven("there is no command %s.proof".formatted(node.kind()));
     }
     ShellCommand proof = run(node, PROOF, deadline);
     while (proof.status() != expected) {
@@ -220,10 +216,6 @@ public final class CommandFaults implements FaultFamily {
     return !Deadline.in(BETWEEN_PROOFS).poll(deadline::passed);
   }
 
-  private static Evidence unproven(String why) {
-    return new Evidence(false, why, Map.of());
-  }
-
   private boolean has(Broken node, String part) {
     return !line(node, part).isEmpty();
   }
@@ -237,23 +229,20 @@ public final class CommandFaults implements FaultFamily {
     return ShellCommand.run(line(node, part), deadline.left());
   }
 
-  private static Evidence atOnce(List<Broken> nodes, Step step)
+  private static Evidence atOnce(List<Broken> nodes, Parallel.Query<Broken, Evidence> step)
       throws IOException, InterruptedException {
-    boolean proven = !nodes.isEmpty();
-    List<String> seen = new ArrayList<>();
-    Map<String, Object> details = new TreeMap<>();
+    List<Evidence> parts = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      // Unlike Parallel, invokeAll interrupts the commands if this thread is interrupted.
       for (Future<Evidence> each :
           threads.invokeAll(
-              nodes.stream().<Callable<Evidence>>map(node -> () -> step.on(node)).toList())) {
-        proven &= each.get().proven();
-        seen.add(each.get().proof());
-        details.putAll(each.get().details());
+              nodes.stream().<Callable<Evidence>>map(node -> () -> step.of(node)).toList())) {
+        parts.add(each.get());
       }
     } catch (ExecutionException failed) {
       throw new IOException("cannot run a command: " + failed.getCause(), failed);
     }
-    return new Evidence(proven, String.join("; ", seen), details);
+    return Evidence.all(parts, "; ");
   }
 
   /** Retries healing every fault that may be in effect; returns those that remain. */

@@ -3,6 +3,7 @@ package dev.assay.cluster.command;
 import dev.assay.checker.KnownNames;
 import dev.assay.cluster.Capabilities;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.PastedCommand;
 import java.time.Duration;
 import java.util.List;
@@ -86,15 +87,12 @@ public record FaultCommands(Map<String, String> commands) {
             .filter(name -> !name.equals(ActionKind.PAUSE + ID))
             .toList();
     for (String name : commands.keySet()) {
-      if (!names.contains(name)) {
-        throw new IllegalArgumentException(KnownNames.unknown("--fault-command", name, names));
-      }
+      Arguments.refuse(!names.contains(name), KnownNames.unknown("--fault-command", name, names));
       String fault = name.replaceFirst("\\..*", "");
       for (String needed : List.of(fault, fault + HEAL, name)) {
-        if (commands.getOrDefault(needed, "").isBlank()) {
-          throw new IllegalArgumentException(
-              "--fault-command %s needs --fault-command %s=COMMAND".formatted(name, needed));
-        }
+        Arguments.refuse(
+            commands.getOrDefault(needed, "").isBlank(),
+            "--fault-command %s needs --fault-command %s=COMMAND".formatted(name, needed));
       }
     }
   }

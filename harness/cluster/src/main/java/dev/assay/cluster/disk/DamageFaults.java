@@ -1,6 +1,7 @@
 package dev.assay.cluster.disk;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.core.fault.ActionKind;
@@ -52,42 +53,35 @@ final class DamageFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    List<String> seen = new ArrayList<>();
-    Map<String, Object> details = new TreeMap<>();
-    boolean proven = !action.nodes().isEmpty();
+    List<Evidence> parts = new ArrayList<>();
     for (String name : action.nodes()) {
       Set<Integer> holders = processes.holders(name, action.id());
       NodeDisk disk = Objects.requireNonNull(disks.get(name), name);
       if (!holders.isEmpty()) {
-        return new Evidence(false, name + " is kept down by fault " + holders, Map.of());
+        return Evidence.unproven(name + " is kept down by fault " + holders);
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
       if (Damage.places(disk, system.durableFiles(disk.files()), flip).isEmpty()) {
-        return new Evidence(false, name + NOTHING, Map.of());
+        return Evidence.unproven(name + NOTHING);
       }
-      proven &= damaged(action, name, disk, seen, details);
+      parts.add(damaged(action, name, disk));
     }
-    return new Evidence(proven, String.join(", ", seen), details);
+    return Evidence.all(parts, ", ");
   }
 
   /** Damages a file of the node and starts the node on it; returns whether both happened. */
-  private boolean damaged(
-      FaultAction action,
-      String name,
-      NodeDisk disk,
-      List<String> seen,
-      Map<String, Object> details)
+  private Evidence damaged(FaultAction action, String name, NodeDisk disk)
       throws IOException, InterruptedException {
     processes.node(name).excuses().add(action.id());
     processes.forbid(name, action.id());
     Evidence killed = processes.kill(action);
-    seen.add(killed.proof());
+    List<String> seen = new ArrayList<>(List.of(killed.proof()));
     Optional<Damage> damage =
         killed.proven()
             ? Damage.to(disk, system.durableFiles(disk.files()), action)
             : Optional.empty();
-    boolean there = damage.isPresent() && damage.get().sign().seen();
-    damage.ifPresent(own -> details.putAll(own.details()));
+    boolean there = damage.isPresent() && damage.get().sign().holds();
+    Map<String, Object> details = damage.map(Damage::details).orElse(Map.of());
     seen.add(damage.map(own -> "on " + name + " " + own.what()).orElse(name + NOTHING));
     NodeFaults.Tried tried = processes.tryStart(name, action.id());
     if (damage.isPresent() && tried == NodeFaults.Tried.HELD) {
@@ -103,7 +97,7 @@ final class DamageFaults implements FaultFamily {
               case DOES_NOT_ANSWER -> " does not run with the damage";
               case HELD -> " is kept down by another fault and has not read the file";
             });
-    return there && tried != NodeFaults.Tried.HELD;
+    return new Evidence(there && tried != NodeFaults.Tried.HELD, String.join(", ", seen), details);
   }
 
   @Override
@@ -144,15 +138,12 @@ final class DamageFaults implements FaultFamily {
    * Damage to durable data of a stopped node, placed where the node must detect it. A crash may
    * tear the tail of the newest log file, so that file is never truncated, and a bit is flipped in
    * it only where durable data follows. A snapshot is eligible once it is complete. {@code details}
-   * holds the location, so that a later run can repeat it.
+   * holds the location, so that a later run can repeat it. {@code sign} tests whether a reader of
+   * the file sees the damage.
    */
-  record Damage(NodeDisk disk, int fault, String what, Map<String, Object> details, Sign sign) {
+  record Damage(
+      NodeDisk disk, int fault, String what, Map<String, Object> details, Deadline.Condition sign) {
     private record Place(String name, long end) {}
-
-    /** Tests whether a reader of the file sees the damage. */
-    interface Sign {
-      boolean seen() throws IOException;
-    }
 
     /** Damages one of the files; empty if none is eligible. */
     static Optional<Damage> to(NodeDisk disk, DurableFiles files, FaultAction action)

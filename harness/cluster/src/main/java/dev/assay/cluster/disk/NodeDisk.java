@@ -75,7 +75,7 @@ public final class NodeDisk implements AutoCloseable {
     if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
       return "it needs " + DEVICE + ", but the device is missing or access is not allowed";
     }
-    if (library().isEmpty()) {
+    if (library(Libraries.folders()).isEmpty()) {
       return "it needs the library libfuse 3 (package fuse3)";
     }
     boolean root = "root".equals(System.getProperty("user.name"));
@@ -85,10 +85,6 @@ public final class NodeDisk implements AutoCloseable {
     return root || Privileges.admin() || Files.isExecutable(Path.of("/usr/bin/fusermount3"))
         ? ""
         : "it needs root, or the program fusermount3 (package fuse3)";
-  }
-
-  private static Optional<Path> library() {
-    return library(Libraries.folders());
   }
 
   static Optional<Path> library(List<Path> folders) {
@@ -101,7 +97,8 @@ public final class NodeDisk implements AutoCloseable {
   /** Mounts a disk for a new node of the run {@code mark}; {@code others} as in {@link #lack}. */
   public static NodeDisk mount(Path folder, String mark, boolean others) throws IOException {
     FuseBuilder builder = Fuse.builder();
-    Path library = library().orElseThrow(() -> new EnvironmentException(lack(others)));
+    Path library =
+        library(Libraries.folders()).orElseThrow(() -> new EnvironmentException(lack(others)));
     builder.setLibraryPath(library.toString());
     String options =
         "fsname="

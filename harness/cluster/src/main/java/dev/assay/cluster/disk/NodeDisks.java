@@ -157,12 +157,11 @@ public final class NodeDisks implements AutoCloseable {
       List<String> down =
           action.kind() == ActionKind.POWER_LOSS ? List.of() : processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return new Evidence(false, "not running: " + String.join(", ", down), Map.of());
+        return Evidence.unproven("not running: " + String.join(", ", down));
       }
       for (String name : action.nodes()) {
         if (!disk(name).calls().used()) {
-          return new Evidence(
-              false, name + " has no file in its folder " + NodeDisk.DATA, Map.of());
+          return Evidence.unproven(name + " has no file in its folder " + NodeDisk.DATA);
         }
       }
       return switch (action.kind()) {
@@ -314,7 +313,7 @@ public final class NodeDisks implements AutoCloseable {
         throws IOException, InterruptedException {
       boolean holds = action.kind() == ActionKind.DISK_SLOW;
       if (!holds && action.kind() != ActionKind.DISK_ERROR) {
-        return new Evidence(false, action.kind() + " cannot wait for a call", Map.of());
+        return Evidence.unproven(action.kind() + " cannot wait for a call");
       }
       if (!holds) {
         excuse(action);

@@ -8,16 +8,15 @@ import dev.assay.cluster.Ports;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.docker.ContainerLayout.RunNetwork;
-import dev.assay.cluster.node.RealCluster;
+import dev.assay.cluster.node.AddressedPlans;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
-import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -60,7 +58,7 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   /** Stops the containers, or restores them on failure. {@code last} runs after their return. */
-  BorrowedContainers(UsersContainers users, Path folder, Undo last)
+  BorrowedContainers(SystemUnderTest system, UsersContainers users, Path folder, Undo last)
       throws IOException, InterruptedException {
     this.users = users;
     engine = ContainerEngine.open();
@@ -70,7 +68,19 @@ final class BorrowedContainers implements NodeContainers {
     try {
       RunRecord run = RunRecord.open(folder);
       undo.push(run::close);
-      List<Route> routes = plan(stopped(run.mark()), folder);
+      List<String> addresses = stopped(run.mark());
+      List<Route> routes = new ArrayList<>();
+      for (NodePlan plan :
+          AddressedPlans.of(
+              system,
+              addresses.size(),
+              folder.resolve("nodes"),
+              Map.of(),
+              n -> addresses.get(n - 1))) {
+        plans.add(plan.withClientPort(users.clientPort()));
+        routes.add(
+            Route.ofClients(plan.name(), addresses.get(plan.number() - 1), users.clientPort()));
+      }
       proxy = LinkProxy.open(routes);
       undo.push(proxy::close);
       direct = LinkProxy.open(routes);
@@ -82,37 +92,15 @@ final class BorrowedContainers implements NodeContainers {
     }
   }
 
-  private List<Route> plan(List<String> addresses, Path folder) throws IOException {
-    List<Route> routes = new ArrayList<>();
-    Map<String, Integer> numbers = new TreeMap<>();
-    Map<String, String> hosts = new TreeMap<>();
-    for (int number = 1; number <= addresses.size(); number++) {
-      numbers.put("n" + number, number);
-      hosts.put("n" + number, addresses.get(number - 1));
-    }
-    for (String address : addresses) {
-      int number = plans.size() + 1;
-      String name = "n" + number;
-      Path own = Files.createDirectories(folder.resolve("nodes", name));
-      int port = users.clientPort();
-      plans.add(
-          new NodePlan(name, number, own, port, Map.of(), Map.of(), numbers, hosts, 0, Map.of()));
-      routes.add(
-          new Route(new Link(FaultAction.CLIENTS, name), RealCluster.CLIENT_PORT, address, port));
-    }
-    return routes;
-  }
-
   /** Stops the nodes, and returns the addresses that they will have from now on. */
   private List<String> stopped(String mark) throws IOException, InterruptedException {
     List<ContainerNetwork> places = new ArrayList<>();
     for (String id : users.ids()) {
       places.add(place(id));
     }
-    if (places.stream().map(ContainerNetwork::getNetworkID).distinct().count() > 1) {
-      throw new IllegalArgumentException(
-          "the containers are on different networks: put them on one");
-    }
+    Arguments.refuse(
+        places.stream().map(ContainerNetwork::getNetworkID).distinct().count() > 1,
+        "the containers are on different networks: put them on one");
     undo.push(() -> Parallel.each(users.ids(), this::start));
     stop();
     if (places.stream().allMatch(BorrowedContainers::fixed)) {
@@ -136,15 +124,13 @@ final class BorrowedContainers implements NodeContainers {
     InspectContainerResponse seen = engine.inspect(id);
     Map<String, ContainerNetwork> networks = seen.getNetworkSettings().getNetworks();
     String policy = seen.getHostConfig().getRestartPolicy().getName();
-    if (networks.size() != 1 || networks.containsKey("host") || networks.containsKey("none")) {
-      throw new IllegalArgumentException(
-          seen.getName() + " must be on one bridge network, so that its links can be cut");
-    }
-    if (Boolean.TRUE.equals(seen.getHostConfig().getAutoRemove())
-        || !Set.of("", "no").contains(policy)) {
-      throw new IllegalArgumentException(
-          seen.getName() + " must stay down when killed: no restart policy, no automatic removal");
-    }
+    Arguments.refuse(
+        networks.size() != 1 || networks.containsKey("host") || networks.containsKey("none"),
+        seen.getName() + " must be on one bridge network, so that its links can be cut");
+    Arguments.refuse(
+        Boolean.TRUE.equals(seen.getHostConfig().getAutoRemove())
+            || !Set.of("", "no").contains(policy),
+        seen.getName() + " must stay down when killed: no restart policy, no automatic removal");
     return networks.values().iterator().next();
   }
 
@@ -226,7 +212,7 @@ final class BorrowedContainers implements NodeContainers {
       NodeClocks clocks,
       NodeDisks disks,
       Consumer<NodeEvent> events) {
-    int port = direct.port(new Link(FaultAction.CLIENTS, plan.name()), RealCluster.CLIENT_PORT);
+    int port = direct.clientPort(plan.name());
     return new ContainerNode(
         engine, plan, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);
   }

@@ -22,17 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  * A Compose file, as Docker Compose resolves it. Each run starts a private copy of the project, so
  * that it shares no container, network, volume or published port with one that the user runs.
  */
-public final class ComposeFile {
+public record ComposeFile(List<String> compose, JsonNode project) {
   private static final String NODE_LABEL = "assay.node";
   private static final JsonMapper JSON = new JsonMapper();
-
-  private final List<String> compose;
-  private final JsonNode project;
-
-  ComposeFile(List<String> compose, JsonNode project) {
-    this.compose = compose;
-    this.project = project;
-  }
 
   /** Reads a file through Compose; throws {@code IllegalArgumentException} if it is invalid. */
   public static ComposeFile read(Path file) throws IOException, InterruptedException {

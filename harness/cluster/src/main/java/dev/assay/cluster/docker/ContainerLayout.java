@@ -15,12 +15,9 @@ import dev.assay.cluster.Ports;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.node.AddressedPlans;
-import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
-import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Command;
@@ -74,8 +71,7 @@ record ContainerLayout(
       for (NodePlan plan : plans) {
         int port = ports.take();
         published.put(plan.name(), port);
-        routes.add(
-            new Route(new Link(FaultAction.CLIENTS, plan.name()), RealCluster.CLIENT_PORT, port));
+        routes.add(Route.ofClients(plan.name(), "127.0.0.1", port));
       }
       LinkProxy proxy = LinkProxy.open(routes);
       return new ContainerLayout(
@@ -164,16 +160,8 @@ record ContainerLayout(
       Thread.currentThread().interrupt();
     } finally {
       proxy.close();
-      closePorts();
-      engine.close();
-    }
-  }
-
-  private void closePorts() {
-    try {
       ports.close();
-    } catch (IOException e) {
-      LOG.warn("cannot release ports: {}", e.toString());
+      engine.close();
     }
   }
 

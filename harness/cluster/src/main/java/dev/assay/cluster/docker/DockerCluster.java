@@ -9,7 +9,6 @@ import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.disk.NodeDisks;
-import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
@@ -26,7 +25,6 @@ import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.packet.PacketRules;
 import dev.assay.cluster.reaper.RunRecord;
-import dev.assay.cluster.resource.ResourceFaults;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeEvent;
@@ -59,17 +57,8 @@ import org.slf4j.LoggerFactory;
 public final class DockerCluster extends StartedCluster<ContainerNode> {
   private static final Logger LOG = LoggerFactory.getLogger(DockerCluster.class);
 
-  private static final Set<ActionKind> ALWAYS =
-      Set.of(
-          ActionKind.KILL,
-          ActionKind.STOP,
-          ActionKind.PAUSE,
-          ActionKind.MEMBERSHIP,
-          ActionKind.UPGRADE);
-
   private final NodeContainers layout;
   private final NodeNetworks network;
-  private final FaultDispatcher dispatcher;
   private final NodeDisks disks;
   private final NodeClocks clocks;
 
@@ -102,7 +91,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     Set<ActionKind> kinds = new TreeSet<>(capabilities().actions());
     kinds.retainAll(LinkFaults.KINDS);
     families.add(new NetworkFaults(network, clients, kinds));
-    this.dispatcher = new FaultDispatcher(families);
+    dispatcher.add(families);
   }
 
   /**
@@ -158,7 +147,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     NodeVersions versions = NodeVersions.of(Map.of(), system);
     NodeDisks disks = NodeDisks.open(Set.of(), List.of(), "", true);
     NodeClocks clocks = NodeClocks.open(Set.of(), List.of());
-    BorrowedContainers borrowed = new BorrowedContainers(users, runFolder.toAbsolutePath(), last);
+    BorrowedContainers borrowed =
+        new BorrowedContainers(system, users, runFolder.toAbsolutePath(), last);
     try {
       return new DockerCluster(system, borrowed, disks, clocks, versions, Set.of());
     } catch (IOException | RuntimeException failed) {
@@ -209,11 +199,6 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   @Override
-  protected FaultDispatcher dispatcher() {
-    return dispatcher;
-  }
-
-  @Override
   protected void startAll() throws IOException, InterruptedException {
     Parallel.each(nodes.values(), ContainerNode::start);
   }
@@ -239,10 +224,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   private static Capabilities ofMachine() {
-    return Capabilities.of(ALWAYS, "")
-        .and(Capabilities.of(NodeDisks.actions(), NodeDisk.lack(true)))
-        .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
-        .and(Capabilities.of(ResourceFaults.KINDS, Cgroup.lack()))
+    return ofNodes(NodeDisk.lack(true), Cgroup.lack())
         .and(PacketRules.capabilities(List.of("unshare", "-n"), networkLacks()));
   }
 
@@ -362,7 +344,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     /** Counts as paused only if the kernel and the engine agree. */
     @Override
     public Held look(Life life) throws IOException {
-      int threads = ProcessTable.threadsOfGroup(life.pid()).size();
+      int threads = ProcessTable.threads(life.processes()).size();
       boolean frozen = Cgroup.frozen(life.pid());
       boolean paused = paused(life);
       String how =

@@ -47,9 +47,9 @@ public final class EvidenceText {
   }
 
   /** Describes the control probes over the links that were not cut. */
-  static String control(List<LinkProbes.Result> control) {
+  public static String control(List<? extends Timed> control) {
     if (control.isEmpty()) {
-      return "; every link is cut, so there is no control link";
+      return "; no control link is available";
     }
     List<Link> dead = control.stream().filter(r -> !r.arrived()).map(Timed::link).toList();
     return dead.isEmpty()
@@ -102,5 +102,11 @@ public final class EvidenceText {
   /** Formats a latency in milliseconds; a negative one as "for ever". */
   public static String millis(long nanos) {
     return nanos < 0 ? "forever" : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
+  }
+
+  /** Describes the probes over links whose cut was healed. */
+  public static String reachable(Collection<Link> links, Collection<? extends Timed> seen) {
+    boolean alive = seen.stream().allMatch(Timed::arrived);
+    return links(links) + (alive ? " is reachable again" : " is still unreachable") + slowest(seen);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,7 +29,7 @@ public final class FaultDispatcher implements AutoCloseable {
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
   private static final Evidence HALTED =
-      new Evidence(false, "skipped, because an earlier heal failed", Map.of());
+      Evidence.unproven("skipped, because an earlier heal failed");
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -38,11 +39,11 @@ public final class FaultDispatcher implements AutoCloseable {
   private volatile boolean healFailed;
 
   public FaultDispatcher(List<FaultFamily> families) {
-    this.families = List.copyOf(families);
+    this.families = new CopyOnWriteArrayList<>(families);
   }
 
-  private interface Deed {
-    Evidence apply(FaultAction action) throws IOException, InterruptedException;
+  public void add(List<FaultFamily> more) {
+    families.addAll(more);
   }
 
   public Set<ActionKind> kinds() {
@@ -66,7 +67,7 @@ public final class FaultDispatcher implements AutoCloseable {
     FaultFamily family = family(action);
     execute(
         () -> injected.complete(healFailed ? HALTED : evidence(action, family::inject)),
-        () -> injected.complete(new Evidence(false, CLOSED, Map.of())));
+        () -> injected.complete(Evidence.unproven(CLOSED)));
     var _ = injected.thenAccept(done);
   }
 
@@ -78,7 +79,7 @@ public final class FaultDispatcher implements AutoCloseable {
         () ->
             execute(
                 () -> done.accept(noted(evidence(action, family::heal))),
-                () -> done.accept(new Evidence(false, CLOSED, Map.of())));
+                () -> done.accept(Evidence.unproven(CLOSED)));
     if (injected == null) {
       healing.run();
     } else {
@@ -101,12 +102,12 @@ public final class FaultDispatcher implements AutoCloseable {
             () -> new IllegalArgumentException("unknown kind of action: " + action.kind()));
   }
 
-  private static Evidence evidence(FaultAction action, Deed deed) {
+  private static Evidence evidence(FaultAction action, FaultFamily.Deed deed) {
     try {
-      return deed.apply(action);
+      return deed.of(action);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return new Evidence(false, "interrupted", Map.of());
+      return Evidence.unproven("interrupted");
     } catch (IOException e) {
       return new Evidence(false, String.valueOf(e.getMessage()), HARNESS_FAILED);
     } catch (RuntimeException e) {

@@ -13,4 +13,9 @@ public interface FaultFamily {
   Evidence inject(FaultAction action) throws IOException, InterruptedException;
 
   Evidence heal(FaultAction action) throws IOException, InterruptedException;
+
+  /** Injects or heals a fault. */
+  interface Deed {
+    Evidence of(FaultAction action) throws IOException, InterruptedException;
+  }
 }

@@ -38,7 +38,9 @@ public interface FaultyNode {
   }
 
   /** Its running process, if any. */
-  Optional<? extends Life> running();
+  default Optional<? extends Life> running() {
+    return latest().filter(Life::running);
+  }
 
   /** The ids of the faults that excuse its exit, which then counts as provoked. Thread-safe. */
   Set<Integer> excuses();

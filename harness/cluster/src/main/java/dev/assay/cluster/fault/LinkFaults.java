@@ -1,8 +1,10 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.proxy.LinkDelay;
+import dev.assay.cluster.proxy.LinkGate;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.LinkProxy.Lost;
 import dev.assay.cluster.proxy.PacketLoss;
@@ -79,14 +81,14 @@ public final class LinkFaults implements FaultFamily {
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     if (action.links().isEmpty()) {
-      return new Evidence(false, "the fault names no link", Map.of());
+      return Evidence.unproven("the fault names no link");
     }
     Evidence evidence =
         switch (action.kind()) {
           case CUT -> cut(action);
           case DELAY -> delay(action);
-          case LOSS -> prove(() -> lossy.inject(action, open(action)));
-          case BANDWIDTH -> prove(() -> narrow.inject(action, open(action)));
+          case LOSS -> prove(action, _ -> lossy.inject(action, open(action)));
+          case BANDWIDTH -> prove(action, _ -> narrow.inject(action, open(action)));
           default -> reset(action);
         };
     return bypass(action)
@@ -119,8 +121,8 @@ public final class LinkFaults implements FaultFamily {
     Evidence healed =
         switch (action.kind()) {
           case DELAY -> prompt(action);
-          case LOSS -> prove(() -> lossy.calm(lost, open(action)));
-          case BANDWIDTH -> prove(() -> narrow.wide(action, open(action)));
+          case LOSS -> prove(action, _ -> lossy.calm(lost, open(action)));
+          case BANDWIDTH -> prove(action, _ -> narrow.wide(action, open(action)));
           default -> joined(action);
         };
     return path.map(found -> LinkUse.bypassed(healed, healed.proven(), found)).orElse(healed);
@@ -168,14 +170,7 @@ public final class LinkFaults implements FaultFamily {
       results = trials.tryAll(trials.of(open, LIMIT), 1);
     }
     boolean alive = results.stream().allMatch(LinkProbes.Result::arrived);
-    String proof =
-        open.isEmpty()
-            ? STILL_CUT
-            : "%s %s%s"
-                .formatted(
-                    EvidenceText.links(open),
-                    alive ? "is reachable again" : "is still unreachable",
-                    EvidenceText.slowest(results));
+    String proof = open.isEmpty() ? STILL_CUT : EvidenceText.reachable(open, results);
     return new Evidence(alive, proof, EvidenceText.matrix(results));
   }
 
@@ -255,17 +250,22 @@ public final class LinkFaults implements FaultFamily {
         TimeUnit.MILLISECONDS.toNanos(action.figure("jitterMillis", 0)));
   }
 
+  public static int percent(FaultAction action) {
+    return Math.toIntExact(action.figure("lossPercent", 20));
+  }
+
+  public static long rate(FaultAction action) {
+    return action.figure("bytesPerSecond", 16_000);
+  }
+
   private List<Link> open(FaultAction action) {
     return action.links().stream().filter(link -> proxy.gate(link).open()).toList();
   }
 
   /** Only one proof at a time, so that none disturbs the probes of another. */
-  private synchronized Evidence prove(Proof proof) throws IOException, InterruptedException {
-    return proof.run();
-  }
-
-  private interface Proof {
-    Evidence run() throws IOException, InterruptedException;
+  private synchronized Evidence prove(FaultAction action, Deed proof)
+      throws IOException, InterruptedException {
+    return proof.of(action);
   }
 
   /**
@@ -280,15 +280,14 @@ public final class LinkFaults implements FaultFamily {
     Evidence inject(FaultAction action, List<Link> open) throws IOException, InterruptedException {
       PacketLoss loss =
           new PacketLoss(
-              Math.toIntExact(action.figure("lossPercent", 20)),
-              TimeUnit.MILLISECONDS.toNanos(action.figure("lifeMillis", 1_000)));
+              percent(action), TimeUnit.MILLISECONDS.toNanos(action.figure("lifeMillis", 1_000)));
       List<LinkProbes.Trial> tried = trials.of(open, LIMIT);
       long late = tried.stream().mapToLong(trial -> late(trial).toNanos()).min().orElse(0);
       List<LinkProbes.Result> before = trials.tryUntilBelow(tried, ROUNDS, _ -> late, BEFORE_LIMIT);
       proxy.lose(action.id(), action.links(), loss);
       Deadline deadline = Deadline.in(LIMIT);
       List<LinkProbes.Watch> seen =
-          trials.each(
+          Parallel.map(
               tried, trial -> trials.watch(trial, late(trial), Integer.MAX_VALUE, deadline));
       boolean each = !seen.isEmpty() && seen.stream().allMatch(LinkProbes.Watch::lost);
       long stalls = seen.stream().filter(LinkProbes.Watch::late).count();
@@ -315,7 +314,7 @@ public final class LinkFaults implements FaultFamily {
       List<LinkProbes.Watch> seen;
       do {
         seen =
-            trials.each(
+            Parallel.map(
                 tried, trial -> trials.watch(trial, late(trial), CALM, Deadline.in(trial.limit())));
         calm = seen.stream().allMatch(watch -> !watch.lost() && watch.tokens() == CALM);
       } while (!calm && !deadline.passed());
@@ -352,17 +351,13 @@ public final class LinkFaults implements FaultFamily {
     private static final int ROUNDS = 2;
     private static final int SIZES_PER_SECOND = 20;
 
-    private static long rate(FaultAction action) {
-      return action.figure("bytesPerSecond", 16_000);
-    }
-
     private static int size(FaultAction action) {
       return Math.clamp(rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
     }
 
     /** The minimum transfer time in nanoseconds, allowing for the initial burst. */
     private static long least(FaultAction action) {
-      return TokenBucket.nanos(size(action) - LinkProxy.atOnce(rate(action)), rate(action));
+      return TokenBucket.nanos(size(action) - LinkGate.slice(rate(action)), rate(action));
     }
 
     private List<LinkProbes.Trial> trials(FaultAction action, List<Link> links) {

@@ -1,6 +1,7 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Probe;
 import dev.assay.cluster.proxy.Route;
@@ -10,20 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.ToLongFunction;
 
 /** Probes links concurrently over the harness's own connections. */
-final class LinkProbes {
+record LinkProbes(LinkProxy proxy) {
   private static final int CONTROLS = 6;
-  private final LinkProxy proxy;
-
-  LinkProbes(LinkProxy proxy) {
-    this.proxy = proxy;
-  }
 
   /**
    * A probe of one link through one port, with {@code padding} extra bytes per token. With {@code
@@ -93,8 +85,8 @@ final class LinkProbes {
   }
 
   /** Runs all trials concurrently, {@code rounds} times each; the shortest time counts. */
-  List<Result> tryAll(List<Trial> trials, int rounds) throws InterruptedException {
-    return each(trials, trial -> attempt(trial, rounds));
+  List<Result> tryAll(List<Trial> trials, int rounds) throws IOException, InterruptedException {
+    return Parallel.map(trials, trial -> attempt(trial, rounds));
   }
 
   /**
@@ -103,7 +95,7 @@ final class LinkProbes {
    */
   List<Result> tryUntilBelow(
       List<Trial> trials, int rounds, ToLongFunction<Trial> nanos, Duration limit)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(limit);
     List<Result> best = tryAll(trials, rounds);
     while (!below(best, nanos) && !deadline.passed()) {
@@ -118,25 +110,6 @@ final class LinkProbes {
   private static Result shorter(Result one, Result other) {
     boolean keep = !other.arrived() || (one.arrived() && one.nanos() <= other.nanos());
     return keep ? one : other;
-  }
-
-  interface Way<T> {
-    T of(Trial trial) throws InterruptedException;
-  }
-
-  /** Runs all trials concurrently. */
-  <T> List<T> each(List<Trial> trials, Way<T> way) throws InterruptedException {
-    List<T> results = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<T>> running =
-          trials.stream().map(trial -> threads.submit(() -> way.of(trial))).toList();
-      for (Future<T> future : running) {
-        results.add(future.get());
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    }
-    return results;
   }
 
   /**

@@ -5,8 +5,6 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.util.Collection;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -16,7 +14,7 @@ import java.util.function.Predicate;
 public final class LinkUse {
   private LinkUse() {}
 
-  static boolean betweenNodes(Link link) {
+  public static boolean betweenNodes(Link link) {
     return !link.from().equals(FaultAction.CLIENTS) && !link.to().equals(FaultAction.CLIENTS);
   }
 
@@ -42,8 +40,7 @@ public final class LinkUse {
 
   private static Evidence with(
       Evidence probes, boolean proven, String why, String field, String value) {
-    Map<String, Object> details = new TreeMap<>(probes.details());
-    details.put(field, value);
-    return new Evidence(proven, why + "; probes: " + probes.proof(), details);
+    return new Evidence(proven, why + "; probes: " + probes.proof(), probes.details())
+        .with(field, value);
   }
 }

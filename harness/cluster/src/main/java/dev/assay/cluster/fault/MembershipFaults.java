@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * {@code membership}: removes a member from the cluster, stops it and deletes its data; healing
  * adds it back as a new, empty member. Another node's member list proves both.
  */
-public final class MembershipFaults implements FaultFamily {
+public record MembershipFaults(NodeFaults processes, Membership membership) implements FaultFamily {
 
   /** A membership change needs a majority, which another fault may prevent for a while. */
   private static final Duration LEAVE_LIMIT = Duration.ofSeconds(8);
@@ -30,13 +29,6 @@ public final class MembershipFaults implements FaultFamily {
   private static final Duration JOIN_LIMIT = Duration.ofSeconds(15);
   private static final Duration LIST_LIMIT = Duration.ofSeconds(8);
   private static final String DATA = "data";
-  private final NodeFaults processes;
-  private final Membership membership;
-
-  public MembershipFaults(NodeFaults processes, Membership membership) {
-    this.processes = processes;
-    this.membership = membership;
-  }
 
   @Override
   public Set<ActionKind> kinds() {
@@ -83,7 +75,7 @@ public final class MembershipFaults implements FaultFamily {
               return membership.members(other);
             });
     if (left == null || left.contains(name)) {
-      return new Evidence(false, name + " could not be removed from the cluster", Map.of());
+      return Evidence.unproven(name + " could not be removed from the cluster");
     }
     Evidence stopped = processes.kill(action);
     forget(name);

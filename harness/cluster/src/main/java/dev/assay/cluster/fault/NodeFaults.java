@@ -8,6 +8,7 @@ import dev.assay.cluster.linux.Signal;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.Arguments;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class NodeFaults implements FaultFamily {
             .poll(() -> named(action).stream().anyMatch(node -> node.running().isPresent()));
     Evidence killed = kill(action, signalled);
     boolean deed = !killed.details().isEmpty();
-    return deed ? killed : new Evidence(false, killed.proof(), Map.of());
+    return deed ? killed : Evidence.unproven(killed.proof());
   }
 
   /** Waits a bounded time until all of an action's nodes run; returns those that do not. */
@@ -136,7 +137,7 @@ public final class NodeFaults implements FaultFamily {
   private Evidence kill(FaultAction action, Runnable signalled)
       throws IOException, InterruptedException {
     boolean stops = action.kind() == ActionKind.STOP;
-    Map<FaultyNode, FaultyNode.Life> victims;
+    Map<FaultyNode, Life> victims;
     Map<FaultyNode, Boolean> down;
     synchronized (this) {
       victims = running(action);
@@ -156,8 +157,8 @@ public final class NodeFaults implements FaultFamily {
     Map<String, Object> details = new TreeMap<>();
     Deadline deadline = Deadline.in(stops ? patience : SIGNAL_LIMIT);
     boolean proven = !action.nodes().isEmpty();
-    for (Map.Entry<FaultyNode, FaultyNode.Life> victim : victims.entrySet()) {
-      FaultyNode.Life life = victim.getValue();
+    for (Map.Entry<FaultyNode, Life> victim : victims.entrySet()) {
+      Life life = victim.getValue();
       boolean gone = deadline.poll(() -> !life.running() && life.processes().isEmpty());
       int status = life.exit().orElse(-1);
       proven &= gone && (life.leftItsProcess() || (status == KILLED_STATUS) != stops);
@@ -173,9 +174,8 @@ public final class NodeFaults implements FaultFamily {
     return new Evidence(proven, String.join(", ", seen), details);
   }
 
-  private void killHeld(Map<FaultyNode, FaultyNode.Life> victims)
-      throws IOException, InterruptedException {
-    for (Map.Entry<FaultyNode, FaultyNode.Life> victim : victims.entrySet()) {
+  private void killHeld(Map<FaultyNode, Life> victims) throws IOException, InterruptedException {
+    for (Map.Entry<FaultyNode, Life> victim : victims.entrySet()) {
       String name = victim.getKey().name();
       if (stalled.test(name) && control.killWithoutWaiting(victim.getValue())) {
         killListeners.forEach(each -> each.accept(name));
@@ -232,7 +232,7 @@ public final class NodeFaults implements FaultFamily {
   /** Starts a node that {@code fault} holds down, and waits until it responds or exits. */
   public Tried tryStart(String name, int fault) throws IOException, InterruptedException {
     FaultyNode node = node(name);
-    FaultyNode.Life life;
+    Life life;
     synchronized (this) {
       if (!ended(node)) {
         return Tried.DOES_NOT_ANSWER;
@@ -262,7 +262,7 @@ public final class NodeFaults implements FaultFamily {
    * paused or busy one could exit at any later time, and would then not be replaced.
    */
   private boolean ended(FaultyNode node) throws IOException, InterruptedException {
-    Optional<? extends FaultyNode.Life> told = node.running().filter(life -> life.provoked().get());
+    Optional<? extends Life> told = node.running().filter(life -> life.provoked().get());
     if (told.isEmpty()) {
       return true;
     }
@@ -272,7 +272,7 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /** Starts a node, with retries: a brief shortage on the host is not the node's fault. */
-  private FaultyNode.Life begin(FaultyNode node) throws IOException, InterruptedException {
+  private Life begin(FaultyNode node) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(patience);
     node.settle();
     while (true) {
@@ -293,11 +293,11 @@ public final class NodeFaults implements FaultFamily {
     List<String> seen = new ArrayList<>();
     Map<String, Object> details = new TreeMap<>();
     long began = MonotonicClock.nanos();
-    Map<FaultyNode, FaultyNode.Life> started = begin(action, seen, details);
+    Map<FaultyNode, Life> started = begin(action, seen, details);
     boolean proven = details.isEmpty();
-    for (Map.Entry<FaultyNode, FaultyNode.Life> start : started.entrySet()) {
+    for (Map.Entry<FaultyNode, Life> start : started.entrySet()) {
       FaultyNode node = start.getKey();
-      FaultyNode.Life life = start.getValue();
+      Life life = start.getValue();
       NodeHealth.Started came = health.started(node, life, majority, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was restarted as pid " + life.pid();
@@ -315,10 +315,10 @@ public final class NodeFaults implements FaultFamily {
     return new Evidence(proven, String.join(", ", seen), details);
   }
 
-  private synchronized Map<FaultyNode, FaultyNode.Life> begin(
+  private synchronized Map<FaultyNode, Life> begin(
       FaultAction action, List<String> seen, Map<String, Object> details)
       throws InterruptedException {
-    Map<FaultyNode, FaultyNode.Life> started = new LinkedHashMap<>();
+    Map<FaultyNode, Life> started = new LinkedHashMap<>();
     for (FaultyNode node : named(action)) {
       Set<Integer> others = holders(node.name(), action.id());
       if (!faults(killed, node.name()).remove(action.id())) {
@@ -350,11 +350,11 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /** Whether another fault has killed or starved it meanwhile. */
-  private static boolean endedAgain(FaultyNode node, FaultyNode.Life life) {
+  private static boolean endedAgain(FaultyNode node, Life life) {
     return life.provoked().get() || (!life.running() && !node.excuses().isEmpty());
   }
 
-  private static String fate(FaultyNode node, FaultyNode.Life life) {
+  private static String fate(FaultyNode node, Life life) {
     if (life.provoked().get()) {
       return " and killed again";
     }
@@ -366,32 +366,32 @@ public final class NodeFaults implements FaultFamily {
   /** Waits first for nodes that another fault holds down. */
   private Evidence pause(FaultAction action) throws IOException, InterruptedException {
     var _ = awaitRunning(action);
-    Map<FaultyNode, FaultyNode.Life> victims;
+    Map<FaultyNode, Life> victims;
     synchronized (this) {
       victims = running(action);
       victims.keySet().forEach(node -> faults(paused, node.name()).add(action.id()));
       control.signal(Signal.STOP, victims.values());
     }
-    return HeldThreads.of(control, victims, named(action), true);
+    return threadStates(action, victims, true);
   }
 
   private Evidence resume(FaultAction action) throws IOException, InterruptedException {
-    Map<FaultyNode, FaultyNode.Life> resumed;
+    Map<FaultyNode, Life> resumed;
     synchronized (this) {
       resumed = running(action);
       action.nodes().forEach(name -> faults(paused, name).remove(action.id()));
       resumed.keySet().removeIf(node -> !faults(paused, node.name()).isEmpty());
       control.signal(Signal.CONT, resumed.values());
     }
-    return HeldThreads.of(control, resumed, named(action), false);
+    return threadStates(action, resumed, false);
   }
 
   private List<FaultyNode> named(FaultAction action) {
     return action.nodes().stream().map(this::node).toList();
   }
 
-  private Map<FaultyNode, FaultyNode.Life> running(FaultAction action) {
-    Map<FaultyNode, FaultyNode.Life> running = new LinkedHashMap<>();
+  private Map<FaultyNode, Life> running(FaultAction action) {
+    Map<FaultyNode, Life> running = new LinkedHashMap<>();
     for (FaultyNode node : named(action)) {
       node.running().ifPresent(life -> running.put(node, life));
     }
@@ -419,11 +419,7 @@ public final class NodeFaults implements FaultFamily {
 
   /** Throws {@link IllegalArgumentException} for an unknown name. */
   public FaultyNode node(String name) {
-    FaultyNode node = nodes.get(name);
-    if (node == null) {
-      throw new IllegalArgumentException("no such node: " + name);
-    }
-    return node;
+    return Arguments.found(nodes.get(name), "no such node: " + name);
   }
 
   public Collection<FaultyNode> nodes() {
@@ -436,49 +432,39 @@ public final class NodeFaults implements FaultFamily {
     return table.computeIfAbsent(name, _ -> new HashSet<>());
   }
 
-  /** Proves that servers are paused or resumed from the kernel's state of their threads. */
-  static final class HeldThreads {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    private HeldThreads() {}
-
-    /**
-     * Polls until the signalled {@code lives} are all paused (if {@code stopped}) or all running,
-     * or time runs out. {@code named} lists all the action's nodes.
-     */
-    static Evidence of(
-        ProcessControl control,
-        Map<FaultyNode, Life> lives,
-        List<FaultyNode> named,
-        boolean stopped)
-        throws IOException, InterruptedException {
-      Deadline deadline = Deadline.in(LIMIT);
-      List<String> seen = new ArrayList<>();
-      Map<String, Object> details = new TreeMap<>();
-      boolean proven = !named.isEmpty();
-      for (Map.Entry<FaultyNode, Life> entry : lives.entrySet()) {
-        Life life = entry.getValue();
-        boolean so =
-            deadline.poll(() -> {
-              ProcessControl.Held now = control.look(life);
-              return now.held() == (stopped ? now.threads() : 0);
-            });
-        ProcessControl.Held held = control.look(life);
-        proven &= so && (held.threads() > 0 || !stopped);
-        String name = entry.getKey().name();
-        seen.add(
-            "%s (pid %d): %d of %d threads %s"
-                .formatted(name, life.pid(), held.held(), held.threads(), held.how()));
-        details.put(name, held.held());
-      }
-      for (FaultyNode node : named) {
-        if (!lives.containsKey(node)) {
-          boolean down = node.running().isEmpty();
-          proven &= !stopped;
-          seen.add(node.name() + (down ? " is down" : " stays paused due to another fault"));
-        }
-      }
-      return new Evidence(proven, String.join(", ", seen), details);
+  /**
+   * Proves a pause or its end from the kernel's thread states. Polls until the signalled {@code
+   * lives} are all paused (if {@code stopped}) or all running, or time runs out.
+   */
+  private Evidence threadStates(FaultAction action, Map<FaultyNode, Life> lives, boolean stopped)
+      throws IOException, InterruptedException {
+    Deadline deadline = Deadline.in(SIGNAL_LIMIT);
+    List<FaultyNode> named = named(action);
+    List<String> seen = new ArrayList<>();
+    Map<String, Object> details = new TreeMap<>();
+    boolean proven = !named.isEmpty();
+    for (Map.Entry<FaultyNode, Life> entry : lives.entrySet()) {
+      Life life = entry.getValue();
+      boolean so =
+          deadline.poll(() -> {
+            ProcessControl.Held now = control.look(life);
+            return now.held() == (stopped ? now.threads() : 0);
+          });
+      ProcessControl.Held held = control.look(life);
+      proven &= so && (held.threads() > 0 || !stopped);
+      String name = entry.getKey().name();
+      seen.add(
+          "%s (pid %d): %d of %d threads %s"
+              .formatted(name, life.pid(), held.held(), held.threads(), held.how()));
+      details.put(name, held.held());
     }
+    for (FaultyNode node : named) {
+      if (!lives.containsKey(node)) {
+        boolean down = node.running().isEmpty();
+        proven &= !stopped;
+        seen.add(node.name() + (down ? " is down" : " stays paused due to another fault"));
+      }
+    }
+    return new Evidence(proven, String.join(", ", seen), details);
   }
 }

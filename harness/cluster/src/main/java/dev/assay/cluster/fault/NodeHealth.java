@@ -15,19 +15,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Queries the status of nodes on their own ports. Calls block for a bounded time. */
-public final class NodeHealth {
+public record NodeHealth(SystemUnderTest system) {
   private static final int LOG_LINES = 3;
   private static final int LOG_BYTES = 1_000;
 
   private static final String FOREGROUND = ": run the server in the foreground";
   private static final String LEFT =
       "; the server has detached from its original process" + FOREGROUND;
-
-  private final SystemUnderTest system;
-
-  public NodeHealth(SystemUnderTest system) {
-    this.system = system;
-  }
 
   public NodeStatus status(FaultyNode node) {
     return node.listens()

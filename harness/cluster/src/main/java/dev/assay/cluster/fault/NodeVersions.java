@@ -1,6 +1,7 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest;
 import java.util.Map;
 import java.util.Set;
@@ -25,9 +26,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     Map<String, String> present = new TreeMap<>();
     Map<String, String> named = new TreeMap<>();
     settings.forEach((name, value) -> {
-      if (name.equals(OLDER)) {
-        throw new IllegalArgumentException("the setting " + OLDER + " needs a key after the dot");
-      }
+      Arguments.refuse(name.equals(OLDER), "the setting " + OLDER + " needs a key after the dot");
       if (name.startsWith(OLDER)) {
         named.put(name.substring(OLDER.length()), value);
       } else {
@@ -46,10 +45,9 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
       return;
     }
     for (String made : older.keySet()) {
-      if (present.containsKey(made)) {
-        throw new IllegalArgumentException(
-            "do not set %s: the upgrade fault sets it to select the older version".formatted(made));
-      }
+      Arguments.refuse(
+          present.containsKey(made),
+          "do not set %s: the upgrade fault sets it to select the older version".formatted(made));
     }
   }
 

@@ -4,7 +4,6 @@ import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,25 +16,17 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * {@code upgrade}: kills a node that runs an older version and restarts it on the version under
  * test. As proof, its reported version or its running program must change.
+ *
+ * @param line the system's {@link SystemUnderTest#versionLine}
  */
-public final class UpgradeFaults implements FaultFamily {
+public record UpgradeFaults(NodeFaults processes, NodeHealth health, String line)
+    implements FaultFamily {
 
   /** How long to wait for a node that another fault holds down. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** The most characters shown of a version. */
   private static final int MOST = 200;
-
-  private final NodeFaults processes;
-  private final NodeHealth health;
-  private final String line;
-
-  /** {@code line} is the system's {@link SystemUnderTest#versionLine}. */
-  public UpgradeFaults(NodeFaults processes, NodeHealth health, String line) {
-    this.processes = processes;
-    this.health = health;
-    this.line = line;
-  }
 
   @Override
   public Set<ActionKind> kinds() {

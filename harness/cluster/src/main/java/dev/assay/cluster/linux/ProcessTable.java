@@ -41,8 +41,8 @@ public final class ProcessTable {
   }
 
   /** The live threads of all processes of a process group. */
-  public static List<ProcessState> threadsOfGroup(long group) {
-    return group(group).stream()
+  public static List<ProcessState> threads(List<ProcessState> processes) {
+    return processes.stream()
         .flatMap(process -> threads(process.pid()).stream())
         .filter(thread -> !thread.endedThread())
         .toList();

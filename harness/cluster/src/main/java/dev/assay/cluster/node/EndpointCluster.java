@@ -4,19 +4,16 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.command.CommandFaults;
 import dev.assay.cluster.command.FaultCommands;
-import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -32,9 +29,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** An already running cluster, with one node ({@code n1}, {@code n2}, ...) per endpoint. */
 public final class EndpointCluster extends RealCluster {
@@ -51,7 +50,6 @@ public final class EndpointCluster extends RealCluster {
   private final CommandFaults commands;
   private final Map<String, Endpoint> nodes;
   private final RunRecord run;
-  private final FaultDispatcher dispatcher;
   private final Consumer<List<StillBroken>> left;
 
   private EndpointCluster(
@@ -67,7 +65,7 @@ public final class EndpointCluster extends RealCluster {
     this.run = run;
     this.commands = commands;
     this.left = left;
-    this.dispatcher = new FaultDispatcher(List.of(new LinkFaults(proxy), commands));
+    dispatcher.add(List.of(new LinkFaults(proxy), commands));
   }
 
   /**
@@ -93,8 +91,7 @@ public final class EndpointCluster extends RealCluster {
       String name = "n" + (nodes.size() + 1);
       called.put(name, names.get(nodes.size()));
       nodes.put(name, endpoint);
-      Link link = new Link(FaultAction.CLIENTS, name);
-      routes.add(new Route(link, CLIENT_PORT, endpoint.host(), endpoint.port()));
+      routes.add(Route.ofClients(name, endpoint.host(), endpoint.port()));
     }
     LinkProxy proxy = LinkProxy.open(routes);
     try {
@@ -117,19 +114,22 @@ public final class EndpointCluster extends RealCluster {
 
   /** Why a client cannot connect to the endpoint; empty if it can. */
   private static String unreachable(Endpoint endpoint) {
-    String problem = "the endpoint " + endpoint + " is unreachable (%s)";
-    try (Socket socket = new Socket()) {
+    String why = connect(endpoint, true);
+    return why.isEmpty() ? "" : "the endpoint " + endpoint + " is unreachable (" + why + ")";
+  }
+
+  /** Returns the error, or "". If {@code staysOpen}, the server must not close at once either. */
+  private static String connect(Endpoint endpoint, boolean staysOpen) {
+    Socket socket = new Socket();
+    try (socket) {
       socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_MILLIS);
       socket.setSoTimeout(HANG_UP_MILLIS);
-      try {
-        return socket.getInputStream().read() < 0 ? problem.formatted("closed at once") : "";
-      } catch (SocketTimeoutException _) {
-        return "";
-      }
+      return staysOpen && socket.getInputStream().read() < 0 ? "closed at once" : "";
     } catch (UnknownHostException _) {
-      return problem.formatted("no such host");
+      return "no such host";
     } catch (IOException e) {
-      return problem.formatted(e.getMessage());
+      boolean silent = e instanceof SocketTimeoutException && socket.isConnected();
+      return silent ? "" : String.valueOf(e.getMessage());
     }
   }
 
@@ -138,7 +138,10 @@ public final class EndpointCluster extends RealCluster {
       throws EnvironmentException, InterruptedException {
     Deadline deadline = Deadline.in(LOOK_LIMIT);
     Map<Endpoint, CompletableFuture<String>> looks = new LinkedHashMap<>();
-    endpoints.forEach(endpoint -> looks.put(endpoint, look(endpoint)));
+    // Daemon threads, since looking up a name has no time limit.
+    Executor threads = Thread.ofPlatform().daemon().name("endpoint-check")::start;
+    endpoints.forEach(each ->
+        looks.put(each, CompletableFuture.supplyAsync(() -> connect(each, false), threads)));
     for (Map.Entry<Endpoint, CompletableFuture<String>> look : looks.entrySet()) {
       String wrong;
       try {
@@ -148,31 +151,9 @@ public final class EndpointCluster extends RealCluster {
       } catch (ExecutionException e) {
         throw new IllegalStateException(e);
       }
-      if (!wrong.isEmpty()) {
-        throw new EnvironmentException(
-            "the endpoint " + look.getKey() + " cannot be reached: " + wrong);
-      }
+      EnvironmentException.refuse(
+          !wrong.isEmpty(), "the endpoint " + look.getKey() + " cannot be reached: " + wrong);
     }
-  }
-
-  /** On a daemon thread, since looking up a name has no time limit. */
-  private static CompletableFuture<String> look(Endpoint endpoint) {
-    CompletableFuture<String> found = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .daemon()
-        .name("look at " + endpoint)
-        .start(() -> {
-          try (Socket socket = new Socket()) {
-            InetAddress address = InetAddress.getByName(endpoint.host());
-            socket.connect(new InetSocketAddress(address, endpoint.port()), CONNECT_MILLIS);
-            found.complete("");
-          } catch (UnknownHostException _) {
-            found.complete("no such host");
-          } catch (IOException | RuntimeException e) {
-            found.complete(String.valueOf(e.getMessage()));
-          }
-        });
-    return found;
   }
 
   @Override
@@ -200,16 +181,8 @@ public final class EndpointCluster extends RealCluster {
   }
 
   @Override
-  protected FaultDispatcher dispatcher() {
-    return dispatcher;
-  }
-
-  @Override
-  protected StatusQuestion question(String node) {
-    Endpoint endpoint = nodes.get(node);
-    if (endpoint == null) {
-      throw new IllegalArgumentException("no such node: " + node);
-    }
+  protected Supplier<NodeStatus> question(String node) {
+    Endpoint endpoint = Arguments.found(nodes.get(node), "no such node: " + node);
     return () -> system.statusOf(endpoint.host(), endpoint.port());
   }
 

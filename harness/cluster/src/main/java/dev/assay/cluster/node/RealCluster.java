@@ -5,20 +5,22 @@ import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.Cluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A cluster of real servers that clients reach over the network. */
 public abstract class RealCluster implements Cluster {
-  /** The name of a node's client port in the proxy's routes. */
-  public static final String CLIENT_PORT = "client";
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
+
+  /** A subclass adds its fault families in its constructor, and closes the dispatcher. */
+  protected final FaultDispatcher dispatcher = new FaultDispatcher(List.of());
 
   private final LinkProxy proxy;
 
@@ -26,21 +28,12 @@ public abstract class RealCluster implements Cluster {
     this.proxy = proxy;
   }
 
-  /** Runs the cluster's faults and other blocking work. */
-  protected abstract FaultDispatcher dispatcher();
-
   /** Prepares a status query; throws {@code IllegalArgumentException} for an unknown node. */
-  protected abstract StatusQuestion question(String node);
-
-  /** A blocking query of a node's status. */
-  @FunctionalInterface
-  public interface StatusQuestion {
-    NodeStatus ask();
-  }
+  protected abstract Supplier<NodeStatus> question(String node);
 
   /** The {@code host:port} at which clients reach a node through the fault proxy. */
   public final String address(String node) {
-    return "127.0.0.1:" + proxy.port(new Link(FaultAction.CLIENTS, node), CLIENT_PORT);
+    return "127.0.0.1:" + proxy.clientPort(node);
   }
 
   protected final LinkProxy proxy() {
@@ -49,12 +42,11 @@ public abstract class RealCluster implements Cluster {
 
   @Override
   public final void status(String node, Consumer<NodeStatus> done) {
-    StatusQuestion question = question(node);
+    Supplier<NodeStatus> question = question(node);
     CompletableFuture<NodeStatus> answer = new CompletableFuture<>();
-    dispatcher()
-        .execute(
-            () -> answer.complete(question.ask()),
-            () -> answer.complete(unreachable(FaultDispatcher.CLOSED)));
+    dispatcher.execute(
+        () -> answer.complete(question.get()),
+        () -> answer.complete(unreachable(FaultDispatcher.CLOSED)));
     var _ =
         answer
             .completeOnTimeout(
@@ -70,16 +62,16 @@ public abstract class RealCluster implements Cluster {
   public void skipShutdown() {}
 
   public final Set<ActionKind> supportedActions() {
-    return dispatcher().kinds();
+    return dispatcher.kinds();
   }
 
   @Override
   public final void inject(FaultAction action, Consumer<Evidence> done) {
-    dispatcher().inject(action, done);
+    dispatcher.inject(action, done);
   }
 
   @Override
   public final void heal(FaultAction action, Consumer<Evidence> done) {
-    dispatcher().heal(action, done);
+    dispatcher.heal(action, done);
   }
 }

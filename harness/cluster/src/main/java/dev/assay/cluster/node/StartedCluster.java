@@ -1,5 +1,6 @@
 package dev.assay.cluster.node;
 
+import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
@@ -13,6 +14,8 @@ import dev.assay.cluster.fault.UpgradeFaults;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.resource.ResourceFaults;
 import dev.assay.cluster.resource.ResourceLimiter;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
@@ -21,7 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,21 +70,26 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return families;
   }
 
+  /** The faults of {@link #nodeFaults} on this machine. Each reason may be empty. */
+  protected static Capabilities ofNodes(String noDisks, String noCgroups) {
+    return Capabilities.of(Set.of(ActionKind.KILL, ActionKind.STOP, ActionKind.PAUSE), "")
+        .and(Capabilities.of(Set.of(ActionKind.MEMBERSHIP, ActionKind.UPGRADE), ""))
+        .and(Capabilities.of(NodeDisks.actions(), noDisks))
+        .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
+        .and(Capabilities.of(ResourceFaults.KINDS, noCgroups));
+  }
+
   @Override
   public final List<String> nodes() {
     return List.copyOf(nodes.keySet());
   }
 
   protected final N node(String name) {
-    N node = nodes.get(name);
-    if (node == null) {
-      throw new IllegalArgumentException("no such node: " + name);
-    }
-    return node;
+    return Arguments.found(nodes.get(name), "no such node: " + name);
   }
 
   @Override
-  protected final StatusQuestion question(String node) {
+  protected final Supplier<NodeStatus> question(String node) {
     N asked = node(node);
     return () -> health.status(asked);
   }
@@ -96,7 +106,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final void start(Consumer<String> done) {
-    dispatcher().execute(() -> done.accept(started()), () -> done.accept(FaultDispatcher.CLOSED));
+    dispatcher.execute(() -> done.accept(started()), () -> done.accept(FaultDispatcher.CLOSED));
   }
 
   private String started() {
@@ -125,10 +135,9 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     String[] parts = moment.split(" ", 2);
     NodeTrigger trigger =
         parts.length < 2 ? null : new NodeTrigger(node(parts[0]), health, parts[1]);
-    dispatcher()
-        .execute(
-            () -> done.accept(trigger != null && trigger.await(nanos) ? parts[0] : ""),
-            () -> done.accept(""));
+    dispatcher.execute(
+        () -> done.accept(trigger != null && trigger.await(nanos) ? parts[0] : ""),
+        () -> done.accept(""));
   }
 
   @Override

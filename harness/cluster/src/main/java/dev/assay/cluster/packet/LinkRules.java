@@ -7,7 +7,6 @@ import static dev.assay.core.fault.ActionKind.LOSS;
 import static dev.assay.core.fault.ActionKind.RESET;
 
 import dev.assay.cluster.fault.LinkFaults;
-import dev.assay.cluster.packet.NetworkFaults.LinkQuality;
 import dev.assay.cluster.packet.PacketRule.Kind;
 import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.core.fault.ActionKind;
@@ -86,7 +85,7 @@ final class LinkRules {
     Map<Integer, LinkDelay> delays = new TreeMap<>();
     Map<Integer, Long> rates = new TreeMap<>();
     faults(link, DELAY).forEach(fault -> delays.put(fault.id(), LinkFaults.delayOf(fault)));
-    faults(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkQuality.rate(fault)));
+    faults(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkFaults.rate(fault)));
     return new NetworkStack.Shape(delays, rates);
   }
 
@@ -106,7 +105,7 @@ final class LinkRules {
         rules.add(new PacketRule(both ? Kind.DROP_ALL : Kind.DROP_DATA, address, 0));
       }
       faults(link, LOSS)
-          .map(LinkQuality::percent)
+          .map(LinkFaults::percent)
           .forEach(percent -> rules.add(new PacketRule(Kind.LOSE, address, percent)));
       if (has(link, DELAY, BANDWIDTH)) {
         rules.add(new PacketRule(Kind.QUEUE, address, queue(from)));

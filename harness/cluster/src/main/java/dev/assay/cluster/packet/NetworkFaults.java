@@ -4,6 +4,7 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.LinkUse;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
 import dev.assay.cluster.proxy.TokenBucket;
@@ -58,10 +59,6 @@ public final class NetworkFaults implements FaultFamily {
     return kinds;
   }
 
-  private interface Deed {
-    Evidence of(FaultAction action) throws IOException, InterruptedException;
-  }
-
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     Deed between =
@@ -83,19 +80,19 @@ public final class NetworkFaults implements FaultFamily {
 
   private Evidence worsen(FaultAction action) throws IOException, InterruptedException {
     LinkQuality.Before before = quality.begin(action);
-    return proveOf(action.links(), () -> quality.proof(action, before));
+    return proveOf(action, _ -> quality.proof(action, before));
   }
 
   private Evidence better(FaultAction action) throws IOException, InterruptedException {
     network.heal(action.id());
-    return proveOf(action.links(), () -> quality.sound(action));
+    return proveOf(action, _ -> quality.sound(action));
   }
 
   /** Applies one step to the links between nodes and the other to the client links. */
   private static Evidence both(FaultAction action, Deed between, Deed ofClients)
       throws IOException, InterruptedException {
-    List<Link> own = action.links().stream().filter(NetworkFaults::ofClients).toList();
-    List<Link> rest = action.links().stream().filter(link -> !ofClients(link)).toList();
+    List<Link> own = action.links().stream().filter(link -> !LinkUse.betweenNodes(link)).toList();
+    List<Link> rest = action.links().stream().filter(LinkUse::betweenNodes).toList();
     if (own.isEmpty()) {
       return between.of(action);
     }
@@ -103,17 +100,7 @@ public final class NetworkFaults implements FaultFamily {
     if (rest.isEmpty()) {
       return atClients;
     }
-    Evidence atNodes = between.of(with(action, rest));
-    Map<String, Object> details = new TreeMap<>(atNodes.details());
-    details.putAll(atClients.details());
-    return new Evidence(
-        atNodes.proven() && atClients.proven(),
-        atNodes.proof() + "; " + atClients.proof(),
-        details);
-  }
-
-  private static boolean ofClients(Link link) {
-    return link.from().equals(FaultAction.CLIENTS) || link.to().equals(FaultAction.CLIENTS);
+    return Evidence.all(List.of(between.of(with(action, rest)), atClients), "; ");
   }
 
   private static FaultAction with(FaultAction action, List<Link> links) {
@@ -124,8 +111,8 @@ public final class NetworkFaults implements FaultFamily {
     List<Link> links = action.links();
     network.begin(action);
     return proveOf(
-        links,
-        () -> {
+        action,
+        _ -> {
           List<Link> beside = network.openBeside(links).stream().limit(CONTROLS).toList();
           List<LinkProbe> dead = network.look(links, SILENCE, 0);
           List<LinkProbe> control = network.look(beside, LIMIT, 0);
@@ -142,7 +129,7 @@ public final class NetworkFaults implements FaultFamily {
                       dead.size(),
                       stopped.all(),
                       stopped.ofServers(),
-                      control(control));
+                      EvidenceText.control(control));
           Map<String, Object> details = EvidenceText.matrix(dead);
           details.putAll(EvidenceText.matrix(control));
           details.put("dropped", stopped.all());
@@ -152,27 +139,12 @@ public final class NetworkFaults implements FaultFamily {
         });
   }
 
-  /** Describes the control probes over the links that were not cut. */
-  private static String control(List<LinkProbe> control) {
-    if (control.isEmpty()) {
-      return "; no control link between running nodes is available";
-    }
-    return control.stream()
-        .filter(probe -> !probe.arrived())
-        .findFirst()
-        .map(dead -> ", but the probe also failed from " + dead.words() + ", which is not cut")
-        .orElseGet(() ->
-            ", while %s took %s"
-                .formatted(
-                    control.getFirst().words(), EvidenceText.millis(control.getFirst().nanos())));
-  }
-
   private Evidence joined(FaultAction action) throws IOException, InterruptedException {
     long dropped = network.stopped(action.links()).ofServers();
     network.heal(action.id());
     return proveOf(
-        action.links(),
-        () -> {
+        action,
+        _ -> {
           List<Link> open = network.open(action.links());
           Deadline deadline = Deadline.in(LIMIT);
           List<LinkProbe> seen = network.look(open, LIMIT, 0);
@@ -183,11 +155,7 @@ public final class NetworkFaults implements FaultFamily {
           String proof =
               seen.isEmpty()
                   ? "rules removed; not probed: each link has a node down or another cut"
-                  : "%s %s%s"
-                      .formatted(
-                          EvidenceText.links(seen.stream().map(LinkProbe::link).toList()),
-                          alive ? "is reachable again" : "is still unreachable",
-                          EvidenceText.slowest(seen));
+                  : EvidenceText.reachable(seen.stream().map(LinkProbe::link).toList(), seen);
           Map<String, Object> details = EvidenceText.matrix(seen);
           details.put(OF_SERVERS, dropped);
           return new Evidence(
@@ -224,7 +192,9 @@ public final class NetworkFaults implements FaultFamily {
    * Runs a proof once both ends of some link run, since other faults may have killed them. Repeats
    * a failed proof if a node died or restarted during it.
    */
-  private Evidence proveOf(List<Link> links, Proof proof) throws IOException, InterruptedException {
+  private Evidence proveOf(FaultAction action, Deed proof)
+      throws IOException, InterruptedException {
+    List<Link> links = action.links();
     Deadline deadline = Deadline.in(ENDS_LIMIT);
     while (true) {
       var _ = deadline.poll(() -> network.someRuns(links));
@@ -232,17 +202,13 @@ public final class NetworkFaults implements FaultFamily {
       Evidence evidence;
       // One proof at a time.
       synchronized (this) {
-        evidence = proof.run();
+        evidence = proof.of(action);
       }
       boolean undisturbed = before.equals(network.lives()) && network.someRuns(links);
       if (evidence.proven() || undisturbed || deadline.passed()) {
         return evidence;
       }
     }
-  }
-
-  private interface Proof {
-    Evidence run() throws IOException, InterruptedException;
   }
 
   /** An established connection in the namespace of a link's receiver. */
@@ -291,19 +257,11 @@ public final class NetworkFaults implements FaultFamily {
       return kind == ActionKind.LOSS || kind == ActionKind.DELAY || kind == ActionKind.BANDWIDTH;
     }
 
-    static int percent(FaultAction action) {
-      return Math.toIntExact(action.figure("lossPercent", 20));
-    }
-
-    static long rate(FaultAction action) {
-      return action.figure("bytesPerSecond", 16_000);
-    }
-
     /** The number of bytes sent to measure a link. */
     private static int size(FaultAction action) {
       return action.kind() == ActionKind.DELAY
           ? 0
-          : Math.clamp(rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
+          : Math.clamp(LinkFaults.rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
     }
 
     /** The minimum latency under the fault. */
@@ -311,7 +269,8 @@ public final class NetworkFaults implements FaultFamily {
       if (action.kind() == ActionKind.DELAY) {
         return LinkFaults.delayOf(action).leastNanos();
       }
-      return TokenBucket.nanos(size(action) - PacketLine.burst(rate(action)), rate(action));
+      return TokenBucket.nanos(
+          size(action) - PacketLine.burst(LinkFaults.rate(action)), LinkFaults.rate(action));
     }
 
     /** Measures a baseline, then applies the fault. */
@@ -357,7 +316,7 @@ public final class NetworkFaults implements FaultFamily {
           "%s at %d %% loss: of %d datagrams, %d were lost (%d before); %d packets dropped"
               .formatted(
                   EvidenceText.links(seen.stream().map(DatagramLossProbe::link).toList()),
-                  percent(action),
+                  LinkFaults.percent(action),
                   seen.size() * DatagramLossProbe.SENT,
                   seen.size() * DatagramLossProbe.SENT - arrived,
                   before.volleys().stream()

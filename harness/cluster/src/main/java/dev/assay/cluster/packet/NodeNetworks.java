@@ -5,6 +5,7 @@ import dev.assay.cluster.Parallel;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.Arguments;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -220,10 +221,6 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   NetworkedNode node(String name) {
-    NetworkedNode node = nodes.get(name);
-    if (node == null) {
-      throw new IllegalArgumentException("no such node: " + name);
-    }
-    return node;
+    return Arguments.found(nodes.get(name), "no such node: " + name);
   }
 }

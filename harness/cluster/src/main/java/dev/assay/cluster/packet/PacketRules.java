@@ -3,7 +3,9 @@ package dev.assay.cluster.packet;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.packet.NetworkStack.Stopped;
+import dev.assay.cluster.packet.PacketRule.Kind;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,8 +42,8 @@ public final class PacketRules {
   public static Capabilities capabilities(List<String> unshare, String lack) {
     String statistic = "the iptables statistic match (CONFIG_NETFILTER_XT_MATCH_STATISTIC)";
     String cuts =
-        lack.isEmpty() ? lacking(unshare, deaf(TRIED), "a packet filter for iptables") : lack;
-    String losses = cuts.isEmpty() ? lacking(unshare, losing(TRIED, 50), statistic) : cuts;
+        lack.isEmpty() ? lacking(unshare, Kind.DROP_ALL, "a packet filter for iptables") : lack;
+    String losses = cuts.isEmpty() ? lacking(unshare, Kind.LOSE, statistic) : cuts;
     return capabilities(cuts, losses, cuts.isEmpty() ? queuesLack(unshare) : cuts);
   }
 
@@ -56,7 +58,7 @@ public final class PacketRules {
     String queues =
         "packet queues, NFQUEUE (CONFIG_NETFILTER_NETLINK_QUEUE and"
             + " CONFIG_NETFILTER_XT_TARGET_NFQUEUE)";
-    return lacking(unshare, held(TRIED, 1), queues);
+    return lacking(unshare, Kind.QUEUE, queues);
   }
 
   /** The rules in the syntax of iptables. */
@@ -65,53 +67,32 @@ public final class PacketRules {
   }
 
   private static List<String> of(PacketRule rule) {
+    String from = "-s " + rule.address();
+    String tcp = from + " -p tcp ";
     return switch (rule.kind()) {
-      case RESET -> resetting(rule.address());
-      case DROP_ALL -> deaf(rule.address());
-      case DROP_DATA -> deafToData(rule.address());
+      case RESET -> List.of(tcp + "! --tcp-flags RST RST -j REJECT --reject-with tcp-reset");
+      case DROP_ALL -> List.of(tcp + "--dport " + PROBES + " -j DROP", from + " -j DROP");
+      // ACKs pass, or the other direction would stall too. A segment with data has the PSH flag or
+      // is longer than any empty one.
+      case DROP_DATA ->
+          List.of(
+              tcp + "--dport " + PROBES + " --tcp-flags PSH PSH -j DROP",
+              tcp + "--tcp-flags PSH PSH -j DROP",
+              tcp + "-m length --length " + (LONGEST_EMPTY + 1) + ":65535 -j DROP",
+              from + " ! -p tcp -j DROP");
       case LOSE -> losing(rule.address(), rule.number());
-      case QUEUE -> held(rule.address(), rule.number());
+      // The packets pass if no program serves the queue.
+      case QUEUE -> List.of(from + " -j NFQUEUE --queue-num " + rule.number() + " --queue-bypass");
     };
-  }
-
-  /** Drops everything from that address. */
-  static List<String> deaf(String address) {
-    return List.of(
-        "-s " + address + " -p tcp --dport " + PROBES + " -j DROP", "-s " + address + " -j DROP");
-  }
-
-  /**
-   * Drops data from that address but not ACKs, without which the other direction would stall too. A
-   * segment with data has the PSH flag or is longer than any empty one.
-   */
-  static List<String> deafToData(String address) {
-    String tcp = "-s " + address + " -p tcp ";
-    return List.of(
-        tcp + "--dport " + PROBES + " --tcp-flags PSH PSH -j DROP",
-        tcp + "--tcp-flags PSH PSH -j DROP",
-        tcp + "-m length --length " + (LONGEST_EMPTY + 1) + ":65535 -j DROP",
-        "-s " + address + " ! -p tcp -j DROP");
-  }
-
-  /** Answers TCP segments from that address with a reset. */
-  static List<String> resetting(String address) {
-    return List.of(
-        "-s " + address + " -p tcp ! --tcp-flags RST RST -j REJECT --reject-with tcp-reset");
   }
 
   /** Drops each packet from that address independently with the given probability. */
   static List<String> losing(String address, int percent) {
-    if (percent < 1 || percent > 99) {
-      throw new IllegalArgumentException("packet loss must be 1 to 99 %, not " + percent + " %");
-    }
+    Arguments.refuse(
+        percent < 1 || percent > 99, "packet loss must be 1 to 99 %, not " + percent + " %");
     return List.of(
         "-s %s -m statistic --mode random --probability 0.%02d -j DROP"
             .formatted(address, percent));
-  }
-
-  /** Queues packets from that address; they pass if no program serves the queue. */
-  static List<String> held(String address, int queue) {
-    return List.of("-s %s -j NFQUEUE --queue-num %d --queue-bypass".formatted(address, queue));
   }
 
   /** Replaces the chain's rules atomically. */
@@ -121,7 +102,8 @@ public final class PacketRules {
   }
 
   /** Tests rules in a scratch network namespace; returns what is missing, or empty. */
-  private static String lacking(List<String> unshare, Collection<String> rules, String what) {
+  private static String lacking(List<String> unshare, Kind kind, String what) {
+    List<String> rules = of(new PacketRule(kind, TRIED, kind == Kind.LOSE ? 50 : 1));
     List<String> words = new ArrayList<>(unshare);
     words.addAll(List.of(Program.path("iptables-restore"), "-w", "-n"));
     try {

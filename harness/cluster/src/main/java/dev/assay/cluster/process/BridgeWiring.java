@@ -6,16 +6,12 @@ import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
-import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.node.AddressedPlans;
-import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
-import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
@@ -70,8 +66,7 @@ final class BridgeWiring implements Wiring {
     List<Route> routes = new ArrayList<>();
     for (NodePlan plan : plans) {
       hosts.append(plan.listenHost() + " " + plan.name() + "\n");
-      routes.add(
-          new Route(clients(plan), RealCluster.CLIENT_PORT, plan.listenHost(), plan.clientPort()));
+      routes.add(Route.ofClients(plan.name(), plan.listenHost(), plan.clientPort()));
     }
     Path file = Files.writeString(parent.resolveSibling("hosts"), hosts);
     var _ = Program.run("", List.of("mount", "--bind", file.toString(), "/etc/hosts"));
@@ -119,10 +114,6 @@ final class BridgeWiring implements Wiring {
     return holder.pid();
   }
 
-  private static Link clients(NodePlan plan) {
-    return new Link(FaultAction.CLIENTS, plan.name());
-  }
-
   private long holder(String name) {
     return Objects.requireNonNull(holders.get(name));
   }
@@ -150,16 +141,12 @@ final class BridgeWiring implements Wiring {
 
   @Override
   public NodePlan statusPlan(NodePlan plan) {
-    return plan.withClientPort(status.port(clients(plan), RealCluster.CLIENT_PORT));
+    return plan.withClientPort(status.clientPort(plan.name()));
   }
 
   @Override
   public boolean listens(NodePlan plan) {
-    try {
-      return !knownPort || SocketTable.listens(holder(plan.name()), plan.clientPort());
-    } catch (IOException _) {
-      return true;
-    }
+    return !knownPort || Wiring.super.listens(plan);
   }
 
   @Override
@@ -186,11 +173,6 @@ final class BridgeWiring implements Wiring {
     network = new NodeNetworks(members);
     network.applyAll();
     return new NetworkFaults(network, new LinkFaults(proxy), LinkFaults.KINDS);
-  }
-
-  @Override
-  public boolean reachesPeers() {
-    return true;
   }
 
   @Override

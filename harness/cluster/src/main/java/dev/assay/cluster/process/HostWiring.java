@@ -4,10 +4,8 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.Privileges;
-import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +25,6 @@ record HostWiring(LinkProxy proxy, List<NodePlan> plans, Deadline.Condition most
   @Override
   public List<String> starting(NodePlan plan) {
     return Privileges.admin() && Sandbox.Owner.current().uid() != 0 ? UNPRIVILEGED : List.of();
-  }
-
-  @Override
-  public boolean listens(NodePlan plan) {
-    try {
-      return SocketTable.listens(ProcessHandle.current().pid(), plan.clientPort());
-    } catch (IOException _) {
-      return true;
-    }
   }
 
   @Override

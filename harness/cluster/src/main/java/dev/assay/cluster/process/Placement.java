@@ -1,5 +1,6 @@
 package dev.assay.cluster.process;
 
+import dev.assay.cluster.linux.SocketTable;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +18,12 @@ interface Placement {
 
   /** False if the node is known not to listen, though its status port accepts connections. */
   default boolean listens(NodePlan plan) {
-    return true;
+    OptionalLong pid = namespace(plan);
+    try {
+      return pid.isEmpty() || SocketTable.listens(pid.getAsLong(), plan.clientPort());
+    } catch (IOException _) {
+      return true;
+    }
   }
 
   /** The pid of a process in the node's network namespace; empty if it shares the harness's. */

@@ -6,7 +6,6 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.disk.NodeDisks;
-import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.fault.FaultyNode.Life;
@@ -23,7 +22,6 @@ import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
-import dev.assay.cluster.resource.ResourceFaults;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.SystemUnderTest;
@@ -40,7 +38,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,13 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessCluster.class);
-  private static final Set<ActionKind> ALWAYS =
-      Set.of(
-          ActionKind.KILL,
-          ActionKind.STOP,
-          ActionKind.PAUSE,
-          ActionKind.MEMBERSHIP,
-          ActionKind.UPGRADE);
 
   private static final Duration TERM_LIMIT = Duration.ofSeconds(3);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(3);
@@ -66,7 +56,6 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private final NodeDisks disks;
   private final NodeClocks clocks;
   private final NodeCgroups groups;
-  private final FaultDispatcher dispatcher;
   private Signal stopSignal = Signal.TERM;
 
   private ProcessCluster(
@@ -101,15 +90,14 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     NodeFaults processes = new NodeFaults(nodes, health, new SignalControl());
     wiring.majority().ifPresent(processes::majorityIf);
     List<FaultFamily> families = nodeFaults(versions, processes, disks, clocks, limiter);
-    families.add(wiring.linkFaults(nodes, name -> question(name).ask()));
-    this.dispatcher = new FaultDispatcher(families);
+    families.add(wiring.linkFaults(nodes, name -> question(name).get()));
+    dispatcher.add(families);
   }
 
   private NodeCgroups groups(Set<ActionKind> planned, List<SystemUnderTest.NodePlan> plans)
       throws IOException {
     try {
-      Set<String> names =
-          plans.stream().map(SystemUnderTest.NodePlan::name).collect(Collectors.toSet());
+      List<String> names = plans.stream().map(SystemUnderTest.NodePlan::name).toList();
       return NodeCgroups.open(planned, names, run.mark());
     } catch (IOException e) {
       disks.close();
@@ -201,13 +189,10 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       Wiring.Factory factory)
       throws IOException {
     String missing = system.missing(settings);
-    if (!missing.isEmpty()) {
-      throw new EnvironmentException(missing);
-    }
-    if (!Program.isThere("setsid")) {
-      throw new EnvironmentException(
-          "the program setsid is missing (install the package util-linux)");
-    }
+    EnvironmentException.refuse(!missing.isEmpty(), missing);
+    EnvironmentException.refuse(
+        !Program.isThere("setsid"),
+        "the program setsid is missing (install the package util-linux)");
     NodeVersions versions = NodeVersions.of(settings, system);
     try {
       Wiring wiring = factory.open(folder.resolve("nodes"), versions.present());
@@ -224,11 +209,6 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   @Override
-  protected FaultDispatcher dispatcher() {
-    return dispatcher;
-  }
-
-  @Override
   protected void startAll() throws IOException, InterruptedException {
     for (NodeProcess node : nodes.values()) {
       var _ = node.start();
@@ -237,11 +217,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
   /** The supported action kinds, and the reasons for the unsupported ones. */
   public static Capabilities capabilities() {
-    return Capabilities.of(ALWAYS, "")
-        .and(Capabilities.of(LinkFaults.KINDS, ""))
-        .and(Capabilities.of(NodeDisks.actions(), NodeDisk.lack(false)))
-        .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
-        .and(Capabilities.of(ResourceFaults.KINDS, groupsLack()));
+    return ofNodes(NodeDisk.lack(false), groupsLack()).and(Capabilities.of(LinkFaults.KINDS, ""));
   }
 
   private static String groupsLack() {
@@ -332,11 +308,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
     @Override
     public Held look(Life life) {
-      List<ProcessState> threads =
-          life.processes().stream()
-              .flatMap(process -> ProcessTable.threads(process.pid()).stream())
-              .filter(thread -> !thread.endedThread())
-              .toList();
+      List<ProcessState> threads = ProcessTable.threads(life.processes());
       return new Held(
           threads.stream().filter(ProcessState::stopped).count(), threads.size(), "in state T");
     }

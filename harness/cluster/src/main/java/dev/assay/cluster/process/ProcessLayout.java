@@ -1,10 +1,8 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.Ports;
-import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
-import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -35,6 +33,10 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     int port(String name) {
       return Objects.requireNonNull(listen.get(name));
     }
+
+    Route route(Node from, String port) {
+      return new Route(new Link(from.name, name), port, port(port));
+    }
   }
 
   static ProcessLayout of(
@@ -54,7 +56,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
         listen.put(port, ports.take());
       }
       if (reach == Reach.BY_SOURCE) {
-        listen.put(RealCluster.CLIENT_PORT, clientPort);
+        listen.put(Route.CLIENT_PORT, clientPort);
       }
       nodes.add(new Node(name, number, folder, clientPort, listen));
     }
@@ -67,13 +69,10 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     for (Node to : nodes) {
       for (Node from : nodes) {
         if (!from.equals(to)) {
-          to.listen()
-              .forEach((port, target) ->
-                  routes.add(new Route(new Link(from.name(), to.name()), port, target)));
+          to.listen().keySet().forEach(port -> routes.add(to.route(from, port)));
         }
       }
-      Link clients = new Link(FaultAction.CLIENTS, to.name());
-      routes.add(new Route(clients, RealCluster.CLIENT_PORT, to.clientPort()));
+      routes.add(Route.ofClients(to.name(), "127.0.0.1", to.clientPort()));
     }
     return routes;
   }
@@ -93,8 +92,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
   private void announce(Node to, LinkProxy proxy) throws IOException {
     for (String port : to.listen().keySet()) {
       Map<String, Route> routes = new TreeMap<>();
-      nodes.forEach(from ->
-          routes.put(host(from), new Route(new Link(from.name(), to.name()), port, to.port(port))));
+      nodes.forEach(from -> routes.put(host(from), to.route(from, port)));
       Route own = Objects.requireNonNull(routes.remove(host(to)));
       proxy.announce(host(to), own, routes);
     }
@@ -109,10 +107,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     for (Node to : nodes) {
       if (!to.equals(from)) {
         to.listen()
-            .forEach((port, target) ->
-                routes.put(
-                    host(to) + ":" + target,
-                    new Route(new Link(from.name(), to.name()), port, target)));
+            .forEach((port, target) -> routes.put(host(to) + ":" + target, to.route(from, port)));
       }
     }
     return proxy.openGateway(routes);

@@ -16,12 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Nodes on the loopback interface, whose links all lead through the proxy. */
 record ProxyWiring(Ports ports, LinkProxy proxy, List<NodePlan> plans) implements Wiring {
-  private static final Logger LOG = LoggerFactory.getLogger(ProxyWiring.class);
 
   static Wiring.Factory of(SystemUnderTest system, int count, OptionalInt firstPort) {
     return (parent, settings) -> {
@@ -79,10 +76,6 @@ record ProxyWiring(Ports ports, LinkProxy proxy, List<NodePlan> plans) implement
   @Override
   public void close() {
     proxy.close();
-    try {
-      ports.close();
-    } catch (IOException e) {
-      LOG.warn("cannot release ports: {}", e.toString());
-    }
+    ports.close();
   }
 }

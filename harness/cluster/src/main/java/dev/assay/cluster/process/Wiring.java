@@ -27,7 +27,9 @@ interface Wiring extends Placement, AutoCloseable {
   FaultFamily linkFaults(Map<String, NodeProcess> nodes, Consumer<String> status)
       throws IOException, InterruptedException;
 
-  boolean reachesPeers();
+  default boolean reachesPeers() {
+    return true;
+  }
 
   /** The test of whether most nodes run, if some are not among the {@link #plans}. */
   default Optional<Deadline.Condition> majority() {

@@ -1,13 +1,12 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.core.run.Arguments;
 import java.util.SplittableRandom;
 
 /** The delay of a link: {@code nanos} plus or minus up to {@code jitterNanos}. */
 public record LinkDelay(long nanos, long jitterNanos) {
   public LinkDelay {
-    if (nanos < 0 || jitterNanos < 0) {
-      throw new IllegalArgumentException("negative delay: " + nanos + ", " + jitterNanos);
-    }
+    Arguments.refuse(nanos < 0 || jitterNanos < 0, "negative delay: " + nanos + ", " + jitterNanos);
   }
 
   public long leastNanos() {

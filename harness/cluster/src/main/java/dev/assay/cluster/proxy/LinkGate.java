@@ -50,7 +50,7 @@ public final class LinkGate {
   }
 
   /** The burst size, in bytes, of a link with this rate. */
-  static int slice(long bytesPerSecond) {
+  public static int slice(long bytesPerSecond) {
     return Math.clamp(bytesPerSecond / SLICES_PER_SECOND, 1, Integer.MAX_VALUE);
   }
 

@@ -1,6 +1,8 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.Arguments;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,8 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The proxy for all links of a cluster. Faults take effect at once, on live connections too.
@@ -119,6 +119,10 @@ public final class LinkProxy implements AutoCloseable {
         .port();
   }
 
+  public int clientPort(String node) {
+    return port(new Link(FaultAction.CLIENTS, node), Route.CLIENT_PORT);
+  }
+
   /**
    * Opens a SOCKS5 proxy for one node on 127.0.0.1 and returns its port. It forwards the given
    * addresses ({@code host:port}) to their routes and refuses all others. Not thread-safe.
@@ -157,11 +161,7 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   private RouteListener entrance(Route route) {
-    RouteListener entrance = entrances.get(route);
-    if (entrance == null) {
-      throw new IllegalArgumentException("no such route: " + route);
-    }
-    return entrance;
+    return Arguments.found(entrances.get(route), "no such route: " + route);
   }
 
   /** The routes, in the order in which they were given. */
@@ -191,11 +191,6 @@ public final class LinkProxy implements AutoCloseable {
   /** Throttles each of these links; excess bytes wait. */
   public void narrow(int fault, Collection<Link> links, long bytesPerSecond) {
     links.forEach(link -> gate(link).narrow(fault, bytesPerSecond));
-  }
-
-  /** The burst size, in bytes, of a throttled link. */
-  public static int atOnce(long bytesPerSecond) {
-    return LinkGate.slice(bytesPerSecond);
   }
 
   /** What a loss fault has dropped so far. */
@@ -228,16 +223,6 @@ public final class LinkProxy implements AutoCloseable {
   /** Like {@link #reset}, for probes, so that they see what a server sees. */
   public void resetProbes(Collection<Link> links) {
     connections(links, true).forEach(Connection::reset);
-  }
-
-  /** The connections of nodes and clients that have reached their targets. */
-  public Set<Ends> ends() {
-    return Stream.concat(entrances.values().stream(), loops.stream())
-        .flatMap(entrance -> entrance.connections().stream())
-        .filter(connection -> !connection.isProbe())
-        .map(Connection::ends)
-        .filter(Objects::nonNull)
-        .collect(Collectors.toSet());
   }
 
   /** The number of established node and client connections over these links. */

@@ -1,6 +1,7 @@
 package dev.assay.cluster.proxy;
 
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.core.run.Arguments;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -42,11 +43,7 @@ final class ProbeEcho implements AutoCloseable {
   }
 
   Receipt receipt(long token) {
-    Receipt receipt = expected.get(token);
-    if (receipt == null) {
-      throw new IllegalArgumentException("unexpected probe token: " + token);
-    }
-    return receipt;
+    return Arguments.found(expected.get(token), "unexpected probe token: " + token);
   }
 
   void forget(long token) {

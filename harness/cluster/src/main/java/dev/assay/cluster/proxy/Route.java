@@ -1,5 +1,6 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 
 /**
@@ -11,10 +12,16 @@ import dev.assay.core.fault.FaultAction.Link;
  * @param target the node's own port
  */
 public record Route(Link link, String port, String host, int target) {
+  /** The name of the port that clients connect to. */
+  public static final String CLIENT_PORT = "client";
 
   /** A route to a node on 127.0.0.1. */
   public Route(Link link, String port, int target) {
     this(link, port, "127.0.0.1", target);
+  }
+
+  public static Route ofClients(String node, String host, int target) {
+    return new Route(new Link(FaultAction.CLIENTS, node), CLIENT_PORT, host, target);
   }
 
   /** The reverse link, which carries the replies. */

@@ -132,7 +132,7 @@ public final class ResourceFaults implements FaultFamily {
     for (String name : action.nodes()) {
       Optional<Cgroup> group = group(name);
       if (group.isEmpty()) {
-        return new Evidence(false, name + " is down", Map.of());
+        return Evidence.unproven(name + " is down");
       }
       groups.put(name, group.get());
     }
@@ -314,9 +314,7 @@ public final class ResourceFaults implements FaultFamily {
             : action.nodes().stream()
                 .filter(name -> processes.node(name).running().isEmpty())
                 .toList();
-    Evidence again =
-        processes.replace(
-            new FaultAction(action.id(), action.kind(), ended, List.of(), action.parameters()));
+    Evidence again = processes.replace(action.on(ended));
     List<String> seen = new ArrayList<>();
     String what = ofCpu ? "CPU time" : "memory";
     free.forEach((name, isFree) -> {

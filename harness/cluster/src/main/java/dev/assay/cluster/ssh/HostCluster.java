@@ -3,7 +3,6 @@ package dev.assay.cluster.ssh;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
-import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.AddressedPlans;
@@ -13,8 +12,6 @@ import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
@@ -44,7 +41,6 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
 
   private final Map<String, Tunnel> tunnels;
   private final NodeNetworks network;
-  private final FaultDispatcher dispatcher;
   private volatile boolean closed;
   private boolean kill;
 
@@ -65,7 +61,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     List<Route> routes() {
       return plans.stream()
           .map(NodePlan::name)
-          .map(node -> new Route(new Link(FaultAction.CLIENTS, node), CLIENT_PORT, tunnel(node)))
+          .map(node -> Route.ofClients(node, "127.0.0.1", tunnel(node)))
           .toList();
     }
   }
@@ -84,7 +80,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     ofNodes.removeAll(LinkFaults.KINDS);
     this.network = new NodeNetworks(nodes);
     NetworkFaults links = new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS);
-    this.dispatcher = new FaultDispatcher(List.of(new HostFaults(nodes, ofNodes), links));
+    dispatcher.add(List.of(new HostFaults(nodes, ofNodes), links));
   }
 
   /**
@@ -122,7 +118,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       if (cluster != null) {
         cluster.close();
       }
-      closeAll(layout.tunnels());
+      layout.tunnels().values().forEach(Tunnel::close);
       throw e;
     }
   }
@@ -130,9 +126,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   private static Shipment shipment(SystemUnderTest system, NodePlan plan, Map<String, String> first)
       throws IOException, InterruptedException {
     String missing = system.missing(plan.settings());
-    if (!missing.isEmpty()) {
-      throw new EnvironmentException(missing);
-    }
+    EnvironmentException.refuse(!missing.isEmpty(), missing);
     Shipment shipment = new Shipment();
     Path nodes = plan.folder().resolveSibling("");
     // A description's command starts in the description's folder.
@@ -228,11 +222,6 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   }
 
   @Override
-  protected FaultDispatcher dispatcher() {
-    return dispatcher;
-  }
-
-  @Override
   protected void startAll() throws IOException, InterruptedException {
     Parallel.each(nodes.values(), RemoteNode::start);
   }
@@ -254,17 +243,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
-      closeAll(tunnels);
-    }
-  }
-
-  private static void closeAll(Map<String, Tunnel> tunnels) {
-    for (Tunnel tunnel : tunnels.values()) {
-      try {
-        tunnel.close();
-      } catch (IOException e) {
-        LOG.warn("cannot release a port: {}", e.toString());
-      }
+      tunnels.values().forEach(Tunnel::close);
     }
   }
 }

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
 /** Sends each node's part of a fault to its agent, all at once, and merges their evidence. */
 record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implements FaultFamily {
@@ -64,14 +63,9 @@ record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implemen
   }
 
   private Evidence merged(FaultAction action, Step step) throws IOException, InterruptedException {
-    Map<String, Evidence> parts = new ConcurrentSkipListMap<>();
-    Parallel.each(
-        action.nodes(), name -> parts.put(name, step.on(node(name), action.on(List.of(name)))));
-    Map<String, Object> details = new TreeMap<>();
-    parts.values().forEach(part -> details.putAll(part.details()));
-    return new Evidence(
-        !parts.isEmpty() && parts.values().stream().allMatch(Evidence::proven),
-        parts.values().stream().map(Evidence::proof).collect(Collectors.joining(", ")),
-        details);
+    return Evidence.all(
+        Parallel.map(
+            new TreeSet<>(action.nodes()), name -> step.on(node(name), action.on(List.of(name)))),
+        ", ");
   }
 }

@@ -47,20 +47,16 @@ public final class Hosts {
   static synchronized List<HostConnection> connect(List<Host> hosts)
       throws IOException, InterruptedException {
     OPEN.values().removeIf(each -> each.channel.closed().isDone());
-    Map<Host, HostSurvey> surveys = new ConcurrentHashMap<>();
     // No copy starts before every host has answered, so that a mistake is reported at once.
-    Parallel.each(
-        hosts,
-        host ->
-            surveys.put(host, OPEN.containsKey(host) ? open(host).survey : HostSurvey.of(host)));
-    requireDistinct(hosts.stream().map(surveys::get).toList());
-    List<Host> missing = hosts.stream().filter(host -> !OPEN.containsKey(host)).toList();
+    List<HostSurvey> surveys =
+        Parallel.map(
+            hosts, host -> OPEN.containsKey(host) ? open(host).survey : HostSurvey.of(host));
+    requireDistinct(surveys);
+    List<HostSurvey> missing =
+        surveys.stream().filter(each -> !OPEN.containsKey(each.host())).toList();
     if (!missing.isEmpty()) {
       HostConnection.AgentFiles files = HostConnection.AgentFiles.find();
-      Parallel.each(
-          missing,
-          host ->
-              OPEN.put(host, new HostConnection(Objects.requireNonNull(surveys.get(host)), files)));
+      Parallel.each(missing, each -> OPEN.put(each.host(), new HostConnection(each, files)));
     }
     return hosts.stream().map(Hosts::open).toList();
   }

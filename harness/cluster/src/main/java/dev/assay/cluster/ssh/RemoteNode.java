@@ -172,11 +172,6 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   }
 
   @Override
-  public Optional<? extends Life> running() {
-    return latest().filter(Life::running);
-  }
-
-  @Override
   public Set<Integer> excuses() {
     return Set.of();
   }

@@ -53,7 +53,7 @@ final class Tunnel implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     ssh.close();
     ports.close();
   }

@@ -3,6 +3,7 @@ package dev.assay.core.generator;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in generators and their combinators. Times are in nanoseconds. */
@@ -36,17 +39,13 @@ public final class Generators {
 
   /** Spaces operations {@code meanNanos} apart on average, across all processes. */
   public static Generator stagger(Seed seed, long meanNanos, Generator inner) {
-    if (meanNanos < 0) {
-      throw new IllegalArgumentException("an interval must not be negative: " + meanNanos);
-    }
+    Arguments.refuse(meanNanos < 0, "an interval must not be negative: " + meanNanos);
     return new Stagger(new Dice(seed), meanNanos, inner, -1);
   }
 
   /** Emits {@code perSecond} operations a second on average, across all processes. */
   public static Generator rate(Seed seed, double perSecond, Generator inner) {
-    if (!(perSecond > 0)) {
-      throw new IllegalArgumentException("a rate must be positive: " + perSecond);
-    }
+    Arguments.refuse(!(perSecond > 0), "a rate must be positive: " + perSecond);
     return stagger(seed, Math.round(NANOS_PER_SECOND / perSecond), inner);
   }
 
@@ -83,12 +82,18 @@ public final class Generators {
         template, new UntilOk.Pause(pauseNanos, mostPauseNanos), UntilOk.NONE, Long.MIN_VALUE);
   }
 
-  /** Works on several keys at once, forever; a fresh key replaces each exhausted one. */
-  public static Generator perKey(Seed seed, int activeKeys, KeyGenerators keys) {
-    if (activeKeys <= 0) {
-      throw new IllegalArgumentException("at least one key must be active: " + activeKeys);
-    }
-    return PerKey.of(new Dice(seed), activeKeys, keys);
+  /**
+   * Works on several keys at once, forever; a fresh key replaces each exhausted one. A key's name
+   * is the prefix and a number. {@code ofKey} must be pure, and its generators finite and not
+   * empty.
+   */
+  public static Generator perKey(
+      Seed seed, int activeKeys, String prefix, LongFunction<Generator> ofKey) {
+    Arguments.refuse(activeKeys <= 0, "at least one key must be active: " + activeKeys);
+    LongFunction<PerKey.Keyed> keys =
+        number -> new PerKey.Keyed(prefix + number, ofKey.apply(number));
+    return new PerKey(
+        new Dice(seed), keys, LongStream.range(0, activeKeys).mapToObj(keys).toList(), activeKeys);
   }
 
   /** Emits random operations for random free processes, forever. */
@@ -386,24 +391,12 @@ public final class Generators {
    * nextKey}, replaces an exhausted one. The choice is skewed: the first of three keys gets more
    * than half of the operations. Completions for retired keys are ignored.
    */
-  record PerKey(Dice dice, KeyGenerators keys, List<Keyed> active, long nextKey)
+  record PerKey(Dice dice, LongFunction<Keyed> keys, List<Keyed> active, long nextKey)
       implements Generator {
     record Keyed(String key, Generator generator) {}
 
     PerKey {
       active = List.copyOf(active);
-    }
-
-    static PerKey of(Dice dice, int count, KeyGenerators keys) {
-      List<Keyed> first = new ArrayList<>();
-      for (long number = 0; number < count; number++) {
-        first.add(fresh(keys, number));
-      }
-      return new PerKey(dice, keys, first, count);
-    }
-
-    private static Keyed fresh(KeyGenerators keys, long number) {
-      return new Keyed(keys.key(number), keys.generator(number));
     }
 
     @Override
@@ -418,7 +411,7 @@ public final class Generators {
         Keyed keyed = current.get(index);
         Next answer = keyed.generator().next(context);
         if (answer instanceof Next.Exhausted) {
-          keyed = fresh(keys, next++);
+          keyed = keys.apply(next++);
           answer = keyed.generator().next(context);
         }
         switch (answer) {
@@ -455,13 +448,5 @@ public final class Generators {
       }
       return this;
     }
-  }
-
-  /** Maps key numbers to names and generators. Must be pure, like a generator. */
-  public interface KeyGenerators {
-    String key(long number);
-
-    /** The key's generator, which must be finite and emit at least one operation. */
-    Generator generator(long number);
   }
 }

@@ -190,9 +190,7 @@ public final class RunSpecJson {
   public static RunDescription parse(String text) {
     try {
       JsonNode json = MAPPER.readTree(text);
-      if (!json.isObject()) {
-        throw new IllegalArgumentException("not a JSON object");
-      }
+      Arguments.refuse(!json.isObject(), "not a JSON object");
       return bound(json);
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);

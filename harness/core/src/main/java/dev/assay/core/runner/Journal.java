@@ -43,7 +43,7 @@ final class Journal {
   }
 
   void event(Actor actor, String f, Object value) {
-    write(EntryType.EVENT, actor, f, -1, null, HistoryValues.of(value), null, null, null, null);
+    write(EntryType.EVENT, actor, f, -1, null, plain(value), null, null, null, null);
   }
 
   /** Records a notice that a client received. */
@@ -54,7 +54,7 @@ final class Journal {
         notice.f(),
         -1,
         notice.key(),
-        notice.value() == null ? null : HistoryValues.of(notice.value()),
+        notice.value() == null ? null : plain(notice.value()),
         null,
         node,
         session.isEmpty() ? null : session,
@@ -63,7 +63,7 @@ final class Journal {
 
   void nemesis(EntryType type, String f, long op, Map<String, Object> value, String error) {
     @Nullable String text = error.isEmpty() ? null : error;
-    Object kept = HistoryValues.of(value);
+    Object kept = plain(value);
     write(type, new Actor.Nemesis(), f, op, null, kept, text, null, null, null);
   }
 
@@ -122,32 +122,28 @@ final class Journal {
   }
 
   /** Converts what plugins report (any number type, any object) to history values. */
-  static final class HistoryValues {
-    private HistoryValues() {}
+  private static Object plain(@Nullable Object value) {
+    return switch (value) {
+      case null -> Nil.NIL;
+      case Boolean _, Long _, Nil _ -> value;
+      case Integer _, Short _, Byte _ -> ((Number) value).longValue();
+      case Float _, Double _ -> finite(((Number) value).doubleValue());
+      case Map<?, ?> map -> {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        map.forEach((name, field) -> fields.put(String.valueOf(name), plain(field)));
+        yield fields;
+      }
+      case Iterable<?> elements -> {
+        List<Object> list = new ArrayList<>();
+        elements.forEach(element -> list.add(plain(element)));
+        yield list;
+      }
+      default -> value.toString();
+    };
+  }
 
-    static Object of(@Nullable Object value) {
-      return switch (value) {
-        case null -> Nil.NIL;
-        case Boolean _, Long _, Nil _ -> value;
-        case Integer _, Short _, Byte _ -> ((Number) value).longValue();
-        case Float _, Double _ -> finite(((Number) value).doubleValue());
-        case Map<?, ?> map -> {
-          Map<String, Object> fields = new LinkedHashMap<>();
-          map.forEach((name, field) -> fields.put(String.valueOf(name), of(field)));
-          yield fields;
-        }
-        case Iterable<?> elements -> {
-          List<Object> list = new ArrayList<>();
-          elements.forEach(element -> list.add(of(element)));
-          yield list;
-        }
-        default -> value.toString();
-      };
-    }
-
-    /** JSON has no infinity and no NaN. */
-    private static Object finite(double number) {
-      return Double.isFinite(number) ? (Object) number : Double.toString(number);
-    }
+  /** JSON has no infinity and no NaN. */
+  private static Object finite(double number) {
+    return Double.isFinite(number) ? (Object) number : Double.toString(number);
   }
 }

@@ -19,7 +19,6 @@ import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -530,11 +530,9 @@ public final class Runner {
       if (all.size() <= most) {
         return all;
       }
-      List<String> chosen = new ArrayList<>(most);
-      for (int i = 0; i < most; i++) {
-        chosen.add(all.get((int) ((long) i * all.size() / most)));
-      }
-      return chosen;
+      return LongStream.range(0, most)
+          .mapToObj(i -> all.get((int) (i * all.size() / most)))
+          .toList();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.assay.core.spi;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.core.run.Arguments;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -72,9 +73,7 @@ public final class ClientSecurity {
       refuse(
           key.equals("password") || key.equals("token"),
           key + ": options are recorded with the run, so give password-file=FILE");
-      if (!KEYS.contains(key)) {
-        throw new IllegalArgumentException(KnownNames.unknown("key of --connect", key, KEYS));
-      }
+      Arguments.refuse(!KEYS.contains(key), KnownNames.unknown("key of --connect", key, KEYS));
       refuse(value.isBlank(), key + " is empty");
       refuse(key.equals(TLS) && !value.equals("true"), "tls can only be true");
       boolean file = !key.equals(TLS) && !key.equals(USER);
@@ -112,9 +111,7 @@ public final class ClientSecurity {
   }
 
   private static void refuse(boolean wrong, String why) {
-    if (wrong) {
-      throw new IllegalArgumentException("--connect " + why);
-    }
+    Arguments.refuse(wrong, "--connect " + why);
   }
 
   /** Whether there is neither TLS nor a credential. */

@@ -1,5 +1,6 @@
 package dev.assay.core.spi;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +38,7 @@ public record InstalledServer(String name, String from) {
           .findFirst();
     }
     Path program = Path.of(named).toAbsolutePath().normalize();
-    if (!runs(program)) {
-      throw new IllegalArgumentException("--set %s=%s is not executable".formatted(PROGRAM, named));
-    }
+    Arguments.refuse(!runs(program), "--set %s=%s is not executable".formatted(PROGRAM, named));
     return Optional.of(program);
   }
 
@@ -125,19 +124,16 @@ public record InstalledServer(String name, String from) {
     own.remove(PROGRAM);
     own.remove(IMAGE);
     own.forEach((key, value) -> {
-      if (reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*")) {
-        throw new IllegalArgumentException(
-            "cannot set %s's setting %s: Assay sets it, or it is malformed or not one line"
-                .formatted(name, key));
-      }
+      Arguments.refuse(
+          reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*"),
+          "cannot set %s's setting %s: Assay sets it, or it is malformed or not one line"
+              .formatted(name, key));
     });
     return own;
   }
 
   /** Throws {@link IllegalArgumentException} if an image is named. */
   public static void requireNoImage(Map<String, String> settings) {
-    if (settings.containsKey(IMAGE)) {
-      throw new IllegalArgumentException("--set image is only for containers");
-    }
+    Arguments.refuse(settings.containsKey(IMAGE), "--set image is only for containers");
   }
 }

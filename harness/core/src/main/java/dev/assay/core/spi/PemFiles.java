@@ -1,5 +1,6 @@
 package dev.assay.core.spi;
 
+import dev.assay.core.run.Arguments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -90,9 +91,7 @@ final class PemFiles {
     signature.initSign(key);
     byte[] signed = signature.sign();
     signature.initVerify(certified);
-    if (!signature.verify(signed)) {
-      throw new IllegalArgumentException("--connect key does not match --connect cert");
-    }
+    Arguments.refuse(!signature.verify(signed), "--connect key does not match --connect cert");
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
@@ -112,10 +111,9 @@ final class PemFiles {
     } catch (GeneralSecurityException | IllegalArgumentException _) {
       all.clear();
     }
-    if (all.isEmpty()) {
-      throw new IllegalArgumentException(
-          "--connect %s=%s must hold certificates in PEM format".formatted(option, file));
-    }
+    Arguments.refuse(
+        all.isEmpty(),
+        "--connect %s=%s must hold certificates in PEM format".formatted(option, file));
     return all;
   }
 

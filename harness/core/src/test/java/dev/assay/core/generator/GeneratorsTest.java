@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.core.generator.Generators.KeyGenerators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +56,7 @@ class GeneratorsTest {
 
   @Test
   void answersTheSameWhenAskedTwice() {
-    KeyGenerators keys = keys(5);
+    LongFunction<Generator> keys = keys(5);
     List<Generator> all =
         List.of(
             counting("a"),
@@ -66,7 +66,7 @@ class GeneratorsTest {
             Generators.phases(counting("a"), counting("b")),
             Generators.eachNode(counting("a")),
             Generators.untilOk(counting("a"), 1, 2),
-            Generators.perKey(SEED, 3, keys));
+            Generators.perKey(SEED, 3, "k", keys));
     for (Generator generator : all) {
       Generator current = generator;
       for (int i = 0; i < 3; i++) {
@@ -89,18 +89,8 @@ class GeneratorsTest {
     };
   }
 
-  private static KeyGenerators keys(long operations) {
-    return new KeyGenerators() {
-      @Override
-      public String key(long number) {
-        return "k" + number;
-      }
-
-      @Override
-      public Generator generator(long number) {
-        return Generators.limit(operations, counting("w"));
-      }
-    };
+  private static LongFunction<Generator> keys(long operations) {
+    return _ -> Generators.limit(operations, counting("w"));
   }
 
   @Test
@@ -236,7 +226,7 @@ class GeneratorsTest {
 
   @Test
   void givesEachKeySoManyOperationsAndThenTakesAFreshOne() {
-    Generator generator = Generators.perKey(SEED, 3, keys(20));
+    Generator generator = Generators.perKey(SEED, 3, "k", keys(20));
     List<String> used = new ArrayList<>();
     for (int i = 0; i < 600; i++) {
       Next.Emit emit = emit(generator, idle(0));
@@ -253,7 +243,7 @@ class GeneratorsTest {
 
   @Test
   void someKeysAreHotterThanOthers() {
-    Generator generator = Generators.perKey(SEED, 3, keys(10_000));
+    Generator generator = Generators.perKey(SEED, 3, "k", keys(10_000));
     Map<String, Integer> used = new TreeMap<>();
     for (int i = 0; i < 3_000; i++) {
       Next.Emit emit = emit(generator, idle(0));
@@ -267,16 +257,9 @@ class GeneratorsTest {
   @Test
   void tellsAKeyOnlyOfItsOwnOperations() {
     List<String> told = new ArrayList<>();
-    KeyGenerators listening =
-        new KeyGenerators() {
-          @Override
-          public String key(long number) {
-            return "k" + number;
-          }
-
-          @Override
-          public Generator generator(long number) {
-            return new Generator() {
+    LongFunction<Generator> listening =
+        _ ->
+            new Generator() {
               @Override
               public Next next(Context context) {
                 return new Next.Pending(Long.MAX_VALUE, this);
@@ -288,9 +271,7 @@ class GeneratorsTest {
                 return this;
               }
             };
-          }
-        };
-    Generator generator = Generators.perKey(SEED, 2, listening);
+    Generator generator = Generators.perKey(SEED, 2, "k", listening);
     for (String key : List.of("k0", "k1", "k7")) {
       generator = generator.update(idle(0), entry(EntryType.OK, 0, key));
     }
@@ -318,6 +299,6 @@ class GeneratorsTest {
   @Test
   void refusesSenselessFigures() {
     assertThatThrownBy(() -> Generators.rate(SEED, 0, counting("a"))).hasMessageContaining("rate");
-    assertThatThrownBy(() -> Generators.perKey(SEED, 0, keys(1))).hasMessageContaining("key");
+    assertThatThrownBy(() -> Generators.perKey(SEED, 0, "k", keys(1))).hasMessageContaining("key");
   }
 }

@@ -75,9 +75,7 @@ final class EndpointBackend extends RealBackend {
     String client = own.client();
     String wrong =
         client.isEmpty() ? "" : OwnSystem.tryClient(client, endpoints.getFirst().toString());
-    if (!wrong.isEmpty()) {
-      throw new EnvironmentException("--client " + client + ": " + wrong);
-    }
+    EnvironmentException.refuse(!wrong.isEmpty(), "--client " + client + ": " + wrong);
     CommandChecks.require(commands(own), commanded(spec), UserSystem.names(own), limit(own));
     return attached;
   }

@@ -63,9 +63,7 @@ final class NamespaceBackend extends RealBackend {
     UsageException.refuse(
         recording.chosen().brought() != null,
         "a server class cannot run with --cluster namespace: use a description file");
-    if (!unavailable().isEmpty()) {
-      throw new EnvironmentException(unavailable());
-    }
+    EnvironmentException.refuse(!unavailable().isEmpty(), unavailable());
     SandboxedRecorder.record(recording);
     return _ -> {};
   }

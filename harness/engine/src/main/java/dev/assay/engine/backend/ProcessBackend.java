@@ -37,9 +37,9 @@ final class ProcessBackend extends RealBackend {
     RunSpec spec = chosen.spec();
     Map<String, String> settings = settings(spec);
     String port = settings.remove("firstPort");
-    if (port != null && !port.matches("[+-]?\\d{1,9}")) {
-      throw new UsageException("--set firstPort must be a port number, not " + port);
-    }
+    UsageException.refuse(
+        port != null && !port.matches("[+-]?\\d{1,9}"),
+        "--set firstPort must be a port number, not " + port);
     OptionalInt first = port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port));
     Set<ActionKind> planned = planned(chosen);
     return ProcessCluster.open(system, spec.nodes(), files.folder(), settings, planned, first);

@@ -1,8 +1,10 @@
 package dev.assay.engine.bugs;
 
+import static dev.assay.core.run.Arguments.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.server.bug.SeededBug;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,17 +104,10 @@ final class HuntParser {
   }
 
   private static String take(Map<String, String> from, String key) {
-    require(from.containsKey(key), key + " is missing");
-    return requireNonNull(from.remove(key));
+    return Arguments.found(from.remove(key), key + " is missing");
   }
 
   private static <K, V> void declare(Map<K, V> in, K key, V value) {
     require(in.put(key, value) == null, key + " is declared twice");
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.engine.bugs;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.core.run.Arguments;
 import dev.assay.server.broadcast.BroadcastKind;
 import dev.assay.server.bug.SeededBug;
 import java.util.ArrayList;
@@ -23,11 +24,7 @@ public final class Hunts {
 
   /** Throws {@link IllegalArgumentException} if no search is declared for the bug. */
   public static Hunt of(SeededBug bug) {
-    Hunt hunt = TABLE.hunts.get(bug);
-    if (hunt == null) {
-      throw new IllegalArgumentException("no search is declared for the bug " + bug.word());
-    }
-    return hunt;
+    return Arguments.found(TABLE.hunts.get(bug), "no search is declared for the bug " + bug.word());
   }
 
   /** The targets that do not depend on ZAB, adapted to servers with Multi-Paxos. */
@@ -74,10 +71,8 @@ public final class Hunts {
     List<HuntTarget> chosen = new ArrayList<>();
     for (String name : names) {
       String word = name.toLowerCase(Locale.ROOT).replace('_', '-');
-      if (!known.contains(word)) {
-        throw new IllegalArgumentException(
-            KnownNames.unknown("seeded bug or negative control", name, known));
-      }
+      Arguments.refuse(
+          !known.contains(word), KnownNames.unknown("seeded bug or negative control", name, known));
       chosen.add(all.get(known.indexOf(word)));
     }
     return chosen.stream().distinct().toList();
@@ -86,9 +81,7 @@ public final class Hunts {
   /** The seeded bug of a name. Throws {@link IllegalArgumentException} as {@link #named} does. */
   public static SeededBug bug(String name) {
     List<String> known = Stream.of(SeededBug.values()).map(SeededBug::word).toList();
-    if (!known.contains(name)) {
-      throw new IllegalArgumentException(KnownNames.unknown("seeded bug", name, known));
-    }
+    Arguments.refuse(!known.contains(name), KnownNames.unknown("seeded bug", name, known));
     return SeededBug.of(name);
   }
 }

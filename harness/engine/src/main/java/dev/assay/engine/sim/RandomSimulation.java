@@ -1,6 +1,7 @@
 package dev.assay.engine.sim;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.RingRuns;
@@ -148,9 +149,7 @@ public final class RandomSimulation {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.keySet().removeAll(List.of(DRILL, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));
     String why = RingRuns.refusal(spec.workload(), spec.settings());
-    if (!why.isEmpty()) {
-      throw new IllegalArgumentException(why);
-    }
+    Arguments.refuse(!why.isEmpty(), why);
     return WorldSettings.of(settings);
   }
 }

@@ -69,9 +69,7 @@ public final class Systems {
     SystemUnderTest system = of(chosen);
     requireServed(system, spec.workload());
     String missing = Backends.of(spec).missing(system, spec.settings());
-    if (!missing.isEmpty()) {
-      throw new EnvironmentException(missing);
-    }
+    EnvironmentException.refuse(!missing.isEmpty(), missing);
   }
 
   /** Loads a system for client use only; the class path suffices, without a distribution. */

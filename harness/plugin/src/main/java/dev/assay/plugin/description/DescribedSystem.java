@@ -2,6 +2,7 @@ package dev.assay.plugin.description;
 
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -85,9 +86,7 @@ public final class DescribedSystem implements SystemUnderTest {
     Hook hook = hooks.hook("version");
     try {
       Hook.Result said = hook.run(description.placeholders.global(given), hook.timeout());
-      if (said.status() != 0) {
-        throw new IllegalArgumentException(name() + ": " + said.text());
-      }
+      Arguments.refuse(said.status() != 0, name() + ": " + said.text());
       Matcher number = VERSION.matcher(said.output());
       return number.find()
           ? number.group().replaceFirst("\\.jar$", "")

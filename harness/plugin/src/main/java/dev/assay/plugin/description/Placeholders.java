@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,9 +83,7 @@ final class Placeholders {
     } else if (setting.closed && !setting.values.contains(value)) {
       wrong = KnownNames.unknown("value", value, setting.values);
     }
-    if (!wrong.isEmpty()) {
-      throw new IllegalArgumentException("--set %s=%s: %s".formatted(key, value, wrong));
-    }
+    Arguments.refuse(!wrong.isEmpty(), "--set %s=%s: %s".formatted(key, value, wrong));
   }
 
   /** The values that do not depend on a node. */

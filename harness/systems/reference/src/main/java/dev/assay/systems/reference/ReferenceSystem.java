@@ -1,6 +1,7 @@
 package dev.assay.systems.reference;
 
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
@@ -274,11 +275,8 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   static String host(NodePlan plan, String node) {
-    String host = plan.hosts().get(node);
-    if (host == null) {
-      throw new IllegalArgumentException("no address for " + node + " among " + plan.hosts());
-    }
-    return host;
+    return Arguments.found(
+        plan.hosts().get(node), "no address for " + node + " among " + plan.hosts());
   }
 
   /** Without a quorum only {@code envi} reports the feature level, which proves an upgrade. */

@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper.client;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SettingNumber;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,9 +38,8 @@ public final class ZooCfgWriter {
   public static Map<String, String> merged(
       Map<String, String> decided, Map<String, String> usual, Map<String, String> settings) {
     for (String key : settings.keySet()) {
-      if (decided.containsKey(key)) {
-        throw new IllegalArgumentException(key + " cannot be set: Assay sets it for the cluster");
-      }
+      Arguments.refuse(
+          decided.containsKey(key), key + " cannot be set: Assay sets it for the cluster");
     }
     Map<String, String> keys = new LinkedHashMap<>(decided);
     keys.putAll(new TreeMap<>(usual));
@@ -77,10 +77,6 @@ public final class ZooCfgWriter {
 
   /** A node's named port; throws {@link IllegalArgumentException} if there is none. */
   public static int port(Map<String, Integer> ports, String name) {
-    Integer port = ports.get(name);
-    if (port == null) {
-      throw new IllegalArgumentException("no port " + name + " among " + ports);
-    }
-    return port;
+    return Arguments.found(ports.get(name), "no port " + name + " among " + ports);
   }
 }
