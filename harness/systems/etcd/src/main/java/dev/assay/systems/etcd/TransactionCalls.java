@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes each request as one atomic etcd transaction. A sequential create is retried if another
@@ -31,21 +32,14 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
   Reply call(Request request, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     return switch (request) {
-      case Request.Create(String path, byte[] data, Mode mode, boolean _) ->
-          switch (mode) {
-            case CONTAINER, TTL -> new Reply.NotDone("etcd has no container or TTL nodes");
-            case PERSISTENT -> create(path, data, 0);
-            case EPHEMERAL -> create(path, data, lease);
-            case PERSISTENT_SEQUENTIAL -> createNext(path, data, 0);
-            case EPHEMERAL_SEQUENTIAL -> createNext(path, data, lease);
-          };
-      case Request.Delete(String path, int version) -> ifAt(path, version, TreeKeys.delete(path));
-      case Request.SetData(String path, byte[] data, int version) ->
-          ifAt(path, version, TreeKeys.change(path, data), TreeKeys.get(path));
-      case Request.Check(String path, int version) -> ifAt(path, version);
-      case Request.Multi(List<Request.Single> parts) -> multi(parts, lease);
-      case Request.GetData(String path, boolean watch) -> data(path, watch);
-      case Request.Exists(String path, boolean watch) -> exists(path, watch);
+      case Request.Create create -> create(create, lease);
+      case Request.Delete delete -> atomically(delete.path(), List.of(delete), lease);
+      case Request.SetData set -> atomically(set.path(), List.of(set), lease);
+      case Request.Check check -> atomically(check.path(), List.of(check), lease);
+      case Request.Multi(List<Request.Single> parts) -> atomically(null, parts, lease);
+      case Request.GetData(String path, boolean watch) -> TreeKeys.data(read(path, watch, false));
+      case Request.Exists(String path, boolean watch) ->
+          TreeKeys.done(path, read(path, watch, true));
       case Request.GetChildren(String path, boolean watch) -> children(path, watch);
       case Request.Sync(String path) -> new Reply.Done(path, null, null);
       case Request.Listen _, Request.Prove _ -> new Reply.NotDone("not supported: " + request);
@@ -74,48 +68,22 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
             .commit());
   }
 
-  /** Sets no watch on an absent node. */
-  private Reply data(String path, boolean watch)
+  /** Only an exists request sets a watch on an absent node. */
+  private GetResponse read(String path, boolean watch, boolean evenIfAbsent)
       throws ExecutionException, TimeoutException, InterruptedException {
     GetResponse answer = patience.await(keys.get(TreeKeys.key(path)));
-    watch(watch && TreeKeys.has(answer), path, false, answer.getHeader());
-    return TreeKeys.data(answer);
+    watch(watch && (evenIfAbsent || TreeKeys.has(answer)), path, false, answer.getHeader());
+    return answer;
   }
 
-  private Reply exists(String path, boolean watch)
+  private Reply create(Request.Create node, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
-    GetResponse answer = patience.await(keys.get(TreeKeys.key(path)));
-    watch(watch, path, false, answer.getHeader());
-    return TreeKeys.done(path, answer);
-  }
-
-  /** Executes operations if a node has a version. Their first read, if any, gives the stat. */
-  private Reply ifAt(String path, int version, Op... then)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    TxnResponse answer = commit(List.of(TreeKeys.at(path, version)), List.of(then), get(path));
-    List<GetResponse> reads = answer.getGetResponses();
-    if (answer.isSucceeded()) {
-      return reads.isEmpty()
-          ? new Reply.Done(path, null, null)
-          : TreeKeys.done(path, reads.getFirst());
-    }
-    return TreeKeys.refused(TreeKeys.has(reads.getFirst()) ? Refusal.BAD_VERSION : Refusal.NO_NODE);
-  }
-
-  private Reply create(String path, byte[] data, long lease)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    List<Cmp> conditions = withParent(TreeKeys.absent(path), TreeKeys.parent(path));
-    List<Op> then = List.of(TreeKeys.put(TreeKeys.key(path), data, lease), TreeKeys.get(path));
-    TxnResponse answer = commit(conditions, then, get(path));
-    GetResponse there = answer.getGetResponses().getFirst();
-    if (answer.isSucceeded()) {
-      return TreeKeys.done(path, there);
-    }
-    return TreeKeys.refused(TreeKeys.has(there) ? Refusal.NODE_EXISTS : Refusal.NO_NODE);
-  }
-
-  private static List<Cmp> withParent(Cmp condition, String parent) {
-    return parent.isEmpty() ? List.of(condition) : List.of(condition, TreeKeys.present(parent));
+    return switch (node.mode()) {
+      case CONTAINER, TTL -> new Reply.NotDone("etcd has no container or TTL nodes");
+      case PERSISTENT, EPHEMERAL -> atomically(node.path(), List.of(node), lease);
+      case PERSISTENT_SEQUENTIAL -> createNext(node.path(), node.data(), 0);
+      case EPHEMERAL_SEQUENTIAL -> createNext(node.path(), node.data(), lease);
+    };
   }
 
   private Reply createNext(String path, byte[] data, long lease)
@@ -132,7 +100,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
       Cmp same = new Cmp(TreeKeys.counter(parent), Cmp.Op.EQUAL, CmpTarget.modRevision(revision));
       TxnResponse answer =
           commit(
-              withParent(same, parent),
+              parent.isEmpty() ? List.of(same) : List.of(same, TreeKeys.present(parent)),
               List.of(
                   TreeKeys.put(TreeKeys.counter(parent), counted, 0),
                   TreeKeys.put(TreeKeys.key(name), data, lease),
@@ -148,63 +116,71 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     return new Reply.NotDone("other clients took the next sequence number " + TRIES + " times");
   }
 
-  /** On failure, the first part whose condition is false determines the error. */
-  private Reply multi(List<Request.Single> parts, long lease)
+  /**
+   * Applies all parts or none. The first read of a changed node gives the stat.
+   *
+   * @param single the path of a request that is not a multi
+   */
+  private Reply atomically(@Nullable String single, List<Request.Single> parts, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
-    List<Cmp> conditions = new ArrayList<>();
+    List<Guard> guards = new ArrayList<>();
     List<Op> then = new ArrayList<>();
-    List<Op> otherwise = new ArrayList<>();
     for (Request.Single part : parts) {
       switch (part) {
         case Request.Create(String path, byte[] data, Mode mode, boolean _) -> {
-          conditions.add(TreeKeys.absent(path));
+          if (mode != Mode.PERSISTENT && mode != Mode.EPHEMERAL) {
+            return new Reply.NotDone("a multi on etcd cannot create a node of mode " + mode);
+          }
+          String parent = TreeKeys.parent(path);
+          guards.add(new Guard(path, Guard.ABSENT));
+          // All conditions see the state before the transaction, which may create the parent.
+          if (!parent.isEmpty() && !guards.contains(new Guard(parent, Guard.ABSENT))) {
+            guards.add(new Guard(parent, -1));
+          }
           then.add(TreeKeys.put(TreeKeys.key(path), data, mode == Mode.EPHEMERAL ? lease : 0));
-          otherwise.add(TreeKeys.get(path));
+          then.addAll(single == null ? List.of() : get(path));
         }
         case Request.Delete(String path, int version) -> {
-          conditions.add(TreeKeys.at(path, version));
+          guards.add(new Guard(path, version));
           then.add(TreeKeys.delete(path));
-          otherwise.add(TreeKeys.get(path));
         }
         case Request.SetData(String path, byte[] data, int version) -> {
-          conditions.add(TreeKeys.at(path, version));
-          then.add(TreeKeys.change(path, data));
-          then.add(TreeKeys.get(path));
-          otherwise.add(TreeKeys.get(path));
+          guards.add(new Guard(path, version));
+          then.addAll(List.of(TreeKeys.change(path, data), TreeKeys.get(path)));
         }
-        case Request.Check(String path, int version) -> {
-          conditions.add(TreeKeys.at(path, version));
-          otherwise.add(TreeKeys.get(path));
-        }
+        case Request.Check(String path, int version) -> guards.add(new Guard(path, version));
       }
     }
-    TxnResponse answer = commit(conditions, then, otherwise);
-    if (answer.isSucceeded()) {
-      return answer.getGetResponses().isEmpty()
-          ? new Reply.Done(null, null, null)
-          : TreeKeys.done("", answer.getGetResponses().getFirst());
-    }
-    return broken(parts, answer);
+    return guarded(single, guards, then);
   }
 
-  private static Reply broken(List<Request.Single> parts, TxnResponse answer) {
-    for (int index = 0; index < parts.size(); index++) {
-      GetResponse there = answer.getGetResponses().get(index);
-      int version =
-          switch (parts.get(index)) {
-            case Request.Create _ -> Integer.MIN_VALUE;
-            case Request.Delete(String _, int wanted) -> wanted;
-            case Request.SetData(String _, byte[] _, int wanted) -> wanted;
-            case Request.Check(String _, int wanted) -> wanted;
-          };
-      boolean creates = version == Integer.MIN_VALUE;
-      if (creates && TreeKeys.has(there)) {
-        return TreeKeys.refused(Refusal.NODE_EXISTS);
+  /** A node's required version: -1 for any, or {@link #ABSENT}. */
+  private record Guard(String path, int version) {
+    static final int ABSENT = Integer.MIN_VALUE;
+
+    Cmp condition() {
+      return version == ABSENT ? TreeKeys.absent(path) : TreeKeys.at(path, version);
+    }
+  }
+
+  /** On failure, the first guard that is false determines the error. */
+  private Reply guarded(@Nullable String path, List<Guard> guards, List<Op> then)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    List<Op> otherwise = guards.stream().map(guard -> TreeKeys.get(guard.path)).toList();
+    TxnResponse answer = commit(guards.stream().map(Guard::condition).toList(), then, otherwise);
+    List<GetResponse> reads = answer.getGetResponses();
+    if (answer.isSucceeded()) {
+      return reads.isEmpty()
+          ? new Reply.Done(path, null, null)
+          : TreeKeys.done(path, reads.getFirst());
+    }
+    for (int index = 0; index < guards.size(); index++) {
+      List<KeyValue> found = reads.get(index).getKvs();
+      int version = guards.get(index).version;
+      if (found.isEmpty() != (version == Guard.ABSENT)) {
+        return TreeKeys.refused(found.isEmpty() ? Refusal.NO_NODE : Refusal.NODE_EXISTS);
       }
-      if (!creates && !TreeKeys.has(there)) {
-        return TreeKeys.refused(Refusal.NO_NODE);
-      }
-      if (!creates && version >= 0 && there.getKvs().getFirst().getVersion() != version + 1L) {
+      if (version >= 0 && found.getFirst().getVersion() != version + 1L) {
         return TreeKeys.refused(Refusal.BAD_VERSION);
       }
     }
@@ -221,6 +197,6 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     }
     watch(watch, path, true, answer.getHeader());
     List<String> names = TreeKeys.names(path, answer.getGetResponses().get(1));
-    return new Reply.Names(names, TreeKeys.folder(parent.getKvs().getFirst(), names.size()));
+    return new Reply.Names(names, TreeKeys.stat(parent.getKvs().getFirst(), names.size()));
   }
 }

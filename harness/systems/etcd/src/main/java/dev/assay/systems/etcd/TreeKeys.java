@@ -14,6 +14,7 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Maps znodes to etcd keys: names, conditions and stats. */
 final class TreeKeys {
@@ -86,12 +87,7 @@ final class TreeKeys {
         .toList();
   }
 
-  static Stat stat(KeyValue kv) {
-    return folder(kv, 0);
-  }
-
-  /** Like {@link #stat}, with the number of children. */
-  static Stat folder(KeyValue kv, int children) {
+  static Stat stat(KeyValue kv, int children) {
     return new Stat(
         kv.getCreateRevision(),
         kv.getModRevision(),
@@ -118,12 +114,12 @@ final class TreeKeys {
   }
 
   /** A reply with the stat, or {@code NO_NODE}. */
-  static Reply done(String path, GetResponse answer) {
+  static Reply done(@Nullable String path, GetResponse answer) {
     if (!has(answer)) {
       return refused(Refusal.NO_NODE);
     }
     KeyValue kv = answer.getKvs().getFirst();
-    return new Reply.Done(path, stat(kv), Long.toString(kv.getModRevision()));
+    return new Reply.Done(path, stat(kv, 0), Long.toString(kv.getModRevision()));
   }
 
   static Reply data(GetResponse answer) {
@@ -131,6 +127,6 @@ final class TreeKeys {
       return refused(Refusal.NO_NODE);
     }
     KeyValue kv = answer.getKvs().getFirst();
-    return new Reply.Data(kv.getValue().getBytes(), stat(kv));
+    return new Reply.Data(kv.getValue().getBytes(), stat(kv, 0));
   }
 }
