@@ -71,6 +71,7 @@ final class World {
     boolean statusHangs;
     String leader = "n1";
     long epoch = 1;
+    final Map<String, Long> statusNanos = new HashMap<>();
     private @Nullable Consumer<NodeEvent> listener;
 
     @Override
@@ -89,7 +90,9 @@ final class World {
     public void status(String node, Consumer<NodeStatus> done) {
       if (!statusHangs) {
         String mode = node.equals(leader) ? "leader" : "follower";
-        driver.at(driver.now() + MILLI, () -> done.accept(new NodeStatus(true, mode, epoch, mode)));
+        driver.at(
+            driver.now() + statusNanos.getOrDefault(node, MILLI),
+            () -> done.accept(new NodeStatus(true, mode, epoch, mode)));
       }
     }
 

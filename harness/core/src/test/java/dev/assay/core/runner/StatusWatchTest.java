@@ -1,0 +1,44 @@
+package dev.assay.core.runner;
+
+import static dev.assay.core.runner.World.MILLI;
+import static dev.assay.core.runner.World.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class StatusWatchTest {
+  private final World world = new World(1);
+  private final RunnerTasks turns =
+      new RunnerTasks(
+          world.driver,
+          crash -> {
+            throw new AssertionError(crash);
+          });
+  private final StatusWatch watch =
+      new StatusWatch(turns, world.cluster, new Journal(world.driver, world.history::add));
+  private boolean healthy;
+
+  /** Queries of n1 and n2 take two polls each, and n2's start one poll later than n1's. */
+  private void startOutOfStep() {
+    world.cluster.statusNanos.putAll(Map.of("n1", 150 * MILLI, "n2", 250 * MILLI));
+    watch.awaitHealth(() -> healthy = true);
+    watch.start();
+    world.cluster.statusNanos.put("n2", 150 * MILLI);
+  }
+
+  @Test
+  void healthIsSeenAlthoughSomeQueryIsAlwaysOpen() {
+    startOutOfStep();
+    assertThat(world.driver.runUntil(() -> healthy, SECOND)).isTrue();
+  }
+
+  @Test
+  void pollingContinuesWhileSlowAnswersShowNoLeader() {
+    world.cluster.leader = "";
+    startOutOfStep();
+    assertThat(world.driver.runUntil(() -> healthy, 5 * SECOND)).isFalse();
+    world.cluster.leader = "n2";
+    assertThat(world.driver.runUntil(() -> healthy, 6 * SECOND)).isTrue();
+  }
+}
