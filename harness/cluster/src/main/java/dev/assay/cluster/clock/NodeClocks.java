@@ -15,6 +15,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,8 @@ public final class NodeClocks implements AutoCloseable {
   /** The file of libfaketime, below a folder of libraries. */
   public static final String LIBRARY = "faketime/libfaketimeMT.so.1";
 
+  private static final double MILLIS_PER_SECOND = 1e3;
+
   private final Map<String, NodeClock> clocks = new TreeMap<>();
   private final @Nullable ClockLibrary library;
   private final List<ClockFaults> families = new ArrayList<>();
@@ -64,11 +67,12 @@ public final class NodeClocks implements AutoCloseable {
   }
 
   /** Deletes the shared memory that the library leaves behind when a process is killed. */
-  public static void removeLeftovers(List<Long> pids) throws IOException {
+  public static void removeLeftovers(List<Long> pids) {
     for (long pid : pids) {
       if (ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty()) {
-        Files.deleteIfExists(Path.of("/dev/shm/faketime_shm_" + pid));
-        Files.deleteIfExists(Path.of("/dev/shm/sem.faketime_sem_" + pid));
+        // Most processes leave none, and a file of another user stays.
+        var _ = new File("/dev/shm/faketime_shm_" + pid).delete();
+        var _ = new File("/dev/shm/sem.faketime_sem_" + pid).delete();
       }
     }
   }
@@ -115,8 +119,6 @@ public final class NodeClocks implements AutoCloseable {
   record ClockLibrary(Path file) implements ClockProbe {
     /** The library rereads the file once a second. */
     static final Duration DELAY = Duration.ofMillis(1_100);
-
-    private static final double MILLIS_PER_SECOND = 1e3;
 
     static Optional<ClockLibrary> find() {
       return Libraries.find(LIBRARY).map(ClockLibrary::new);
@@ -289,9 +291,7 @@ public final class NodeClocks implements AutoCloseable {
      */
     private Evidence read(FaultAction action, boolean wrong)
         throws IOException, InterruptedException {
-      List<String> seen = new ArrayList<>();
-      Map<String, Object> details = new TreeMap<>();
-      boolean proven = !action.nodes().isEmpty();
+      List<Evidence> parts = new ArrayList<>();
       var _ = Deadline.in(probe.delay()).poll(() -> false);
       for (String name : action.nodes()) {
         ClockReading reading = probe.read(clock(name));
@@ -300,14 +300,12 @@ public final class NodeClocks implements AutoCloseable {
           reading = probe.read(clock(name));
         }
         boolean sees = wrong ? Deadline.in(LIMIT).poll(() -> sees(name)) : sees(name);
-        proven &= reading.good(wrong) && (sees || !wrong);
-        details.put(name, reading.most());
-        seen.add(
-            "the clock that %s %s is %s"
-                .formatted(
-                    name, sees ? "reads" : wrong ? "does not read" : "will read", reading.words()));
+        boolean proven = reading.good(wrong) && (sees || !wrong);
+        String verb = sees ? "reads" : wrong ? "does not read" : "will read";
+        String seen = "the clock that %s %s is %s".formatted(name, verb, reading.words());
+        parts.add(new Evidence(proven, seen, Map.of(name, reading.most())));
       }
-      return new Evidence(proven, String.join(", ", seen), details);
+      return Evidence.all(parts, ", ");
     }
 
     /** Whether the node is running and has the library loaded. */
@@ -365,7 +363,6 @@ public final class NodeClocks implements AutoCloseable {
 
   /** The offset of one node's wall clock: the sum of its faults' offsets. */
   static final class NodeClock {
-    private static final double MILLIS_PER_SECOND = 1e3;
     private final Path file;
     private final Map<Integer, Double> millis = new TreeMap<>();
 

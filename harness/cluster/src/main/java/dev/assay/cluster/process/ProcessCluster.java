@@ -255,6 +255,10 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } finally {
       wiring.close();
     }
+    // The PID namespaces of concurrent runs share /dev/shm, and use the same pids.
+    if (clocks.library().isPresent() || !(wiring instanceof BridgeWiring)) {
+      NodeClocks.removeLeftovers(run.children());
+    }
     if (processes().isEmpty()) {
       disks.close();
       groups.close();

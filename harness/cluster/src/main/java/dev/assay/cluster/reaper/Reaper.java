@@ -1,6 +1,7 @@
 package dev.assay.cluster.reaper;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Cgroup;
 import dev.assay.cluster.linux.Mounts;
@@ -64,15 +65,6 @@ public final class Reaper {
     }
   }
 
-  /** The pids of the processes that the run in that folder has started so far. */
-  public static List<Long> started(Path run) {
-    try {
-      return lines(run.resolve(RunRecord.FILE)).stream().skip(1).map(Line::pid).toList();
-    } catch (IOException _) {
-      return List.of();
-    }
-  }
-
   private static List<Line> lines(Path file) throws IOException {
     return Files.readAllLines(file).stream().flatMap(text -> Line.parse(text).stream()).toList();
   }
@@ -112,6 +104,7 @@ public final class Reaper {
       return;
     }
     boolean clean = killAll(lines, file, done);
+    NodeClocks.removeLeftovers(lines.stream().skip(1).map(Line::pid).toList());
     for (Path mount : Mounts.of(NodeDisk.source(harness.mark()))) {
       boolean gone = Mounts.detach(mount);
       done.add(mount + (gone ? " was unmounted" : " cannot be unmounted"));

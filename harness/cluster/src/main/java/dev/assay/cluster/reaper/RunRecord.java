@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ public final class RunRecord implements AutoCloseable {
 
   private final @Nullable Path file;
   private final String mark;
+  private final List<Long> children = new ArrayList<>();
 
   private RunRecord(@Nullable Path file, String mark) {
     this.file = file;
@@ -59,10 +62,15 @@ public final class RunRecord implements AutoCloseable {
 
   /** Records that the run has started a process. */
   public synchronized void child(String name, ProcessState process) throws IOException {
+    children.add(process.pid());
     if (file != null) {
       Files.writeString(
           file, line(name, process.pid(), process.startTicks(), mark), StandardOpenOption.APPEND);
     }
+  }
+
+  public synchronized List<Long> children() {
+    return List.copyOf(children);
   }
 
   private static String line(String name, long pid, long start, String mark) {

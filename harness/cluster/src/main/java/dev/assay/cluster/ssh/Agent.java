@@ -2,7 +2,6 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
-import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.cluster.linux.SocketTable;
@@ -65,9 +64,7 @@ final class Agent implements AgentCalls {
     if (Privileges.admin()) {
       HostStack.removeLeftovers();
     }
-    List<Long> pids = Reaper.started(directory.resolve(RUN));
     var _ = Reaper.clean(directory.resolve(RUNS));
-    NodeClocks.removeLeftovers(pids);
   }
 
   @Override
@@ -205,9 +202,7 @@ final class Agent implements AgentCalls {
       if (kill) {
         hosted().cluster().skipShutdown();
       }
-      List<Long> pids = Reaper.started(directory.resolve(RUN));
       hosted().cluster().close();
-      NodeClocks.removeLeftovers(pids);
     }
   }
 

@@ -1,0 +1,31 @@
+package dev.assay.cluster.reaper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ReaperTest {
+  @Test
+  void theFilesThatLibfaketimeLeftForADeadRunAreDeleted(@TempDir Path results) throws Exception {
+    Path shared = Path.of("/dev/shm");
+    assumeTrue(Files.isWritable(shared));
+    Process node = new ProcessBuilder("true").start();
+    assertThat(node.waitFor()).isZero();
+    long pid = node.pid();
+    Files.writeString(
+        results.resolve(RunRecord.FILE),
+        "harness %1$d 1 dead-%1$d\nn1 %1$d 1 dead-%1$d\n".formatted(pid));
+    List<Path> left =
+        List.of(shared.resolve("faketime_shm_" + pid), shared.resolve("sem.faketime_sem_" + pid));
+    for (Path file : left) {
+      Files.writeString(file, "");
+    }
+    assertThat(Reaper.clean(results)).isEmpty();
+    assertThat(left).noneMatch(Files::exists);
+  }
+}
