@@ -37,10 +37,9 @@ public final class UsageException extends RuntimeException {
 
   /** Returns an option's value, or throws if it is outside the inclusive range. */
   public static int within(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new UsageException(
-          "%s must be between %d and %d, not %d".formatted(option, least, most, value));
-    }
+    refuse(
+        value < least || value > most,
+        "%s must be between %d and %d, not %d".formatted(option, least, most, value));
     return value;
   }
 }

@@ -96,13 +96,8 @@ record Requests(
     if (test.seeds().length > 0) {
       return LongStream.of(test.seeds()).boxed().toList();
     }
-    UsageException.refuse(
-        test.runs() < 1 || test.runs() > MOST_RUNS,
-        "runs must be between 1 and %d, not %d".formatted(MOST_RUNS, test.runs()));
-    return new SecureRandom()
-        .ints(test.runs(), 0, Integer.MAX_VALUE)
-        .mapToObj(Long::valueOf)
-        .toList();
+    int runs = UsageException.within("runs", test.runs(), 1, MOST_RUNS);
+    return new SecureRandom().ints(runs, 0, Integer.MAX_VALUE).mapToObj(Long::valueOf).toList();
   }
 
   private static ChosenRun.@Nullable Brought brought(AssayTest test, String again) {

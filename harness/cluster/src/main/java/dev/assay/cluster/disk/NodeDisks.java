@@ -247,20 +247,18 @@ public final class NodeDisks implements AutoCloseable {
 
     private Evidence slow(FaultAction action) throws IOException {
       long nanos = TimeUnit.MILLISECONDS.toNanos(action.figure("syncMillis", USUAL_MILLIS));
-      List<String> seen = new ArrayList<>();
-      Map<String, Object> details = new TreeMap<>();
-      boolean proven = !action.nodes().isEmpty();
+      List<Evidence> parts = new ArrayList<>();
       for (String name : action.nodes()) {
         long usual = Math.min(disk(name).probe(), disk(name).probe());
         disk(name).troubles().slowDown(action.id(), nanos);
         long now = disk(name).probe();
-        proven &= now >= nanos && usual < nanos;
-        details.put(name, now / NANOS_PER_MILLI);
-        seen.add(
+        String seen =
             "a sync on the disk of %s took %s before the fault, and now takes %s"
-                .formatted(name, millis(usual), millis(now)));
+                .formatted(name, millis(usual), millis(now));
+        boolean proven = now >= nanos && usual < nanos;
+        parts.add(new Evidence(proven, seen, Map.of(name, now / NANOS_PER_MILLI)));
       }
-      return new Evidence(proven, String.join(", ", seen), details);
+      return Evidence.all(parts, ", ");
     }
 
     private void excuse(FaultAction action) {
@@ -275,19 +273,18 @@ public final class NodeDisks implements AutoCloseable {
     private Evidence refuse(FaultAction action) {
       excuse(action);
       int errno = action.kind() == ActionKind.DISK_FULL ? DiskTroubles.ENOSPC : DiskTroubles.EROFS;
-      List<String> seen = new ArrayList<>();
-      boolean proven = !action.nodes().isEmpty();
+      List<Evidence> parts = new ArrayList<>();
       for (String name : action.nodes()) {
         processes.forbid(name, action.id());
         disk(name).troubles().refuse(action.id(), errno);
         String said = refused(name);
-        proven &= !said.isEmpty();
-        seen.add(
+        parts.add(
             said.isEmpty()
-                ? "the disk of " + name + " still accepts writes"
-                : "a write to the disk of " + name + " fails: " + said);
+                ? Evidence.unproven("the disk of " + name + " still accepts writes")
+                : new Evidence(
+                    true, "a write to the disk of " + name + " fails: " + said, Map.of()));
       }
-      return new Evidence(proven, String.join(", ", seen), Map.of());
+      return Evidence.all(parts, ", ");
     }
 
     /** The error message of a probe write; empty if it succeeds. */

@@ -51,7 +51,8 @@ public final class PacketQueue implements AutoCloseable {
 
   private void bind(int queue) throws IOException {
     write(QueueMessages.bind(queue, LENGTH));
-    List<Integer> errors = await(ANSWER_MILLIS) ? read().errors() : List.of();
+    List<Integer> errors =
+        await(ANSWER_MILLIS) ? QueueMessages.parse(socket.receive()).errors() : List.of();
     if (errors.isEmpty() || errors.getFirst() != 0) {
       throw new IOException("cannot bind packet queue %d: %s".formatted(queue, errors));
     }
@@ -66,17 +67,13 @@ public final class PacketQueue implements AutoCloseable {
   public List<QueuedPacket> packets() {
     List<QueuedPacket> packets = new ArrayList<>();
     for (int i = 0; i < READS_AT_ONCE; i++) {
-      List<QueuedPacket> more = read().packets();
+      List<QueuedPacket> more = QueueMessages.parse(socket.receive()).packets();
       if (more.isEmpty()) {
         break;
       }
       packets.addAll(more);
     }
     return packets;
-  }
-
-  private QueueMessages.Received read() {
-    return QueueMessages.parse(socket.receive());
   }
 
   /** Accepts or drops a packet. */

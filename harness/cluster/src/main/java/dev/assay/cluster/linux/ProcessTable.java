@@ -40,7 +40,7 @@ public final class ProcessTable {
     return all().stream().filter(p -> p.group() == group && !p.dead()).toList();
   }
 
-  /** The live threads of all processes of a process group. */
+  /** The live threads of these processes. */
   public static List<ProcessState> threads(List<ProcessState> processes) {
     return processes.stream()
         .flatMap(process -> threads(process.pid()).stream())

@@ -80,7 +80,9 @@ public final class NetworkFaults implements FaultFamily {
 
   private Evidence worsen(FaultAction action) throws IOException, InterruptedException {
     LinkQuality.Before before = quality.begin(action);
-    return proveOf(action, _ -> quality.proof(action, before));
+    boolean lossy = action.kind() == ActionKind.LOSS;
+    return proveOf(
+        action, _ -> lossy ? quality.lost(action, before) : quality.late(action, before));
   }
 
   private Evidence better(FaultAction action) throws IOException, InterruptedException {
@@ -298,11 +300,6 @@ public final class NetworkFaults implements FaultFamily {
                   .findFirst()
                   .orElse(probe))
           .toList();
-    }
-
-    /** Checks that the fault is in effect; may be repeated. */
-    Evidence proof(FaultAction action, Before before) throws IOException, InterruptedException {
-      return action.kind() == ActionKind.LOSS ? lost(action, before) : late(action, before);
     }
 
     private Evidence lost(FaultAction action, Before before)

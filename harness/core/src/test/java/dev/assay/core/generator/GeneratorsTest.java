@@ -258,7 +258,7 @@ class GeneratorsTest {
   void tellsAKeyOnlyOfItsOwnOperations() {
     List<String> told = new ArrayList<>();
     LongFunction<Generator> listening =
-        _ ->
+        number ->
             new Generator() {
               @Override
               public Next next(Context context) {

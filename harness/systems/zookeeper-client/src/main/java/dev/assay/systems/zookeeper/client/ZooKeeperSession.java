@@ -112,13 +112,10 @@ public final class ZooKeeperSession implements Coordination {
     this.timeoutMillis = timeoutMillis;
   }
 
-  /** Connects in the background. {@code address} gives the address of a node. */
-  public static Coordination open(
-      Function<String, String> address, String node, int timeoutMillis) {
-    return open(address, node, timeoutMillis, false);
-  }
-
-  /** {@code plainCreate} is for old servers, such as 3.4, whose create returns no stat. */
+  /**
+   * Connects in the background. {@code address} gives the address of a node. {@code plainCreate} is
+   * for old servers, such as 3.4, whose create returns no stat.
+   */
   public static Coordination open(
       Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
     ZooKeeperSession session = new ZooKeeperSession(address, node, timeoutMillis, plainCreate);

@@ -25,7 +25,8 @@ final class SessionEndTest {
     BlockingQueue<Notice> told = new LinkedBlockingQueue<>();
     List<Notice> all = new ArrayList<>();
     try (PretendedServer server = PretendedServer.open(timeoutMillis, later);
-        Coordination session = ZooKeeperSession.open(_ -> server.address(), "n1", timeoutMillis)) {
+        Coordination session =
+            ZooKeeperSession.open(_ -> server.address(), "n1", timeoutMillis, false)) {
       session.listen(told::add);
       server.start();
       while (all.isEmpty()
