@@ -378,7 +378,7 @@ class FailoverInARunTest {
     Guarantee recovers = new RecoveryChecker().check(ran.history(), Limits.DEFAULT).getFirst();
     assertThat(recovers.reason()).endsWith("Not serving: n3.");
     assertThat(recovers.story())
-        .contains("The last answer of n3: looking in epoch 1 (no snapshot).");
+        .contains("The last response of n3: looking in epoch 1 (no snapshot).");
   }
 
   @Test
@@ -389,6 +389,6 @@ class FailoverInARunTest {
     Ran ran = run(store, "pause", 5, 1);
     Guarantee recovers = new RecoveryChecker().check(ran.history(), Limits.DEFAULT).getFirst();
     assertThat(recovers.reason()).endsWith("Not serving: n2.");
-    assertThat(recovers.story()).contains("The last answer of n2: no leader.");
+    assertThat(recovers.story()).contains("The last response of n2: no leader.");
   }
 }

@@ -60,7 +60,7 @@ class FaultKindsTest {
   void anUnknownWordIsRefusedWithTheKnownOnes() {
     assertThatThrownBy(() -> FaultKinds.expand(List.of("earthquake"), 5, ALL))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("unknown fault earthquake; known are ")
+        .hasMessageStartingWith("unknown fault earthquake; expected one of: ")
         .hasMessageContaining("partition-leader")
         .hasMessageContaining("mixed");
   }

@@ -153,7 +153,7 @@ class OperationsTest {
   void anUnknownNameIsRefusedWithTheKnownOnes() {
     assertThatThrownBy(() -> Workloads.named("bureau"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("unknown workload bureau; known are access, append, bank, ");
+        .hasMessageStartingWith("unknown workload bureau; expected one of: access, append, bank, ");
     assertThatThrownBy(() -> Workloads.named("set", "a/b")).hasMessageContaining("a/b");
   }
 }

@@ -43,13 +43,13 @@ class ClientSelfTestTest {
       quoteCharacter = '\0',
       textBlock =
           """
-          exec /nowhere/client                    | exit status 127 | /nowhere/client
-          exec /etc/passwd                        | exit status 126 | denied
-          echo no module x >&2; exit 1            | exit status 1   | no module x
-          read -r l; echo no key x >&2; exit 3    | exit status 3   | no key x
-          read -r l; echo hello; sleep 60         | no JSON: hello  |
-          read -r l; echo odd >&2; echo hello     | no JSON: hello  | odd
-          seq 9999 >&2; echo odd >&2; echo hello  | no JSON: hello  | odd
+          exec /nowhere/client                    | exited with status 127 | /nowhere/client
+          exec /etc/passwd                        | exited with status 126 | denied
+          echo no module x >&2; exit 1            | exited with status 1   | no module x
+          read -r l; echo no key x >&2; exit 3    | exited with status 3   | no key x
+          read -r l; echo hello; sleep 60         | not JSON: hello  |
+          read -r l; echo odd >&2; echo hello     | not JSON: hello  | odd
+          seq 9999 >&2; echo odd >&2; echo hello  | not JSON: hello  | odd
           """)
   void isToldOfWithWhatItSaid(String script, String what, String said) throws Exception {
     assertThat(tried(script)).contains(what, said == null ? "" : said).hasLineCount(1);

@@ -46,6 +46,6 @@ final class ShipmentTest {
   void aHostCanWriteOnlyLogsAndData(String name) {
     NodeMirror mirror = new NodeMirror(folder.resolve("n1"), text -> text);
     assertThatThrownBy(() -> mirror.write(name, 0, new byte[0]))
-        .hasMessageStartingWith("neither a log nor data");
+        .hasMessageStartingWith("the file is neither a log nor node data");
   }
 }

@@ -187,7 +187,7 @@ final class DescriptionTest {
           """)
   void schemaAndParserKnowTheSameNames(String wrong, String pointer) throws IOException {
     JsonNode names = JSON.readTree(SCHEMA).at(pointer);
-    String known = mistake(json(LEAST).setAll(json(wrong))).replaceFirst(".*known are ", "");
+    String known = mistake(json(LEAST).setAll(json(wrong))).replaceFirst(".*expected one of: ", "");
     assertThat(known.split(", "))
         .containsExactlyInAnyOrderElementsOf(
             names.isArray()
