@@ -90,7 +90,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     NodeFaults processes = new NodeFaults(nodes, health, new SignalControl());
     wiring.majority().ifPresent(processes::majorityIf);
     List<FaultFamily> families = nodeFaults(versions, processes, disks, clocks, limiter);
-    families.add(wiring.linkFaults(nodes, name -> question(name).get()));
+    families.add(wiring.linkFaults(nodes, name -> health.status(node(name))));
     dispatcher.add(families);
   }
 

@@ -107,7 +107,7 @@ public final class Hosts {
           } catch (IOException e) {
             Path runs = each.survey.directory().resolve(Agent.RUNS);
             left.add(
-                "cannot collect the node's files from host %s; they stay in %s until its next run: %s"
+                "cannot collect files from host %s; they stay in %s until its next run: %s"
                     .formatted(each.host().name(), runs, e.getMessage()));
           }
         });
