@@ -78,7 +78,7 @@ class BenchIT {
       throws IOException, InterruptedException {
     AssayProcess without = checkers(folder);
     assertThat(without.exitCode()).as(without.err()).isZero();
-    assertThat(without.err()).containsOnlyOnce("no recorded histories are measured: ");
+    assertThat(without.err()).containsOnlyOnce("skipping recorded histories: ");
     assertThat(without.out()).contains("checker.counter-1000").doesNotContain("recorded-");
     assertThat(without.err()).contains("Whole commands", "Inner functions only");
     assertThat(without.out().lines()).allMatch(line -> line.contains("\"peer\":null"));

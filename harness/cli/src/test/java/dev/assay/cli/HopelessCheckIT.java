@@ -79,8 +79,8 @@ class HopelessCheckIT {
     assertThat(process.exitValue()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(Files.readString(folder.resolve("stdout")))
         .containsPattern("unknown \\(2003 operations")
-        .containsPattern("the (time|memory) was (used )?up after \\d+ configurations")
-        .containsPattern("the furthest attempt explained \\d+ of \\d+ operations");
+        .containsPattern("the (time|memory) limit was reached after \\d+ configurations")
+        .containsPattern("the best attempt ordered \\d+ of \\d+ operations");
   }
 
   @Test

@@ -61,13 +61,13 @@ class OtherServersIT {
         Map.of(
                 "registers",
                 // The anomaly's name depends on timing: among overlapping writes it has none.
-                "Not linearizable .* nothing explains the (read|compare-and-set)",
+                "Not linearizable .* no valid order allows the (read|compare-and-set)",
                 "kv",
                 "is lost",
                 "queue",
                 "twice",
                 "lock",
-                "Two hold the lock")
+                "Two clients hold the lock")
             .entrySet()) {
       var _ = typed(0, "assay init %s --kind %<s --language %s".formatted(kind.getKey(), language));
       String bug =

@@ -159,7 +159,7 @@ class OwnServerIT {
     assertWrong(
         AssayProcess.run(place(), "run", "--cluster", "sim", "--stop-early"),
         ExitCode.USAGE,
-        "virtual time");
+        "omit it in the simulator");
     assertWrong(plugin("--faults", "kill-leader"), ExitCode.USAGE, "which of them leads");
     assertWrong(plugin("--system", "other"), ExitCode.USAGE, "no system other, but http-registers");
     assertWrong(plugin("--bug", "sync-skipped"), ExitCode.USAGE, "no seeded bugs");

@@ -20,6 +20,6 @@ class PublishedBugsIT {
     var _ = Checkout.create(checkout);
     Checkout.Said said = Checkout.type(checkout, "./assay bugs published 2355 3644", Map.of());
     assertThat(said.exitCode()).as(said.text()).isZero();
-    assertThat(said.text()).contains("not on the release that fixes it: 2 of 2");
+    assertThat(said.text()).contains("absent from the fixed release: 2 of 2");
   }
 }

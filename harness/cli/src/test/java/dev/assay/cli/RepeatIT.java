@@ -37,7 +37,7 @@ class RepeatIT {
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out())
         .contains("faults: 1 asked, 1 proven (pause)")
-        .contains("again:  ./assay run --from results/set-mixed-reference/");
+        .contains("again:  ./assay run --replay results/set-mixed-reference/");
     RunDescription made = RunSpecJson.read(folder.resolve("results/latest/run.json"));
     assertThat(made.spec()).isEqualTo(spec);
     assertThat(made.plan()).containsExactly(pause);

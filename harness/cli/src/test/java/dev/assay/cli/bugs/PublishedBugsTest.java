@@ -3,6 +3,12 @@ package dev.assay.cli.bugs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.RecoveryChecker;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
@@ -88,6 +94,19 @@ final class PublishedBugsTest {
     Guarantee diverged = broken("replicas-agree", "Two servers disagree on");
     assertThat(outcome("2845", diverged, 2, "")).isEqualTo(Outcome.SHOWN);
     assertThat(outcome("2845", diverged, 2, TRUNCATES)).isEqualTo(Outcome.OTHER);
+  }
+
+  @Test
+  void aNodeThatCannotStartIsRecognisedInTheRecoveryCheckersOwnSentence() {
+    List<Entry> history =
+        List.of(
+            Entry.line(0, EntryType.EVENT, new Actor.Node("n1"), Events.DIED, Map.of()),
+            Entry.line(1, EntryType.EVENT, new Actor.Nemesis(), Events.HEALED, Map.of()),
+            Entry.line(2, EntryType.EVENT, new Actor.Nemesis(), Events.END, Map.of()));
+    Guarantee down = new RecoveryChecker().check(history, Limits.DEFAULT).getFirst();
+    String printed =
+        "Unable to load database on disk\nNo snapshot found, but there are log entries";
+    assertThat(outcome("3056", down, 1, printed)).isEqualTo(Outcome.SHOWN);
   }
 
   @Test

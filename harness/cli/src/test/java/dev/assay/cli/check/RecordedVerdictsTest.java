@@ -180,8 +180,8 @@ final class RecordedVerdictsTest {
   @Test
   void failOnStaleAppliesToTheWorkloadTooAndToNoOtherModel() throws IOException {
     Path file = history("add 1; read > []; read > [1]");
-    assertThat(check("--workload set-full --fail-on-stale", file).out()).contains("read stale");
-    assertThat(check("--workload set-full", file).out()).doesNotContain("read stale");
+    assertThat(check("--workload set-full --fail-on-stale", file).out()).contains("stale read");
+    assertThat(check("--workload set-full", file).out()).doesNotContain("stale read");
     assertThat(check("--model set --fail-on-stale", file).exitCode()).isEqualTo(64);
   }
 
