@@ -74,5 +74,5 @@ secured_redis() {
     --user default off --user tester on ">$SECRET" '~*' +@all
   try redis pkcs8
   assay run --system redis --endpoints "localhost:${ports[0]}" --connect cert=ec.pem --connect key=pkcs8.key 2>&1 |
-    grep 'is not the key of'
+    grep 'key does not match'
 }

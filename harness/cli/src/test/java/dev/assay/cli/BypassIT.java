@@ -47,6 +47,7 @@ final class BypassIT {
   void throughTheProxyThePartitionHoldsAndTheMissingFailoverShows() throws Exception {
     AssayProcess run = partition();
     assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
-    assertThat(run.out()).contains("INVALID: During partition-one of n1, the nodes n2 and n3 were up");
+    assertThat(run.out())
+        .contains("INVALID: During partition-one of n1, the nodes n2 and n3 were up");
   }
 }

@@ -81,7 +81,7 @@ class EndpointsIT {
     try (ServerSocket node = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
       Map<String, String> refusals =
           Map.of(
-              "tls=true", "has no TLS or credentials",
+              "tls=true", "supports no TLS or credentials",
               "ca=text", "certificates in PEM format",
               "password-file=missing", "must name a readable text file");
       for (var each : refusals.entrySet()) {

@@ -131,7 +131,7 @@ class OtherServersIT {
                     + " --rate 200 --time-limit 15s --seed 1"))
         .containsPattern("durable +invalid")
         .containsPattern("exercised +valid")
-        .contains("Known of redis");
+        .contains("Known issue in redis");
   }
 
   @Test
@@ -148,7 +148,7 @@ class OtherServersIT {
     assertThat(output).contains("faults of 1 kinds were proven");
     if (output.contains("INVALID")) {
       // The cause is named only for the versions that have the defect.
-      assertThat(output).contains("Known of nats: Before 2.10.23");
+      assertThat(output).contains("Known issue in nats: Before 2.10.23");
       DivergedReplicas.assertExplain(folder.resolve("results/latest"));
     }
   }

@@ -100,7 +100,7 @@ class OwnServerIT {
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
     assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.INVALID);
     assertThat(run.out()).contains("INVALID: Not linearizable");
-    assertThat(run.err()).contains("a promise is broken, clients stop: ");
+    assertThat(run.err()).contains("a guarantee is violated, so the clients stop: ");
   }
 
   private AssayProcess suite(String time, String... more) throws IOException, InterruptedException {
@@ -153,15 +153,17 @@ class OwnServerIT {
 
   @Test
   void wrongUsageIsSaidInOneLine() throws IOException, InterruptedException {
-    assertWrong(plugin("--workload", "set"), ExitCode.USAGE, "it serves register, register-local");
+    assertWrong(
+        plugin("--workload", "set"), ExitCode.USAGE, "it supports register, register-local");
     assertWrong(
         plugin("--stop-early", "--workload", "register-local"), ExitCode.USAGE, "register and set");
     assertWrong(
         AssayProcess.run(place(), "run", "--cluster", "sim", "--stop-early"),
         ExitCode.USAGE,
         "omit it in the simulator");
-    assertWrong(plugin("--faults", "kill-leader"), ExitCode.USAGE, "which of them leads");
-    assertWrong(plugin("--system", "other"), ExitCode.USAGE, "no system other, but http-registers");
+    assertWrong(plugin("--faults", "kill-leader"), ExitCode.USAGE, "which one is the leader");
+    assertWrong(
+        plugin("--system", "other"), ExitCode.USAGE, "no system other; it has http-registers");
     assertWrong(plugin("--bug", "sync-skipped"), ExitCode.USAGE, "no seeded bugs");
     Path other = AssayProcess.distribution().resolve("lib/picocli-4.7.7.jar");
     assertWrong(
@@ -255,7 +257,8 @@ class OwnServerIT {
 
   @Test
   void aProgramThatCannotBeStartedIsSaidInOneLine() throws IOException, InterruptedException {
-    assertWrong(byProgram(place(), "nosuchprogram"), ExitCode.ENVIRONMENT, "exit status 127");
+    assertWrong(
+        byProgram(place(), "nosuchprogram"), ExitCode.ENVIRONMENT, "exited with status 127");
   }
 
   @Test

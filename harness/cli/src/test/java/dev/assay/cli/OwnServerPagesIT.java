@@ -35,7 +35,8 @@ class OwnServerPagesIT {
 
   private static void assertValid(Checkout.Said said) {
     assertThat(said.exitCode()).as(said.text()).isZero();
-    assertThat(said.text()).containsPattern("valid(, but thin)?: (All \\d+ keys are|The history is) linearizable");
+    assertThat(said.text())
+        .containsPattern("valid(, but thin)?: (All \\d+ keys are|The history is) linearizable");
   }
 
   @Test

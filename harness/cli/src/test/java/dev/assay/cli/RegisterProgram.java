@@ -35,8 +35,8 @@ final class RegisterProgram {
   /** The error that Assay records for a program with this habit. */
   static String reason(String habit) {
     return switch (habit) {
-      case "dies" -> "ended with exit status 9";
-      case "rubbish" -> "wrote what is no JSON";
+      case "dies" -> "exited with status 9";
+      case "rubbish" -> "wrote a line that is not JSON";
       default -> "wrote a completion of the operation 4711, which is not open";
     };
   }

@@ -243,8 +243,8 @@ final class SshHostsIT {
         "h1,nowhere.invalid | 75 | host nowhere.invalid: ssh: Could not resolve hostname",
         "h1,refused | 75 | host refused: tester@10.45.0.13: Permission denied",
         "h6 | 64 | on host h6 it needs root: sudo is not installed",
-        "h3,tester@h3 | 75 | its address 10.45.0.13 is that of h3 too",
-        "h3=10.45.0.99 | 75 | 10.45.0.99 is not one of its addresses",
+        "h3,tester@h3 | 75 | its address 10.45.0.13 is also used by h3",
+        "h3=10.45.0.99 | 75 | 10.45.0.99 is not an address of this host",
         "-oProxyCommand=x | 64 | --hosts takes [USER@]HOST"
       })
   void aProblemWithAHostIsOneLineWithin15Seconds(String names, int code, String message)

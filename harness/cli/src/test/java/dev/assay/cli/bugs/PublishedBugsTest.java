@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.RecoveryChecker;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;

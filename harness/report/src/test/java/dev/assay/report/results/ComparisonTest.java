@@ -28,7 +28,8 @@ final class ComparisonTest {
     assertThat(lines)
         .anyMatch(line -> line.matches("\\* verdict +valid +invalid +differs"))
         .anyMatch(line -> line.matches("  workload +register +register"))
-        .anyMatch(line -> line.matches("  partition +1 requested, 1 proven, 1 healed +1 requested.*"))
+        .anyMatch(
+            line -> line.matches("  partition +1 requested, 1 proven, 1 healed +1 requested.*"))
         .anyMatch(line -> line.matches("\\* read ok +\\d[\\d,]* +\\d[\\d,]* +× \\d\\.\\d\\d"))
         .anyMatch(line -> line.matches("\\* write p99 +[\\d.]+ ms +[\\d.]+ ms +× .*"));
     String json = EntryJson.valueText(comparison.toMap());
