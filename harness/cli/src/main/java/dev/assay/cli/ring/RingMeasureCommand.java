@@ -54,7 +54,7 @@ final class RingMeasureCommand extends Subcommand.WithJson {
         points -> RingBench.balance(from, ensembles, points, paths, sets);
     List<Balance> columns =
         UsageException.unlessGiven(() -> virtualNodes.stream().map(measure::apply).toList());
-    text().println("virtual nodes  sets within 10 %  furthest from even  most moved  strayed");
+    text().println("virtual nodes  sets within 10 %   largest imbalance  most moved  strayed");
     for (Balance each : columns) {
       String worst = RingCommand.percent(each.furthestFromEven()).strip();
       text().printf("%13d  %8d of %4d", each.virtualNodes(), each.setsWithinTenth(), sets);

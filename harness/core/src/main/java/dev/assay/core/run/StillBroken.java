@@ -42,7 +42,7 @@ public record StillBroken(String node, String name, String fault, String reason,
     try {
       return List.of(MAPPER.readValue(Files.readString(file), StillBroken[].class));
     } catch (JacksonException | NullPointerException malformed) {
-      throw new IOException("it is not a JSON array of broken nodes", malformed);
+      throw new IOException("the file is not a JSON array of unhealed faults", malformed);
     }
   }
 }

@@ -204,7 +204,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     return new Plant(
         name,
         "survives",
-        "a node still exists after its session " + how,
+        "a znode still exists after its session " + how,
         script -> {
           int owner = script.process();
           Owned owned = owns(script, owner, any());

@@ -190,7 +190,7 @@ final class ReplicaService extends Store.Randomized implements Service {
             }),
         Plant.of(
             "missing",
-            "a server does not show a node that another one has shown",
+            "a server does not show a znode that another one has shown",
             script -> {
               String path = created(script);
               script.did(script.process(), inspect());

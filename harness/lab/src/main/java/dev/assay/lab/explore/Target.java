@@ -107,8 +107,8 @@ public record Target(
     return can(FaultKind.BIT_FLIP)
         ? List.of()
         : List.of(
-            "No file is damaged: the system declares no files in which it detects damage, or"
-                + " --faults excludes bit-flip.");
+            "File corruption is not tested: the system declares no files in which it detects"
+                + " corruption, or --faults excludes bit-flip.");
   }
 
   /** The first of these workloads that is available, or else any. */

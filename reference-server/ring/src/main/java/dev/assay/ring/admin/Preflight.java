@@ -54,7 +54,7 @@ record Preflight(Ensembles ensembles, View view, Set<Checked> checked) {
     int error = Outcome.of(client.ask(changes.frame())).error();
     if (error == Code.UNIMPLEMENTED.number() || error == Code.MARSHALLING_ERROR.number()) {
       throw new RingException(
-          "ensemble %s cannot move nodes with their stat: upgrade and start all its servers"
+          "ensemble %s cannot move znodes with their Stat: upgrade and start all its servers"
               .formatted(ensemble.name()));
     }
   }

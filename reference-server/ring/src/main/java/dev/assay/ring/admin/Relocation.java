@@ -94,7 +94,7 @@ final class Relocation {
   String abort(View frozen) {
     if (!phase(frozen).moves()) {
       throw new RingException(
-          "ownership has already flipped, so the move cannot be aborted: run 'ring resume'");
+          "the keys have their new owner already, so it is too late to abort: run 'ring resume'");
     }
     changing = true;
     View view = frozen.aborted();

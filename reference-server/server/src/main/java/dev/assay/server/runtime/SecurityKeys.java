@@ -48,7 +48,7 @@ final class SecurityKeys {
     String line = setting.key() + "=" + name;
     boolean sasl = name.equals(PROVIDERS + "SASLAuthenticationProvider");
     if (!sasl && (enforced || line.matches("(?i).*(x509|digest|\\." + SCHEMES + "(=|Auth)).*"))) {
-      throw setting.wrong("only ZooKeeper's own providers are built in; remove it");
+      throw setting.wrong("custom authentication providers are not supported; remove this key");
     }
     return Optional.of(setting.origin() + ": " + line + " has no effect: its scheme is rejected");
   }
