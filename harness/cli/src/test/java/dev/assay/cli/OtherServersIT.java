@@ -145,7 +145,7 @@ class OtherServersIT {
             0,
             "assay run --system nats --workload set --faults partition-one --rate 200"
                 + " --time-limit 5s --seed 1 || test $? = 1");
-    assertThat(output).contains("faults of 1 kinds were proven");
+    assertThat(output).containsPattern("(1 fault of 1 kind was|faults of 1 kind were) proven");
     if (output.contains("INVALID")) {
       // The cause is named only for the versions that have the defect.
       assertThat(output).contains("Known issue in nats: Before 2.10.23");

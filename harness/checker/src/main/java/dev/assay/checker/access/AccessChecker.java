@@ -75,10 +75,10 @@ public final class AccessChecker implements Checker {
       refused += audit.did(operation) ? 1 : 0;
     }
     audit.unexplained();
-    tally.doubtIf(refused == 0, "No attempt to access another user's node was refused.");
+    tally.doubtIf(refused == 0, "No attempt to access another user's znode was refused.");
     return tally.conclude(
         Map.of("refused", refused),
-        "All %d attempts on other users' nodes were refused; each user could access its own."
+        "All %d attempts on other users' znodes were refused; each user could access its own."
             .formatted(refused));
   }
 
@@ -117,7 +117,7 @@ public final class AccessChecker implements Checker {
       if (f.equals("listen") && found.equals("done")) {
         client.listen = operation;
       } else if (f.equals("pry") && found.equals("done")) {
-        note(TRESPASS, "accesses %s, which belongs to %s".formatted(key, owner(key)), operation);
+        note(TRESPASS, "accessed znode %s, owned by %s".formatted(key, owner(key)), operation);
       } else if (TOLD.containsKey(f)) {
         own(client, f, key, found, operation);
       }
@@ -127,10 +127,12 @@ public final class AccessChecker implements Checker {
     private void own(Client client, String f, String key, Object found, OperationRecord operation) {
       OperationRecord entered = client.inside.get(key);
       if (found.equals("refused")) {
-        note(LOCKED_OUT, "is denied access to its own node " + key, operation);
+        note(LOCKED_OUT, "was denied access to its user's own znode " + key, operation);
       } else if (found.equals("nothing") && entered != null) {
         client.inside.remove(key);
-        String what = "does not find %s, although it has not deleted that node".formatted(key);
+        String what =
+            "did not find znode %s, which the same process had created and not deleted"
+                .formatted(key);
         note(VANISHED, what, entered, operation);
       } else if (found.equals("done") && f.equals("enter")) {
         client.inside.put(key, operation);
@@ -152,7 +154,9 @@ public final class AccessChecker implements Checker {
           && found.equals("done")
           && whole
           && told.isEmpty()) {
-        String what = "gets no %s event for %s, which it watches".formatted(TOLD.get(f), key);
+        String what =
+            "changed znode %2$s, but the process, which was watching, got no %1$s event"
+                .formatted(TOLD.get(f), key);
         note(MISSED, what, listen, operation);
       }
     }
@@ -166,10 +170,11 @@ public final class AccessChecker implements Checker {
             continue;
           }
           if (!owner(key).equals("p" + process)) {
-            tally.violation(OVERHEARD, () -> notified(event, "which belongs to " + owner(key)));
+            tally.violation(OVERHEARD, () -> notified(event, "owned by " + owner(key)));
           } else if (!client.explained.contains(event)) {
             tally.violation(
-                TWICE, () -> notified(event, "but has not changed it or was already notified"));
+                TWICE,
+                () -> notified(event, "but had made no such change or was already notified"));
           }
         }
       });
@@ -177,13 +182,14 @@ public final class AccessChecker implements Checker {
 
     private static Story notified(Entry event, String flaw) {
       String sentence =
-          "Process %s is notified of %s, %s".formatted(event.actor(), event.key(), flaw);
+          "Process %s was notified of a change to znode %s, %s"
+              .formatted(event.actor(), event.key(), flaw);
       return Story.of("%s", sentence).then("%s.", sentence).showing(event);
     }
 
     private void note(String anomaly, String what, OperationRecord... operations) {
       OperationRecord last = operations[operations.length - 1];
-      Story story = Story.of("%s %s", last, what).then("However, %s %s.", last, what);
+      Story story = Story.of("%s %s", last, what).then("%s %s.", last, what);
       tally.violation(anomaly, () -> story.showing(operations));
     }
   }

@@ -121,8 +121,8 @@ public final class AppendChecker implements Checker {
     private Story duplicated(Object element, Read read) {
       String name = Appended.name(element);
       return Story.of("%s%s appears twice in %s", name, Words.of(list.key()), read.operation())
-          .then("Let %s be appended once.", name)
-          .then("However, %s shows it twice.", read.operation())
+          .then("%s was appended at most once.", name)
+          .then("However, %s showed %s twice.", read.operation(), name)
           .known(list.appends().get(element), "%s is in the list once", name)
           .broken(read.operation(), "it shows %s twice", name);
     }
@@ -131,15 +131,15 @@ public final class AppendChecker implements Checker {
       String name = Appended.name(element);
       String what =
           append == null
-              ? "no client append " + name
+              ? "no client appended " + name
               : append.failed()
-                  ? "the append of %s fail, %s".formatted(name, Words.when(append))
-                  : "the append of %s begin at %s".formatted(name, Words.begin(append));
+                  ? "the append of %s, %s, failed".formatted(name, Words.when(append))
+                  : "the append of %s began at %s".formatted(name, Words.begin(append));
       return Story.of(
               "%s%s appears in %s, but no client can have appended it",
               name, Words.of(list.key()), read.operation())
-          .then("Let %s.", what)
-          .then("However, %s shows it.", read.operation())
+          .then("%s.", what)
+          .then("However, %s showed %s.", read.operation(), name)
           .showing(append)
           .broken(read.operation(), "%s cannot be in the list", name);
     }
@@ -155,9 +155,10 @@ public final class AppendChecker implements Checker {
               "two reads%s show different orders: after %d elements one has %s and the other has"
                   + " %s",
               Words.of(list.key()), place, one, other)
-          .then("Let %s show %s after %d elements.", longest.operation(), one, place)
+          .then("%s showed %s at position %d.", longest.operation(), one, place + 1)
           .then(
-              "However, %s shows %s there: a list only grows at its end.", read.operation(), other)
+              "However, %s showed %s at that position, although a list only grows at its end.",
+              read.operation(), other)
           .known(longest.operation(), "position %d: %s", place + 1, one)
           .broken(read.operation(), "position %d: %s", place + 1, other);
     }
@@ -263,13 +264,19 @@ public final class AppendChecker implements Checker {
               cause)
           .then(
               before.ofRead()
-                  ? "Let %1$s show %2$s."
-                  : "Let %2$s be appended by %3$s, acknowledged at %4$s.",
+                  ? "%1$s showed %2$s."
+                  : "%3$s appended %2$s; the append was acknowledged at %4$s.",
               before.operation(),
               element,
               Words.who(before.operation()),
               end)
-          .then("However, %s.", cause)
+          .then(
+              after.ofRead()
+                  ? "However, %1$s, which began later, did not show %2$s."
+                  : "However, %3$s, which was appended later, came before %2$s.",
+              after.operation(),
+              name,
+              other)
           .known(before.operation(), "%s is in the list", name)
           .broken(
               after.operation(),

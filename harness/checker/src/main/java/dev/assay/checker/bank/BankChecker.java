@@ -154,21 +154,21 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
   private static Story impossible(Bank bank, OperationRecord read, String what) {
     return Story.of("a read%s shows %s", Words.of(bank.key), what)
         .then("Every account has a name and holds a number.")
-        .then("However, %s, shows %s.", read, what)
+        .then("However, %s, showed %s.", read, what)
         .broken(read, "it shows %s", what);
   }
 
   private static Story overdrawn(Bank bank, OperationRecord read, String account, long amount) {
     return Story.of("the account %s%s holds %d", account, Words.of(bank.key), amount)
         .then("No transfer may overdraw an account (assay check --negative-balances allows it).")
-        .then("However, %s, shows %d in the account %s.", read, amount, account)
+        .then("However, %s, showed %d in the account %s.", read, amount, account)
         .broken(read, "the account %s holds %d", account, amount);
   }
 
   private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
     return Story.of("a read%s shows no account, although the bank is open", Words.of(bank.key))
-        .then("Let %s, show that the bank is open.", proof)
-        .then("However, %s, begins later and shows no account.", read)
+        .then("%s, showed that the bank was open.", proof)
+        .then("However, %s, began later and showed no account.", read)
         .known(proof, "the bank is open")
         .broken(read, "it shows no account");
   }
@@ -176,7 +176,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
   private static Story torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
     return Story.of("a read%s shows %s", Words.of(bank.key), what)
         .then("%s", premise(bank, terms))
-        .then("However, %s, shows %s.", read, what)
+        .then("However, %s, showed %s.", read, what)
         .known(terms.since(), "all %d accounts exist", terms.accounts().size())
         .broken(read, "it shows %s", what);
   }
@@ -189,7 +189,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     return Story.of("the accounts%s total %d instead of %d", Words.of(bank.key), total, right)
         .then("%s", premise(bank, terms))
         .then("A transfer either moves money between accounts or has no effect.")
-        .then("However, %s, shows %s: the total is %d instead of %d.", read, shown, total, right)
+        .then("However, %s, showed %s: the total was %d instead of %d.", read, shown, total, right)
         .known(terms.since(), "the total is always %d", right)
         .broken(read, "the total is %d, not %d", total, right);
   }
@@ -198,23 +198,23 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     OperationRecord since = terms.since();
     String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key);
     return bank.opened()
-        ? "Let %s open the accounts %s atomically, %s, with %d each."
+        ? "%s opened the accounts %s atomically, %s, with %d each."
             .formatted(
                 Words.who(since),
                 accounts,
                 Words.when(since),
                 terms.total() / terms.accounts().size())
-        : "Let the accounts be %s, as shown by %s, with a total of %d."
-            .formatted(accounts, Words.operation(since), terms.total());
+        : "%s, showed the accounts %s, with a total of %d."
+            .formatted(Words.operation(since), accounts, terms.total());
   }
 
   private static Story notRefused(Bank bank, OperationRecord transfer) {
     return Story.of(
             "a transfer%s with an unsatisfiable condition was acknowledged", Words.of(bank.key))
         .then(
-            "Let %s request at %s a transfer with an unsatisfiable condition.",
-            Words.who(transfer), Words.begin(transfer))
-        .then("However, it is acknowledged at %s.", Words.end(transfer))
+            "At %s, %s requested a transfer with an unsatisfiable condition.",
+            Words.begin(transfer), Words.who(transfer))
+        .then("However, the transfer was acknowledged at %s.", Words.end(transfer))
         .broken(transfer, "the transfer must be refused");
   }
 }

@@ -104,9 +104,9 @@ public final class BarrierChecker implements Checker {
               "%s passed the barrier%s, which has %d parties, when only parties %s had begun to"
                   + " enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
-          .then("Let only the parties %s begin to enter before %s.", begun, Words.end(pass))
+          .then("By %s, only the parties %s had begun to enter.", Words.end(pass), begun)
           .then(
-              "However, %s is acknowledged, although the barrier has %d parties.",
+              "However, %s was acknowledged, although the barrier has %d parties.",
               pass, round.size())
           .broken(pass, "%d of %d parties had begun to enter", begun.size(), round.size());
     }
@@ -148,11 +148,11 @@ public final class BarrierChecker implements Checker {
       return Story.of(
               "%s exited from the barrier%s when party %d had not begun to leave",
               Words.who(exit), Words.of(round.key()), party)
-          .then("Let party %d (%s) enter, %s.", party, Words.who(enter), Words.when(enter))
+          .then("Party %d (%s) entered, %s.", party, Words.who(enter), Words.when(enter))
           .then(
-              "Then let that party stay inside: its %s in session %s, %s, is acknowledged.",
-              proof.f(), proof.session(), Words.when(proof))
-          .then("However, %s finds the barrier empty before party %d begins to leave.", exit, party)
+              "Party %d stayed inside: its %s in session %s, %s, was acknowledged.",
+              party, proof.f(), proof.session(), Words.when(proof))
+          .then("However, %s found the barrier empty before party %d began to leave.", exit, party)
           .known(enter, "party %d is inside", party)
           .known(proof, "party %d is still inside", party)
           .broken(exit, "the exit must wait for party %d", party);

@@ -109,7 +109,7 @@ public final class ConfigChecker implements Checker {
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        report(FORKED, before, sight, "each version has one value, and each value is written once");
+        report(FORKED, before, sight, "a version has only one value, and a value one version");
       }
     }
 
@@ -151,15 +151,15 @@ public final class ConfigChecker implements Checker {
       String value = EntryJson.valueText(look.value());
       String what =
           write == null
-              ? "no client write " + value
+              ? "no client wrote " + value
               : write.failed()
-                  ? "the write of %s fail, %s".formatted(value, Words.when(write))
-                  : "the write of %s begin at %s".formatted(value, Words.begin(write));
+                  ? "the write of %s, %s, failed".formatted(value, Words.when(write))
+                  : "the write of %s began at %s".formatted(value, Words.begin(write));
       return Story.of(
               "value %s%s appears in %s, but no client can have written it",
               value, Words.of(key.key()), look.operation())
-          .then("Let %s.", what)
-          .then("However, %s shows it.", look.operation())
+          .then("%s.", what)
+          .then("However, %s showed the value %s.", look.operation(), value)
           .showing(write)
           .broken(look.operation(), "it shows %s, which was not written", value);
     }
@@ -174,8 +174,10 @@ public final class ConfigChecker implements Checker {
       return Story.of(
               "%s has %s%s, after %s had %s",
               then, state(sight), Words.of(key.key()), first, state(before))
-          .then("Let %s have %s.", first, state(before))
-          .then("However, %s has %s: %s.", then, state(sight), why)
+          .then("%s %s %s.", first, before.isLook() ? "showed" : "stored", state(before))
+          .then(
+              "However, %s %s %s, although %s.",
+              then, sight.isLook() ? "showed" : "stored", state(sight), why)
           .known(first, "%s", state(before))
           .broken(then, "%s, although it came later", state(sight));
     }

@@ -122,24 +122,28 @@ public final class CounterChecker implements Checker {
             "%s shows %d, but the counter%s %s be %s by then",
             read, count, of, few ? "must" : "can", bound);
     if (from == null) {
-      story.then("Let the counter%s start at 0.", of);
+      story.then("The counter%s started at 0.", of);
     } else {
-      story.then("Let %s show %d.", from, before);
+      story.then("%s showed %d.", from, before);
     }
     String increments = between.size() + (between.size() == 1 ? " increment" : " increments");
     if (!few) {
       story.then(
-          "Between then and %s, at most %s can have taken effect.", Words.end(read), increments);
+          "Between the start of %s and %s, at most %s can have taken effect.",
+          from == null ? "the history" : "that read", Words.end(read), increments);
     } else if (!between.isEmpty()) {
       story.then(
-          "Then let %s begin and be acknowledged, the last one %s.",
-          increments, Words.when(between.getLast()));
+          between.size() == 1
+              ? "Then %s began and was acknowledged, %s."
+              : "Then %s began and were acknowledged, the last one %s.",
+          increments,
+          Words.when(between.getLast()));
     }
     between.stream().skip(Math.max(0, between.size() - MOST_SHOWN)).forEach(story::showing);
     return story
         .then(
-            "However, %s%s shows %d instead of %s.",
-            read, few ? ", which begins after that," : "", count, bound)
+            "However, %s%s showed %d instead of %s.",
+            read, few ? ", which began later," : "", count, bound)
         .known(from, "the counter is %d", before)
         .broken(read, "%d instead of %s", count, bound);
   }

@@ -114,17 +114,17 @@ public final class EphemeralChecker implements Checker {
       tally.add("expiriesTimed", expiries);
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
-          ("All %d lists show the nodes of live sessions and none of ended sessions (%d nodes of %d"
-                  + " sessions).")
+          ("All %d lists show the znodes of live sessions and none of ended sessions (%d znodes of"
+               + " %d sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 
     private String vacuous() {
-      return "Nothing was tested: no list ran while %s (%d nodes, %d lists)."
+      return "Nothing was tested: no list ran while %s (%d znodes, %d lists)."
           .formatted(
               held == 0
-                  ? "a session that owned a node was known to be alive"
-                  : "a session that had owned a node was known to have ended",
+                  ? "a session that owned a znode was known to be alive"
+                  : "a session that had owned a znode was known to have ended",
               nodes.size(),
               lists.size());
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the explanations of ephemeral-node violations. */
 record EphemeralFindings(Terms terms) {
-  private static final String AFTER = ", which began after that,";
+  private static final String AFTER = ", which began later,";
 
   Story vanished(Node node, OperationRecord list, OperationRecord sign) {
     return owned(
@@ -17,11 +17,12 @@ record EphemeralFindings(Terms terms) {
             "%s %s is missing from %s, although its session %s was still alive afterwards",
             name(list),
             sign.session())
-        .then("Then let %s begin.", name(list))
+        .then("Then %s began.", name(list))
         .then(
-            "Then let the same session %s %s, from %s to %s, acknowledged: it was alive.",
+            "Then session %s asked to %s, from %s to %s; the request was acknowledged, so the"
+                + " session was still alive.",
             sign.session(), does(sign), Words.begin(sign), Words.end(sign))
-        .then("However, the list omits that session's entry.")
+        .then("However, the list omitted that session's %s %s.", terms.noun(), node.id())
         .known(sign, "the session %s is alive", sign.session())
         .broken(list, "%s is missing", node.id());
   }
@@ -38,7 +39,9 @@ record EphemeralFindings(Terms terms) {
   Story survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
     Story story =
         survivor(node, list, "although it had been removed")
-            .then("Then let it be removed, confirmed at %s.", Words.end(drop))
+            .then(
+                "Then %s %s was removed; the removal was confirmed at %s.",
+                terms.noun(), node.id(), Words.end(drop))
             .known(drop, "removed: %s is gone", node.id());
     return stillShown(node, list, AFTER, story);
   }
@@ -46,7 +49,7 @@ record EphemeralFindings(Terms terms) {
   Story survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
     Story story =
         survivor(node, list, "although its session had been closed")
-            .then("Then let the session be closed, confirmed at %s.", Words.end(leave))
+            .then("Then the session was closed; the close was confirmed at %s.", Words.end(leave))
             .known(leave, "the session has ended: %s is gone", node.id());
     return stillShown(node, list, AFTER, story);
   }
@@ -55,7 +58,7 @@ record EphemeralFindings(Terms terms) {
     Story story =
         survivor(node, list, "although a server had reported its session as expired")
             .then(
-                "Then let a server notify the client at %s that the session has expired.",
+                "Then a server notified the client at %s that the session had expired.",
                 expired.moment())
             .known(expired, "the session has ended: %s is gone", node.id());
     return stillShown(node, list, AFTER, story);
@@ -67,7 +70,7 @@ record EphemeralFindings(Terms terms) {
     Story story =
         survivor(node, list, "long after its client had stopped")
             .then(
-                "Then let its client stop at %s, and the system serve from %s on.",
+                "Then the session's client stopped at %s, and the system served from %s on.",
                 gone.moment(), serving.moment())
             .then("Then the session had %d ms to expire (twice its timeout + 3 s).", allowedMillis)
             .known(gone, "its client has stopped")
@@ -81,9 +84,9 @@ record EphemeralFindings(Terms terms) {
   }
 
   /** Ends the explanation of a surviving node. */
-  private static Story stillShown(Node node, OperationRecord list, String when, Story story) {
+  private Story stillShown(Node node, OperationRecord list, String when, Story story) {
     return story
-        .then("However, %s%s still shows it.", name(list), when)
+        .then("However, %s%s still showed %s %s.", name(list), when, terms.noun(), node.id())
         .broken(list, "%s is still listed", node.id());
   }
 
@@ -94,10 +97,11 @@ record EphemeralFindings(Terms terms) {
             "session %s expired %d ms after an acknowledged request, but its timeout is %d ms",
             life.name, millis, timeout)
         .then(
-            "Let session %s, whose timeout is %d ms, ask at %s to %s %s, acknowledged.",
+            "Session %s, whose timeout is %d ms, asked at %s to %s %s; the request was"
+                + " acknowledged.",
             life.name, timeout, Words.begin(own), terms.doesOwn(), own.invoke().value())
         .then(
-            "However, its client learned at %s, %d ms later, that the session had expired.",
+            "However, the client learned at %s, %d ms later, that the session had expired.",
             expired.moment(), millis)
         .known(own, "the session must last %d ms", timeout)
         .broken(expired, "expired after %d ms", millis);
@@ -109,18 +113,18 @@ record EphemeralFindings(Terms terms) {
     String session = node.session();
     String end =
         switch (own.outcome()) {
-          case OK -> "acknowledged at " + Words.end(own);
-          case FAIL -> "begun at %s, which failed".formatted(Words.begin(own));
+          case OK -> "was acknowledged at " + Words.end(own);
+          case FAIL -> "began at %s and failed".formatted(Words.begin(own));
           case INFO, INVOKE, EVENT ->
-              "begun at %s, with unknown outcome".formatted(Words.begin(own));
+              "began at %s, and its outcome is unknown".formatted(Words.begin(own));
         };
     return Story.of(sentence, terms.noun(), node.id(), list, more)
         .then(
-            "Let session %s %s %s (process %s), %s.",
+            "Session %s (process %s) asked to %s %s; the request %s.",
             session == null ? "of process " + own.invoke().actor() : session,
+            own.invoke().actor(),
             terms.doesOwn(),
             node.id(),
-            own.invoke().actor(),
             end)
         .known(
             own,

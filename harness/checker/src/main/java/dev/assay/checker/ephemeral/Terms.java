@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param list the operation that lists the objects
  * @param known all operations
  * @param noun such as "node"
- * @param doesOwn such as "own node"
+ * @param doesOwn such as "create znode"
  */
 record Terms(
     String guarantee,
@@ -28,8 +28,8 @@ record Terms(
           null,
           "list",
           Set.of("own", "leave", "die", "touch", "move", "list"),
-          "node",
-          "create node");
+          "znode",
+          "create znode");
 
   static final Terms MEMBERS =
       new Terms(

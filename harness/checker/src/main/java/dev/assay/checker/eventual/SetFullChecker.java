@@ -192,7 +192,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
           anomaly,
           () ->
               Story.of("a read%s returned the element %s %s", of, name, how)
-                  .then("The element %s is in the result of %s, %s.", name, read, how)
+                  .then("The element %s was in the result of %s, %s.", name, read, how)
                   .broken(read, "returns %s %s", name, how));
     }
 
@@ -292,11 +292,11 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       String last = ofRun ? "the last on its node, after the convergence time" : "the last one";
       return Story.of(
               "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
-          .then("The element %s is in the set after %s.", name, element.proof)
-          .then("However, %s, began later and did not return it.", read)
-          .thenIf(lost, "That read is %s.", last)
-          .thenIf(present == null, "No read returned it.")
-          .thenIf(present != null, "It was last returned by %s.", present)
+          .then("The element %s was in the set after %s.", name, element.proof)
+          .then("However, %s, began later and did not return %s.", read, name)
+          .thenIf(lost, "That read was %s.", last)
+          .thenIf(present == null, "No read returned the element.")
+          .thenIf(present != null, "The element was last returned by %s.", present)
           .known(element.proof, "%s is in the set", name)
           .showing(present)
           .broken(read, "%s is missing", name);

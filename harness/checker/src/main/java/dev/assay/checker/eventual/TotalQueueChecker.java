@@ -244,8 +244,8 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private Story lost(Object value, Element element, int missing) {
       String name = EntryJson.valueText(value);
       return Story.of("the element %s%s was acknowledged and is lost", name, of)
-          .then("The element %s is in the queue after %s.", name, element.enqueue)
-          .thenIf(element.taken == 0, "No dequeue returned it.")
+          .then("The element %s was in the queue after %s.", name, element.enqueue)
+          .thenIf(element.taken == 0, "No dequeue returned the element.")
           .thenIf(
               element.taken > 0,
               "Of its %d acknowledged copies, dequeues returned %d.",

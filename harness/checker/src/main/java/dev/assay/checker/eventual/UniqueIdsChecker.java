@@ -63,7 +63,7 @@ public final class UniqueIdsChecker implements Checker {
   private static Story twice(String id, OperationRecord first, OperationRecord second) {
     return Story.of("the id %s was issued twice", id)
         .then("The id %s was returned by %s.", id, first)
-        .then("However, %s, returned it too.", second)
+        .then("However, %s, returned the same id.", second)
         .known(first, "%s is in use", id)
         .broken(second, "%s is not unique", id);
   }

@@ -44,9 +44,7 @@ public final class ExercisedChecker implements Checker {
                 .formatted(fault.kind(), fault.asked() == 1 ? "once" : fault.asked() + " times"));
       }
       if (fault.proven() > fault.healed()) {
-        gaps.add(
-            "%d %s faults were proven to be in effect, but only %d were proven healed"
-                .formatted(fault.proven(), fault.kind(), fault.healed()));
+        gaps.add(unhealed(fault));
       }
     }
     Optional<String> missed = missedTraffic(history, faults);
@@ -54,14 +52,33 @@ public final class ExercisedChecker implements Checker {
       return List.of(unknown(gaps, missed));
     }
     int proven = faults.stream().mapToInt(FaultTally::proven).sum();
+    long kinds = faults.stream().filter(fault -> fault.proven() > 0).count();
     String reason =
         askedFor.isEmpty()
             ? "Every kind of operation succeeded; no fault was requested."
-            : "Every kind of operation succeeded, and %d faults of %d kinds were proven."
-                .formatted(proven, faults.stream().filter(fault -> fault.proven() > 0).count());
+            : "Every kind of operation succeeded, and %s of %s %s proven."
+                .formatted(
+                    count(proven, "fault", "faults"),
+                    count(kinds, "kind", "kinds"),
+                    proven == 1 ? "was" : "were");
     reason +=
         missedLeader(history) ? " No partition cut off the leader; add partition-leader." : "";
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
+  }
+
+  private static String unhealed(FaultTally fault) {
+    String healed =
+        fault.healed() == 0 ? "none was" : "only " + count(fault.healed(), "was", "were");
+    return "%d %s %s proven to be in effect, but %s proven healed"
+        .formatted(
+            fault.proven(),
+            fault.kind(),
+            fault.proven() == 1 ? "fault was" : "faults were",
+            healed);
+  }
+
+  private static String count(long number, String one, String several) {
+    return number + " " + (number == 1 ? one : several);
   }
 
   /** Whether all partitions missed the leader; most stale reads and lost writes need it cut off. */
@@ -128,8 +145,10 @@ public final class ExercisedChecker implements Checker {
     kinds.forEach((kind, counts) -> {
       if (counts[1] == 0) {
         gaps.add(
-            "none of the %d %s operations succeeded before the final phase"
-                .formatted(counts[0], kind));
+            counts[0] == 1
+                ? "the only %s operation before the final phase did not succeed".formatted(kind)
+                : "none of the %d %s operations succeeded before the final phase"
+                    .formatted(counts[0], kind));
       }
     });
     return gaps;

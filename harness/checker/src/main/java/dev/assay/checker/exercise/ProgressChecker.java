@@ -211,11 +211,15 @@ public final class ProgressChecker implements Checker {
               "With %s dead and all else healed, none of %d operations on the other nodes succeeded"
                   + " within %d ms",
               dead, asked.size(), core.deadlineMillis)
-          .then("Let %s be dead and all else healed, proven at %s.", dead, proven.moment())
+          .then("A fault left %s dead and all else healed, as proven at %s.", dead, proven.moment())
           .then(
-              "Then let %s invoke %s at %s, and %d more operations follow on live nodes.",
-              Words.who(first), first.f(), Words.begin(first), asked.size() - 1)
-          .then("However, within %d ms none of them succeeded.", core.deadlineMillis)
+              "Then %s invoked %s at %s, and %d more %s followed on live nodes.",
+              Words.who(first),
+              first.f(),
+              Words.begin(first),
+              asked.size() - 1,
+              asked.size() == 2 ? "operation" : "operations")
+          .then("However, none of these operations succeeded within %d ms.", core.deadlineMillis)
           .showing(proven)
           .showing(first)
           .invalid(NAME, "no-progress");
@@ -266,8 +270,8 @@ public final class ProgressChecker implements Checker {
       Map<String, Object> details = new TreeMap<>(valid.details());
       details.put("uncheckedMillis", millis);
       String unchecked =
-          ("a minority was removed for %d ms while a node of the majority had not answered since"
-                  + " an earlier fault.")
+          ("a minority was removed for %d ms, but the majority was not known to be healthy: one"
+                  + " of its nodes had not answered since an earlier fault.")
               .formatted(millis);
       return Guarantee.valid(
           NAME,
@@ -311,8 +315,8 @@ public final class ProgressChecker implements Checker {
       long longest = Collections.max(others);
       String why =
           longest <= declared
-              ? ("within %d ms and before any response, the fault ended, another began or the"
-                      + " harness stalled")
+              ? ("too briefly: the fault ended, another fault began or the harness stalled"
+                      + " within %d ms, before the majority had answered")
                   .formatted(longest)
               : "the majority's clients sent requests too rarely or too late for a verdict";
       return served.isEmpty()
@@ -409,11 +413,15 @@ public final class ProgressChecker implements Checker {
                       + " answered none of %d operations for %d ms, the declared failover time.")
                   .formatted(wrong, majority, asked.size(), millis),
               List.of(
-                  "Let only %s be healthy from %s on, during %s."
+                  "Only %s were healthy from %s on, during %s."
                       .formatted(majority, window.from().moment(), wrong),
-                  "Then let their clients invoke %d operations within %d ms, starting at %d ms."
-                      .formatted(asked.size(), millis, from / NANOS_PER_MILLI),
-                  "However, none of them was answered in that time."),
+                  "Then their clients invoked %d %s within %d ms, starting at %d ms."
+                      .formatted(
+                          asked.size(),
+                          asked.size() == 1 ? "operation" : "operations",
+                          millis,
+                          from / NANOS_PER_MILLI),
+                  "However, none of these operations was answered in that time."),
               evidence)
           .knowing(
               List.of(

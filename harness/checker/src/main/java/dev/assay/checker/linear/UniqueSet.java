@@ -119,7 +119,7 @@ record UniqueSet(
 
   private static Finding twice(String of, OperationRecord read, Object element) {
     return Story.of("a read%s shows the element %s twice", of, element)
-        .then("However, %s shows it twice.", read)
+        .then("%s showed the element %s twice.", read, element)
         .broken(read, "it shows %s twice", element)
         .finding();
   }
@@ -128,7 +128,9 @@ record UniqueSet(
     return Story.of(
             "the element %s%s was read, but %s",
             element, of, failed.contains(element) ? "its add had failed" : "no client added it")
-        .then("However, %s shows it.", read.operation())
+        .then(
+            "%s showed the element %s, which cannot have been in the set.",
+            read.operation(), element)
         .broken(read.operation(), "%s cannot be in the set", element)
         .finding();
   }
@@ -166,9 +168,9 @@ record UniqueSet(
       Object only = missing(one, other);
       Object instead = missing(other, one);
       return Story.of("two reads%s show sets of which neither contains the other", of)
-          .then("Let %s show %s and not %s.", one.operation(), only, instead)
+          .then("%s showed %s but not %s.", one.operation(), only, instead)
           .then(
-              "However, %s shows %s and not %s, although elements are never removed.",
+              "However, %s showed %s but not %s, although elements are never removed.",
               other.operation(), instead, only)
           .known(one.operation(), "%s is present, %s is not", only, instead)
           .broken(other.operation(), "%s is present, %s is not", instead, only)
@@ -187,8 +189,8 @@ record UniqueSet(
                   : "a read%s does not show the element %s, which was added before the read began",
               of,
               lost)
-          .then(isRead(early) ? "Let %s show %s." : "Let %s add %s.", early, lost)
-          .then("However, %s, which began later, does not show it.", late)
+          .then(isRead(early) ? "%s showed %s." : "%s added %s.", early, lost)
+          .then("However, %s, which began later, did not show %s.", late, lost)
           .known(early, "%s is in the set from now on", lost)
           .broken(late, MISSING, lost)
           .finding();
@@ -196,8 +198,8 @@ record UniqueSet(
 
     private Finding tooSoon(OperationRecord read, OperationRecord add) {
       return Story.of("the element %s%s was read before its add began", element(add), of)
-          .then("Let %s be the add of %s.", add, element(add))
-          .then("However, %s completed before that add began, and shows the element.", read)
+          .then("%s was the add of %s.", add, element(add))
+          .then("However, %s completed before that add began, and showed the element.", read)
           .showing(add)
           .broken(read, "%s cannot be in the set yet", element(add))
           .finding();
@@ -217,9 +219,9 @@ record UniqueSet(
               "a read%s shows the element %s but not %s, which was added before the add of %s"
                   + " began",
               of, second, first, second)
-          .then("Let %s add %s.", early, first)
-          .then("Then let %s, which began later, add %s.", late, second)
-          .then("However, %s shows %s and not %s.", read, second, first)
+          .then("%s added %s.", early, first)
+          .then("Then %s, which began later, added %s.", late, second)
+          .then("However, %s showed %s but not %s.", read, second, first)
           .known(early, "%s is in the set", first)
           .known(late, "%s and %s are in the set", first, second)
           .broken(read, MISSING, first)

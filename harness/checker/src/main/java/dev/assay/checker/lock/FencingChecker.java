@@ -87,13 +87,12 @@ public final class FencingChecker implements Checker {
     String of = Words.of(key);
     return Story.of("the resource%2$s accepted a request %1$s after one %3$s", second, of, first)
         .then(
-            "Let a request of %s %s be accepted by the resource%s, %s.",
-            Words.who(early), first, of, Words.when(early))
+            "The resource%s accepted a request %s from %s, %s.",
+            of, first, Words.who(early), Words.when(early))
+        .then("Then %s sent a request %s at %s.", Words.who(late), second, Words.begin(late))
         .then(
-            "Then let %s send a request %s later, at %s.",
-            Words.who(late), second, Words.begin(late))
-        .then(
-            "However, it is accepted, although its %s is lower and its sender had been superseded.",
+            "However, the resource accepted the second request too, although its %s was lower and"
+                + " its sender had been superseded.",
             terms.number())
         .known(early, "no %s below %d may be accepted from now on", terms.number(), before.number())
         .broken(late, "%s %d must be refused", terms.number(), later.number());

@@ -144,15 +144,17 @@ public final class MutualExclusionChecker implements Checker {
             Words.who(first.acquire()),
             Words.end(first.acquire()),
             Words.who(late))
-        .then("Let %s.", acquires(key, first, terms.become()))
+        .then("%s.", acquired(key, first))
         .then(
-            "Then let the %s of session %s that begins at %s succeed: the session is still alive.",
+            "The %s that session %s began at %s succeeded, so the session was still alive.",
             sign.f(), first.acquire().session(), Words.begin(sign))
-        .then("Before %s, that session invokes no %s.", Words.end(late), terms.release())
+        .then("Before %s, that session invoked no %s.", Words.end(late), terms.release())
         .then(
             "However, %s, %s",
-            acquires(key, second, terms.becomes()),
-            other == null ? "while the first is still the holder." : aliveToo(first, second, other))
+            acquired(key, second),
+            other == null
+                ? "while %s was still the %s.".formatted(who(first), terms.holder())
+                : aliveToo(first, second, other))
         .known(first.acquire(), "%s", holder(first))
         .known(sign, "%s, still alive", holder(first))
         .broken(late, "%s, and %s too", holder(first), who(second))
@@ -177,19 +179,19 @@ public final class MutualExclusionChecker implements Checker {
   /** Explains why the second holder cannot have held the lock before the first. */
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
-        "and is alive too: its %s that begins at %s succeeds."
+        "and that session was alive too: its %s that began at %s succeeded."
             .formatted(sign.f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
-        : "%s So it cannot have finished before %s, and after that the first is the holder."
-            .formatted(alive, Words.end(first.acquire()));
+        : "%s So %s cannot have finished before %s, and from then on %s was the %s."
+            .formatted(alive, who(second), Words.end(first.acquire()), who(first), terms.holder());
   }
 
-  private String acquires(String key, Hold hold, String verb) {
+  private String acquired(String key, Hold hold) {
     return "%s %s%s, %s, %sin session %s"
         .formatted(
             Words.who(hold.acquire()),
-            verb,
+            terms.became(),
             Words.of(key),
             Words.when(hold.acquire()),
             token(hold, "with ", " "),
@@ -204,16 +206,16 @@ public final class MutualExclusionChecker implements Checker {
             "%s %d%s was given to a holder after %s %d",
             number, later.number(), Words.of(key), number, before.number())
         .then(
-            "Let %s %s%s, %s, with %s %d.",
+            "%s %s%s, %s, with %s %d.",
             Words.who(early),
-            terms.become(),
+            terms.became(),
             Words.of(key),
             Words.when(early),
             number,
             before.number())
         .then(
-            "However, %s %s, %s, with %s %d, which must increase with each holder.",
-            Words.who(late), terms.becomes(), Words.when(late), number, later.number())
+            "However, %s %s, %s, with %s %d, although each new %4$s must be higher.",
+            Words.who(late), terms.became(), Words.when(late), number, later.number())
         .known(early, "every later %s is above %d", number, before.number())
         .broken(late, "%s %d is not above %d", number, later.number(), before.number());
   }

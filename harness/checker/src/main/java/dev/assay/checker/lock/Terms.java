@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param release the operation that ends a hold
  * @param holder the noun for a holder
  * @param number the noun for a holder's number
- * @param become such as "acquire the lock"
- * @param becomes such as "acquires the lock"
+ * @param became such as "acquired the lock"
  * @param two such as "two hold the lock"
- * @param both such as "both hold it"
+ * @param both such as "both held the lock"
  * @param once the reason for the unknown verdict if there was only one holder
  */
 record Terms(
@@ -37,8 +36,7 @@ record Terms(
     String release,
     String holder,
     String number,
-    String become,
-    String becomes,
+    String became,
     String two,
     String both,
     String once) {
@@ -54,10 +52,9 @@ record Terms(
           "release",
           "holder",
           "token",
-          "acquire the lock",
-          "acquires the lock",
+          "acquired the lock",
           "two clients hold the lock",
-          "both hold it",
+          "both held the lock",
           "No lock was acquired more than once.");
 
   static final Terms ELECTION =
@@ -72,10 +69,9 @@ record Terms(
           "resign",
           "leader",
           "epoch",
-          "become the leader",
-          "becomes the leader",
+          "became the leader",
           "two clients are the leader",
-          "both are the leader",
+          "both were the leader",
           "No election had a second leader, so there was nothing to compare.");
 
   /** The client operations of a history; throws if one is not named by these terms. */

@@ -101,8 +101,8 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     String after = text(second);
     Finding finding =
         Story.of("a drain returned %s before %s, which was enqueued first", after, before)
-            .then("Let %s enqueue %s, %s.", Words.who(first), before, Words.when(first))
-            .then("Then let %s enqueue %s, %s.", Words.who(second), after, Words.when(second))
+            .then("%s enqueued %s, %s.", Words.who(first), before, Words.when(first))
+            .then("Then %s asked to enqueue %s, %s.", Words.who(second), after, Words.when(second))
             .then("However, %s, returned %s before %s.", drain, after, before)
             .known(first, "%s is in the queue", before)
             .showing(second)

@@ -156,31 +156,37 @@ public final class QueueChecker implements Checker {
     private String enqueued(Stay stay) {
       OperationRecord put = put(stay);
       if (put == null) {
-        return "no client enqueue the element %s".formatted(name(stay));
+        return "no client enqueued the element %s".formatted(name(stay));
       }
       String end =
           switch (put.outcome()) {
-            case OK -> "acknowledged";
-            case FAIL -> "refused";
-            case INFO, INVOKE, EVENT -> "with unknown outcome";
+            case OK -> "the enqueue was acknowledged";
+            case FAIL -> "the enqueue was refused";
+            case INFO, INVOKE, EVENT -> "the outcome is unknown";
           };
-      return "%s enqueue the element %s%s, %s, %s"
-          .formatted(Words.who(put), name(stay), of, Words.when(put), end);
+      return "%s %s the element %s%s, %s; %s"
+          .formatted(
+              Words.who(put),
+              put.ok() ? "enqueued" : "tried to enqueue",
+              name(stay),
+              of,
+              Words.when(put),
+              end);
     }
 
     private Story phantom(Stay item, OperationRecord take) {
       return Story.of("the element %s%s was dequeued but never enqueued", name(item), of)
-          .then("Let %s.", enqueued(item))
-          .then("However, %s returns it.", take)
+          .then("%s.", enqueued(item))
+          .then("However, %s returned the element %s.", take, name(item))
           .showing(put(item))
           .broken(take, "%s cannot be in the queue", name(item));
     }
 
     private Story duplicated(Stay item, OperationRecord again) {
       return Story.of("the element %s%s was dequeued twice", name(item), of)
-          .then("Let %s.", enqueued(item))
-          .then("Then let %s return it.", item.take())
-          .then("However, %s returns it too.", again)
+          .then("%s.", enqueued(item))
+          .then("Then %s returned the element.", item.take())
+          .then("However, %s returned the same element again.", again)
           .known(put(item), "%s is in the queue, once", name(item))
           .known(item.take(), "%s is out of the queue", name(item))
           .broken(again, "%s was already dequeued", name(item));
@@ -191,11 +197,11 @@ public final class QueueChecker implements Checker {
       return Story.of(
               "the element %s%s was dequeued before %s, which had been enqueued earlier",
               name(overtook), of, name(item))
-          .then("Let %s.", enqueued(item))
-          .then("Then let %s.", enqueued(overtook))
-          .then("However, %s returns the later element.", early)
-          .thenIf(late == null, "No dequeue returns the earlier element.")
-          .thenIf(late != null, "The earlier element is returned afterwards, by %s.", late)
+          .then("%s.", enqueued(item))
+          .then("Then %s.", enqueued(overtook))
+          .then("However, %s returned the later element.", early)
+          .thenIf(late == null, "No dequeue returned the earlier element.")
+          .thenIf(late != null, "The earlier element was returned afterwards, by %s.", late)
           .known(put(item), "%s is in the queue", name(item))
           .known(put(overtook), "%s is behind %s", name(overtook), name(item))
           .broken(early, "%s must be dequeued before %s", name(item), name(overtook))
@@ -209,26 +215,26 @@ public final class QueueChecker implements Checker {
               of, empty);
       for (Stay item : there.subList(0, Math.min(MOST_SHOWN, there.size()))) {
         story
-            .then("Let %s.", enqueued(item))
-            .thenIf(item.take() != null, "Let %s return it.", item.take())
+            .then("%s.", enqueued(item))
+            .thenIf(item.take() != null, "%s returned the element %s.", item.take(), name(item))
             .known(put(item), "%s is in the queue", name(item))
             .known(item.take(), "%s is out of the queue", name(item));
       }
       return story
-          .then("However, %s finds the queue empty in between.", empty)
+          .then("However, %s found the queue empty in between.", empty)
           .broken(empty, "the queue cannot be empty");
     }
 
     private Story lost(Stay item, OperationRecord empty, int others) {
       return Story.of("the element %s%s was acknowledged and is lost", name(item), of)
-          .then("Let %s.", enqueued(item))
-          .thenIf(others == 0, "No dequeue returns it.")
+          .then("%s.", enqueued(item))
+          .thenIf(others == 0, "No dequeue returned the element.")
           .thenIf(
               others > 0,
-              "No dequeue returns it; the %d dequeues of unknown outcome account for %d others.",
-              others,
+              "No dequeue returned the element. Each dequeue of unknown outcome (%d in all)"
+                  + " accounts for a different element.",
               others)
-          .then("However, %s, which begins after that, finds the queue empty.", empty)
+          .then("However, %s, which began after the acknowledgement, found the queue empty.", empty)
           .known(put(item), "%s is in the queue until it is dequeued", name(item))
           .broken(empty, "%s must be in the queue", name(item));
     }

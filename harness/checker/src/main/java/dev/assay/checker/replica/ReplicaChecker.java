@@ -102,10 +102,10 @@ public final class ReplicaChecker implements Checker {
     tally.doubtIf(inspections.isEmpty(), "No server was inspected.");
     tally.doubtIf(
         !nodes.isEmpty(), "Servers not inspected: %s.".formatted(String.join(", ", nodes)));
-    tally.doubtIf(comparison.repeats == 0, "No node was observed twice.");
+    tally.doubtIf(comparison.repeats == 0, "No znode was observed twice.");
     return tally.conclude(
         Map.of("inspections", (long) inspections.size(), "shownAgain", comparison.repeats),
-        "All observations of each node agree, across %d inspections and all reads."
+        "All observations of each znode agree, across %d inspections and all reads."
             .formatted(inspections.size()));
   }
 
@@ -164,10 +164,10 @@ public final class ReplicaChecker implements Checker {
     return Story.of(
             "%s, created at position %d, is not shown by %s", before.path(), created, inspection)
         .then(
-            "Let %s, show %s, a persistent node created at position %d.",
+            "%s, showed %s, a persistent znode created at position %d.",
             before.by(), before.path(), created)
-        .then("No client deletes that node.")
-        .then("However, %s, which began later, does not show it.", inspection)
+        .then("No client deleted that znode.")
+        .then("However, %s, which began later, did not show %s.", inspection, before.path())
         .known(before.by(), "%s exists from now on", before.path())
         .broken(inspection, "%s is missing", before.path());
   }
@@ -298,9 +298,10 @@ public final class ReplicaChecker implements Checker {
       return Story.of(
               "two servers disagree on %s of %s, %s: %s and %s",
               field, before.path(), state, one, other)
-          .then("Let %s, show %s, %s, with %s %s.", before.by(), before.path(), state, field, one)
+          .then("%s, showed %s, %s, with %s %s.", before.by(), before.path(), state, field, one)
           .then(
-              "However, %s, shows it, also %s, with %s %s: one position must have one state.",
+              "However, %s, showed the same znode, also %s, with %s %s, although one position"
+                  + " must have one state.",
               shown.by(), rule.words + POSITION + shown.number(position), field, other)
           .known(before.by(), "%s is %s at that position", field, one)
           .broken(shown.by(), "%s is %s, not %s", field, other, one);
@@ -311,10 +312,10 @@ public final class ReplicaChecker implements Checker {
       return Story.of(
               "an inspection shows %s with %s %d after another one showed %d",
               path, position, later.number(), first)
-          .then("Let %s, show %s with %s %d.", before.operation(), path, position, first)
+          .then("%s, showed %s with %s %d.", before.operation(), path, position, first)
           .then(
-              "However, %s, which began later, shows it with %d: an older state.",
-              later.operation(), later.number())
+              "However, %s, which began later, showed %s with %s %d, an older state.",
+              later.operation(), path, position, later.number())
           .known(before.operation(), "%s is %d or more", position, first)
           .broken(later.operation(), "%s is back at %d", position, later.number());
     }
@@ -345,7 +346,7 @@ public final class ReplicaChecker implements Checker {
 
     private static ShownNode of(Entry completion, Map<?, ?> fields, OperationRecord by) {
       if (!(fields.get("path") instanceof String path)) {
-        throw HistoryException.at(completion, "a node has no path");
+        throw HistoryException.at(completion, "a znode has no path");
       }
       return new ShownNode(path, fields, by);
     }

@@ -99,15 +99,17 @@ public final class SequenceChecker implements Checker {
                   Words.when(first),
                   Words.who(second),
                   Words.when(second))
-              .then("Let %s.", given(before, "be"))
+              .then("%s.", given(before))
               .known(first, "%d must never be issued again", number);
       if (drop != null && drop.invokeIndex() < second.returnIndex()) {
         story
-            .then("Then let %s drop it, %s.", Words.who(drop), Words.when(drop))
+            .then(
+                "Then %s asked to drop the number %d, %s.",
+                Words.who(drop), number, Words.when(drop))
             .known(drop, "%d is dropped and must not be reused", number);
       }
       return story
-          .then("However, %s: numbers must be unique.", given(again, "is"))
+          .then("However, %s, although numbers must be unique.", given(again))
           .broken(second, "%d was already issued", number);
     }
 
@@ -116,20 +118,17 @@ public final class SequenceChecker implements Checker {
       return Story.of(
               "the number %d%s was issued after the higher number %d",
               next.number(), Words.of(key), before.number())
-          .then("Let %s.", given(before, "be"))
-          .then(
-              "Then let %s request the next number later, at %s.",
-              Words.who(late), Words.begin(late))
-          .then("However, it is given %d, which is smaller.", next.number())
+          .then("%s.", given(before))
+          .then("Then %s requested the next number at %s.", Words.who(late), Words.begin(late))
+          .then("However, %s was given the smaller number %d.", Words.who(late), next.number())
           .known(before.operation(), "every later number is above %d", before.number())
           .broken(late, "%d is below %d", next.number(), before.number());
     }
 
-    private String given(Numbered next, String verb) {
-      return "%s %s given the number %d%s, %s"
+    private String given(Numbered next) {
+      return "%s was given the number %d%s, %s"
           .formatted(
               Words.who(next.operation()),
-              verb,
               next.number(),
               Words.of(key),
               Words.when(next.operation()));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the explanations of session-order violations. */
 final class SessionFindings {
   /** Cites the observation that gives the version of a write of unknown outcome. */
-  private static final String SEEN = "That write took effect. As proof, let %s.";
+  private static final String SEEN = "That write took effect, because %s.";
 
   private static final String FROM_HERE = "%slater reads must show version %d or newer";
 
@@ -22,8 +22,8 @@ final class SessionFindings {
     return Story.of(
             "version %d of key %s was seen both as %s and as %s",
             one.version(), one.key(), text(one), text(other))
-        .then("Let %s.", did(one))
-        .then("Then let %s.", did(other))
+        .then("%s.", did(one))
+        .then("%s.", did(other))
         .then("However, each version of a key must have exactly one value.")
         .known(one.operation(), "%sversion %d is %s", which(one), one.version(), text(one))
         .broken(
@@ -34,9 +34,9 @@ final class SessionFindings {
     return Story.of(
             "%s was written to key %s once, but appears as version %d and as version %d",
             text(one), one.key(), one.version(), other.version())
-        .then("Let %s.", did(one))
-        .then("Then let %s.", did(other))
-        .then("However, the value was written once: the write took effect twice.")
+        .then("%s.", did(one))
+        .then("%s.", did(other))
+        .then("However, the value was written only once, so the write took effect twice.")
         .known(one.operation(), "%s%s appears as %s", which(one), text(one), version(one))
         .broken(other.operation(), "%s%s recurs as %s", which(other), text(other), version(other))
         .showing(write == null ? null : write.operation());
@@ -53,11 +53,13 @@ final class SessionFindings {
             "the write of %s to key %s took effect as version %d, before the write of %s as"
                 + " version %d, which its session had submitted first",
             text(second), second.key(), later.version(), text(first), earlier.version())
-        .then("Let %s.", did(first))
+        .then("%s.", did(first))
         .thenIf(!first.sighting(), SEEN, did(earlier.sighting()))
-        .then("Then let %s.", did(second))
+        .then("Then %s.", did(second))
         .thenIf(!second.sighting(), SEEN, did(later.sighting()))
-        .then("However, the first write has the higher version: they took effect in reverse order.")
+        .then(
+            "However, the first write got the higher version: the two took effect in reverse"
+                + " order.")
         .known(first.operation(), "%sis version %d", which(first), earlier.version())
         .broken(
             second.operation(),
@@ -72,9 +74,9 @@ final class SessionFindings {
     return Story.of(
             "a read of key %s shows %s, which its session submitted only later",
             read.key(), text(read))
-        .then("Let %s.", did(read))
-        .then("Then let %s.", did(write))
-        .then("However, the read already shows the value of the later write.")
+        .then("%s.", did(read))
+        .then("Then %s.", did(write))
+        .then("However, the read already showed the value of the later write.")
         .broken(read.operation(), "%s%s is not yet written", which(read), text(read))
         .known(write.operation(), "%s%s is written", which(write), text(write));
   }
@@ -83,9 +85,9 @@ final class SessionFindings {
     return Story.of(
             "session %s saw version %d of key %s, and then %s",
             session(older), newer.version(), newer.key(), state(older))
-        .then("Let %s.", did(newer))
-        .then("Then let %s.", did(older))
-        .then("However, that is older than what the session had seen: it went back in time.")
+        .then("%s.", did(newer))
+        .then("Then %s.", did(older))
+        .then("However, the second read showed an older state: the session went back in time.")
         .known(newer.operation(), FROM_HERE, which(newer), newer.version())
         .broken(older.operation(), "%sshows %s", which(older), state(older));
   }
@@ -95,10 +97,10 @@ final class SessionFindings {
     return Story.of(
             "session %s saw version %d of key %s, and its later write became version %d",
             session(write), read.version(), read.key(), late.version())
-        .then("Let %s.", did(read))
-        .then("Then let %s.", did(write))
+        .then("%s.", did(read))
+        .then("Then %s.", did(write))
         .thenIf(!write.sighting(), SEEN, did(late.sighting()))
-        .then("However, the write's version is not newer than the one that the session had seen.")
+        .then("However, the write's version was not newer than the one the session had read.")
         .known(read.operation(), "%swrites get a version above %d", which(read), read.version())
         .broken(write.operation(), "%sis version %d", which(write), late.version())
         .showing(late.sighting().operation());
@@ -109,9 +111,9 @@ final class SessionFindings {
     return Story.of(
             "session %s wrote %s to key %s, acknowledged as version %d, and then read %s",
             session(read), text(write), read.key(), known.version(), state(read))
-        .then("Let %s.", did(write))
-        .then("Then let %s.", did(read))
-        .then("However, that is older than the session's own write: the read missed it.")
+        .then("%s.", did(write))
+        .then("Then %s.", did(read))
+        .then("However, the read showed an older state: it missed the session's own write.")
         .known(write.operation(), FROM_HERE, which(write), known.version())
         .broken(read.operation(), "%sshows %s", which(read), state(read));
   }
@@ -124,9 +126,9 @@ final class SessionFindings {
                 ? "its write had failed"
                 : "no client had begun to write it";
     return Story.of("a read of key %s shows %s, but %s", read.key(), text(read), why)
-        .then("Let %s.", did(read))
-        .thenIf(write != null, "Then let %s.", write == null ? "" : did(write))
-        .then("However, that value cannot have been read: %s.", why)
+        .then("%s.", did(read))
+        .thenIf(write != null, "%s.", write == null ? "" : did(write))
+        .then("However, the value %s cannot have been read: %s.", text(read), why)
         .showing(write == null ? null : write.operation())
         .broken(read.operation(), "%s%s cannot be read", which(read), text(read));
   }
@@ -137,13 +139,15 @@ final class SessionFindings {
         .formatted(step.position() + 1, step.write() ? "write" : "read", step.key());
   }
 
-  /** "session 0x1 write 5 to key x (request 2 of the burst by process 3 on n1, 1.0 to 2.0 ms)". */
+  /** "session 0x1 read key x (request 2 of the burst by process 3 on n1, …) and saw nothing". */
   private static String did(Step step) {
     OperationRecord operation = step.operation();
-    return "session %s %s key %s (request %d of %s), %s"
+    return "session %s %s key %s (request %d of %s)%s"
         .formatted(
             session(step),
-            step.write() ? "write %s to".formatted(text(step)) : "read",
+            step.write()
+                ? (step.ok() ? "wrote %s to" : "tried to write %s to").formatted(text(step))
+                : "read",
             step.key(),
             step.position() + 1,
             Words.operation(operation),
@@ -152,12 +156,13 @@ final class SessionFindings {
 
   private static String answer(Step step) {
     if (!step.write()) {
-      return "which shows " + state(step);
+      return " and saw " + state(step);
     }
     return switch (step.outcome()) {
-      case OK -> step.version() >= 0 ? "acknowledged as " + version(step) : "acknowledged";
-      case FAIL -> "which failed";
-      case INFO, INVOKE, EVENT -> "with unknown outcome";
+      case OK ->
+          "; the write was acknowledged" + (step.version() >= 0 ? " as " + version(step) : "");
+      case FAIL -> "; the write failed";
+      case INFO, INVOKE, EVENT -> "; the outcome is unknown";
     };
   }
 

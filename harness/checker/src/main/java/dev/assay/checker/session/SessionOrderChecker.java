@@ -68,8 +68,8 @@ public final class SessionOrderChecker implements Checker {
       });
       tally.doubtIf(
           compared == 0,
-          "No session had two requests on one key answered, so there was no order to"
-              + " check (%d bursts were answered).".formatted(bursts));
+          "No session got answers to two requests on the same key, so there was no order to check"
+              + " (batches of requests answered: %d).".formatted(bursts));
       tally.add("bursts", bursts);
       tally.add("sessions", sessions.size());
       tally.add("keys", keys.size());

@@ -22,16 +22,16 @@ final class SetFindings {
             "%s, which was %s, is missing from %s",
             element.acknowledged() ? "acknowledged" : "seen",
             read)
-        .thenIf(shown, "Then %s was the last to show it.", last)
-        .then("However, %s does not show it: it is lost.", read)
+        .thenIf(shown, "Then %s was the last to show the element.", last)
+        .then("However, %s did not show the element, so the element is lost.", read)
         .known(last, "%s is still present", text(element.value))
         .broken(read, "%s is missing", text(element.value));
   }
 
   static Story stale(String key, Element element, OperationRecord missed, OperationRecord again) {
     return added(key, element, "%s was in the set, is missing from %s, and then reappears", missed)
-        .then("However, %s, which began later, does not show it.", missed)
-        .then("Then %s shows it again: the read in between was stale.", again)
+        .then("However, %s, which began later, did not show the element.", missed)
+        .then("Then %s showed the element again: the read in between was stale.", again)
         .broken(missed, "%s is missing", text(element.value))
         .known(again, "%s is present again", text(element.value));
   }
@@ -39,14 +39,14 @@ final class SetFindings {
   static Story duplicated(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears twice in %s", element, read)
-        .then("The %s appears twice in %s.", element, read)
+        .then("The %s appeared twice in %s.", element, read)
         .broken(read, "it shows %s twice", text(value));
   }
 
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears in %s, but no client had added it", element, read)
-        .then("The %s appears in %s, but no client had added it.", element, read)
+        .then("The %s appeared in %s, but no client had added it.", element, read)
         .broken(read, "it shows %s, which no client added", text(value));
   }
 
@@ -54,9 +54,8 @@ final class SetFindings {
     String element = name(key, value);
     return Story.of("%s, whose add had failed, appears in %s", element, read)
         .then(
-            "Let %s learn at %s that its add of %s failed.",
-            Words.who(add), Words.end(add), element)
-        .then("However, %s shows it.", read)
+            "%s learned at %s that its add of %s failed.", Words.who(add), Words.end(add), element)
+        .then("However, %s showed the element.", read)
         .known(add, "%s is not in the set", text(value))
         .broken(read, "it shows %s", text(value));
   }
@@ -70,11 +69,12 @@ final class SetFindings {
     Story story = Story.of(sentence, all.toArray());
     if (add != null) {
       story.then(
-          "Let %s add %s at %s, %s.",
+          "%s %s %s at %s; %s.",
           Words.who(add),
+          sure ? "added" : "tried to add",
           name(key, element.value),
           Words.begin(add),
-          sure ? "acknowledged at " + Words.end(add) : "with unknown outcome");
+          sure ? "the add was acknowledged at " + Words.end(add) : "the outcome is unknown");
     }
     return story.known(
         add, sure ? "%s is in the set from now on" : "%s may be in the set", text(element.value));

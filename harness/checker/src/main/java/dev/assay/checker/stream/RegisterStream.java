@@ -302,7 +302,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       return Story.of(
               "%s saw %s%s, which was already overwritten or not yet written",
               operation, text(value), of)
-          .then("Let %s see the value %s.", operation, text(value))
+          .then("%s saw the value %s.", operation, text(value))
           .then(
               "However, by %s that value had been overwritten, or no client had tried to write it.",
               Words.begin(operation))
@@ -316,13 +316,13 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       return Story.of(
               "%s shows that %s%s replaced %s, which could no longer be read",
               operation, text(change.value), of, expected)
-          .then("Let %s show that the register held %s.", operation, text(change.value))
+          .then("%s showed that the register held %s.", operation, text(change.value))
           .then(
-              "Only a compare-and-set from %s, begun at line %d, writes that value.",
+              "Only a compare-and-set from %s, begun at line %d, could write that value.",
               expected, change.made + 1)
           .then(
-              "However, its expected value was already overwritten, or no client had tried to write"
-                  + " it.")
+              "However, the expected value had already been overwritten, or no client had tried to"
+                  + " write it.")
           .showing(operation)
           .violation(anomaly(operation));
     }
@@ -331,10 +331,11 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
       String value = text(stage.value);
       return Story.of("two compare-and-sets replaced the value %s%s, written only once", value, of)
-          .then("Let a compare-and-set replace %s, and its effect be observed.", value)
+          .then("A compare-and-set replaced %s, and its effect was observed.", value)
           .then(
-              "However, %s shows that another one replaced it with %s, and it was not rewritten.",
-              operation, text(second.value))
+              "However, %s showed that another compare-and-set had replaced %s with %s, although"
+                  + " %2$s had not been written again.",
+              operation, value, text(second.value))
           .showing(operation)
           .violation("double-cas");
     }
@@ -344,7 +345,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       String value = text(stage.value);
       return Story.of("%s saw %s%s, which had already been replaced", operation, value, of)
           .then(
-              "Let compare-and-sets lead from %s to %s, which was seen by line %d.",
+              "Compare-and-sets led from %s to %s, which was seen by line %d.",
               value, text(later.value), later.firstEnd + 1)
           .then("However, %s, which began later, saw %s.", operation, value)
           .showing(operation)
@@ -364,7 +365,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       }
       if (last != null && own != null) {
         story.then(
-            "However, %s, which began at %s, shows that other value, and %s, had already ended.",
+            "However, %s, which began at %s, showed that other value, and %s, had already ended.",
             last, Words.begin(last), own);
       } else {
         story.then(
@@ -377,7 +378,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Violation contradiction(OperationRecord operation, Stage stage, OperationRecord forgotten) {
       return contradicted(operation, stage)
           .then(
-              "However, %s began after a client had seen that value, and shows a different one.",
+              "However, %s began after a client had seen that value, and showed a different value.",
               forgotten)
           .showing(forgotten)
           .violation(anomaly(operation));
@@ -386,7 +387,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     private Story contradicted(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
       return Story.of("%s saw %s%s, which another value had already replaced", operation, value, of)
-          .then("Let %s read or write the value %s.", operation, value)
+          .then("%s read or wrote the value %s.", operation, value)
           .showing(operation);
     }
 
@@ -395,10 +396,11 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       String value = text(stage.value);
       return Story.of("a compare-and-set from %s%s was refused although it matched", value, of)
           .then(
-              "Let the value be %s, and a compare-and-set that expects it be refused, by line %d.",
+              "By line %2$d, the value was %1$s and a compare-and-set from %1$s had been refused.",
               value, stage.heldUntil + 1)
           .then(
-              "However, %s, which began later, shows that the value was still the same.", operation)
+              "However, %s, which began later, showed that the value was still the same.",
+              operation)
           .showing(operation)
           .violation("refused-cas");
     }
@@ -406,8 +408,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** The value of a failed write was seen. */
     Violation failed(OperationRecord operation, Object value) {
       return Story.of("%s failed, but its value %s%s was seen", operation, text(value), of)
-          .then("Let a client see the value %s.", text(value))
-          .then("However, %s, the only operation that could write it, failed.", operation)
+          .then("A client saw the value %s.", text(value))
+          .then("However, %s, the only operation that could write that value, failed.", operation)
           .showing(operation)
           .violation("failed-write");
     }

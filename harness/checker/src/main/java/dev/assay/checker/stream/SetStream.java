@@ -275,8 +275,8 @@ final class SetStream extends StreamingObjects.ObjectStream {
 
   private Violation missing(OperationRecord read, Object element) {
     return Story.of("%s, which was in the set, is missing from %s", name(element), read)
-        .then("Let %s be acknowledged, or shown by a read.", name(element))
-        .then("However, %s, which began after that, does not show it.", read)
+        .then("The add of %s was acknowledged, or a read showed the element.", name(element))
+        .then("However, %s, which began later, did not show the element.", read)
         .showing(read)
         .violation("missing");
   }
@@ -285,9 +285,9 @@ final class SetStream extends StreamingObjects.ObjectStream {
     return Story.of(
             "%s shows %s but not %s, which was in the set before the add of the former began",
             read, name(late), name(early))
-        .then("Let %s be acknowledged, or shown by a read.", name(early))
-        .then("Then let the add of %s begin.", name(late))
-        .then("However, %s shows %s and not %s.", read, name(late), name(early))
+        .then("The add of %s was acknowledged, or a read showed the element.", name(early))
+        .then("Then the add of %s began.", name(late))
+        .then("However, %s showed %s but not %s.", read, name(late), name(early))
         .showing(read)
         .violation("turned");
   }
@@ -296,9 +296,9 @@ final class SetStream extends StreamingObjects.ObjectStream {
     String one = text(apart.one());
     String other = text(apart.other());
     return Story.of("two reads%s show sets of which neither contains the other", Words.of(key))
-        .then("Let the read ending at line %d show %s and not %s.", apart.line() + 1, other, one)
+        .then("The read that ended at line %d showed %s but not %s.", apart.line() + 1, other, one)
         .then(
-            "However, %s shows %s and not %s, although elements are never removed.",
+            "However, %s showed %s but not %s, although elements are never removed.",
             read, one, other)
         .showing(read)
         .violation("apart");

@@ -43,9 +43,10 @@ public final class Story {
     return filled;
   }
 
-  /** Appends a sentence to the explanation. */
+  /** Appends a sentence to the explanation, with a capital first letter. */
   public Story then(String next, @Nullable Object... parts) {
-    story.add(text(next, parts));
+    String text = text(next, parts);
+    story.add(text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1));
     return this;
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the explanations of watch violations. */
 final class WatchFindings {
-  private static final String TELL = "%s an event notify session %s at %s that %s.";
+  private static final String TELL = "%s event notified session %s at %s that %s.";
 
   private WatchFindings() {}
 
@@ -26,9 +26,9 @@ final class WatchFindings {
             event.moment(),
             change(event),
             state(next))
-        .then("Then let an event notify it at %s that %s.", event.moment(), change(event))
-        .then("Then let %s.", did(next))
-        .then("However, that is no newer than what the session had seen before the event.")
+        .then("Then an event notified the session at %s that %s.", event.moment(), change(event))
+        .then("Then %s.", did(next))
+        .then("However, this state was no newer than the one the session saw before the event.")
         .known(event, "reads must show the change from here on")
         .broken(next.operation(), "it still shows %s", state(next));
   }
@@ -42,7 +42,7 @@ final class WatchFindings {
             later.key(),
             state(earlier),
             state(later))
-        .then("Then let %s.", did(later))
+        .then("Then %s.", did(later))
         .then("However, no event arrived in between: the watch missed the change.")
         .broken(later.operation(), "%s, but no event arrived", state(later));
   }
@@ -56,18 +56,18 @@ final class WatchFindings {
             session(earlier),
             change(earlier),
             answered)
-        .then("Then let %s be changed by %s.", earlier.key(), missing.change())
+        .then("Then %s was changed by %s.", earlier.key(), missing.change())
         .then(
             shown.equals(answered)
-                ? "Then let session %s see, in %s, that this operation took effect."
-                : "Then let session %s see, in %s, that %s, took effect.",
+                ? "Then session %s saw, in %s, that this operation had taken effect."
+                : "Then session %s saw, in %s, that %s, had taken effect.",
             session(earlier),
             answered,
             shown)
         .then(
-            "However, that operation began after the change of %s had completed, and no event had"
-                + " reported the change: the watch missed it.",
-            earlier.key())
+            "However, %s began after the change of %s had completed, and no event had reported"
+                + " that change: the watch missed it.",
+            shown, earlier.key())
         .showing(shown)
         .known(missing.change(), "the event is due")
         .broken(answered, "it sees a later change, but no event arrived");
@@ -90,12 +90,11 @@ final class WatchFindings {
                 change(event),
                 change(earlier)),
             registration)
-        .then("Then let %s be changed by %s.", earlier.key(), missing.change())
+        .then("Then %s was changed by %s.", earlier.key(), missing.change())
         .then(
-            "Then let the next change of %s begin, at the earliest with %s.",
-            registration.key(), next)
+            "Then the next change of %s began, at the earliest with %s.", registration.key(), next)
         .then(
-            "However, an event notifies session %s, before any event reported that %s.",
+            "However, an event notified session %s, before any event had reported that %s.",
             told, change(earlier))
         .showing(next)
         .known(missing.change(), "the event for %s is due", earlier.key())
@@ -110,12 +109,14 @@ final class WatchFindings {
             session, event.moment(), change(event), again);
     if (before != null) {
       story
-          .then(TELL, "Let", session, before.moment(), change(before))
+          .then(TELL, "An", session, before.moment(), change(before))
           .known(before, "the watch has fired");
     }
     return story
-        .then(TELL, before == null ? "Let" : "Then let", session, event.moment(), change(event))
-        .then("However, the session had not set a watch for that%s.", again)
+        .then(TELL, before == null ? "An" : "Then an", session, event.moment(), change(event))
+        .then(
+            "However, the session had set no %swatch for this change.",
+            before == null ? "" : "new ")
         .broken(event, "no watch matches this event");
   }
 
@@ -126,19 +127,17 @@ final class WatchFindings {
 
   private static Story waits(Story story, Registration registration) {
     return story
-        .then("Let %s.", did(registration))
+        .then("%s.", did(registration))
         .known(registration.operation(), "sees %s, waits for a change", state(registration));
   }
 
   private static String did(Registration registration) {
     OperationRecord operation = registration.operation();
-    return "session %s %s %s and set a watch (%s, %s), which shows %s"
+    return "session %s set a watch on %s (%s) and saw %s"
         .formatted(
             session(registration),
-            operation.f(),
             registration.key(),
-            Words.who(operation),
-            Words.when(operation),
+            Words.operation(operation),
             state(registration));
   }
 

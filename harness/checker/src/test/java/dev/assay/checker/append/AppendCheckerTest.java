@@ -101,8 +101,9 @@ class AppendCheckerTest {
                 + " ms to 5.0 ms, does not show it.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let element 1 of a be appended by process 1 on n1, acknowledged at 1.0 ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, does not show it.");
+            "Process 1 on n1 appended element 1 of a; the append was acknowledged at 1.0" + " ms.",
+            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
+                + " later, did not show element 1.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -177,8 +178,8 @@ class AppendCheckerTest {
     Guarantee guarantee = expect("out-of-order", TWO + finalRead("[2, 1]"));
     assertThat(guarantee.story())
         .containsExactly(
-            "Let element 1 be appended by process 1, acknowledged at 1.0 ms.",
-            "However, element 2 precedes it despite being appended later.");
+            "Process 1 appended element 1; the append was acknowledged at 1.0 ms.",
+            "However, element 2, which was appended later, came before element 1.");
   }
 
   @Test

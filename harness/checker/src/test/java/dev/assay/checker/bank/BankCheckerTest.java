@@ -74,11 +74,11 @@ class BankCheckerTest {
     assertThat(guarantee.reason()).isEqualTo("The accounts total 195 instead of 200.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 on n1 open the accounts a, b atomically, from 0.0 ms to 1.0 ms, with 100"
-                + " each.",
+            "Process 1 on n1 opened the accounts a, b atomically, from 0.0 ms to 1.0 ms,"
+                + " with 100 each.",
             "A transfer either moves money between accounts or has no effect.",
-            "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, shows"
-                + " {\"a\":95,\"b\":100}: the total is 195 instead of 200.");
+            "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, showed"
+                + " {\"a\":95,\"b\":100}: the total was 195 instead of 200.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 

@@ -88,7 +88,7 @@ class BarrierCheckerTest {
     expect("", all, lives(1).replace(" b ", " c "));
     assertThat(judge(all, did(1, "leave")).story().getLast())
         .startsWith("However, the exit by process 0")
-        .endsWith("before party 1 begins to leave.");
+        .endsWith("before party 1 began to leave.");
   }
 
   @Test

@@ -94,7 +94,7 @@ class ConfigCheckerTest {
   @Test
   void whatNobodyWroteIsAPhantom() {
     assertThat(expect("phantom", WRITES + look(2, "b", "99", 1)).story().getFirst())
-        .isEqualTo("Let no client write 99.");
+        .isEqualTo("No client wrote 99.");
     expect("phantom", look(2, "b", "10", 0) + WRITES);
     String failed =
         """

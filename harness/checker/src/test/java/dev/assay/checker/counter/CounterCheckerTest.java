@@ -119,10 +119,11 @@ class CounterCheckerTest {
                 + "but the counter of c must be at least 2 by then.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the counter of c start at 0.",
-            "Then let 2 increments begin and be acknowledged, the last one from 2.0 ms to 3.0 ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which begins after that,"
-                + " shows 1 instead of at least 2.");
+            "The counter of c started at 0.",
+            "Then 2 increments began and were acknowledged, the last one from 2.0 ms to 3.0"
+                + " ms.",
+            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
+                + " later, showed 1 instead of at least 2.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -159,9 +160,11 @@ class CounterCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the counter start at 0.",
-            "Between then and 3.0 ms, at most 1 increment can have taken effect.",
-            "However, the read by process 2, from 2.0 ms to 3.0 ms, shows 2 instead of at most 1.");
+            "The counter started at 0.",
+            "Between the start of the history and 3.0 ms, at most 1 increment can have"
+                + " taken effect.",
+            "However, the read by process 2, from 2.0 ms to 3.0 ms, showed 2 instead of at"
+                + " most 1.");
   }
 
   @Test

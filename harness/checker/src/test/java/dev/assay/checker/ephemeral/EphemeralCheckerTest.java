@@ -78,10 +78,12 @@ class EphemeralCheckerTest {
         expect("vanished", table.formatted("0xa", "own", "'b'", "0xa", "own", "'b'"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Node a is missing from the list by process 2 on n2 from 12.0 ms to 13.0 ms, although"
-                + " its session 0xa was still alive afterwards.");
+            "Znode a is missing from the list by process 2 on n2 from 12.0 ms to 13.0 ms,"
+                + " although its session 0xa was still alive afterwards.");
     assertThat(guarantee.story().getFirst())
-        .isEqualTo("Let session 0xa create node a (process 1), acknowledged at 11.0 ms.");
+        .isEqualTo(
+            "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
+                + " at 11.0 ms.");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("vanished", table.formatted("-", "list", "", "0xa", "list", "['a','b']"));
     expectValid(table.formatted("0xa", "own", "'b'", "0xc", "own", "'b'"));
@@ -176,7 +178,8 @@ class EphemeralCheckerTest {
         @16 2 0xb ok     list  - ['a']
         """;
     Guarantee guarantee = expect("survives", table.formatted("ok", "", "0xc", "ok", ""));
-    assertThat(guarantee.reason()).contains("Node a is in the list", "its session had been closed");
+    assertThat(guarantee.reason())
+        .contains("Znode a is in the list", "its session had been closed");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("survives", table.formatted("info", "", "-", "ok", ""));
     expectValid(table.formatted("ok", "", "0xc", "info", ""));
@@ -226,10 +229,13 @@ class EphemeralCheckerTest {
     Guarantee guarantee = expect("survives", finalPhase(acknowledged, 23_001));
     assertThat(guarantee.story())
         .containsExactly(
-            "Let session 0xa create node a (process 1), acknowledged at 11.0 ms.",
-            "Then let its client stop at 15000.0 ms, and the system serve from 16000.0 ms on.",
+            "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
+                + " at 11.0 ms.",
+            "Then the session's client stopped at 15000.0 ms, and the system served from"
+                + " 16000.0 ms on.",
             "Then the session had 7000 ms to expire (twice its timeout + 3 s).",
-            "However, the list by process 3 from 23001.0 ms to 30000.0 ms still shows it.");
+            "However, the list by process 3 from 23001.0 ms to 30000.0 ms still showed"
+                + " znode a.");
     expectValid(finalPhase(acknowledged, 23_000));
     expect("survives", finalPhase("@11 1 0xa info own - 'a'", 23_001));
     expect("survives", finalPhase("@11 1 0xb fail own - 'a'", 23_001));
@@ -297,8 +303,8 @@ class EphemeralCheckerTest {
             """);
     assertThat(nobodyLives.reason())
         .isEqualTo(
-            "Nothing was tested: no list ran while a session that owned a node was known to be"
-                + " alive (1 nodes, 1 lists).");
+            "Nothing was tested: no list ran while a session that owned a znode was known"
+                + " to be alive (1 znodes, 1 lists).");
     Guarantee nobodyEnds =
         judge(
             """
@@ -323,7 +329,7 @@ class EphemeralCheckerTest {
   @Test
   void refusesWhatItDoesNotKnow() {
     assertThat(judge("1 0xa invoke add - 'a'").reason())
-        .contains("index 0: the operations on nodes are");
+        .contains("index 0: the operations on znodes are");
     assertThat(judge("1 0xa invoke own -").reason()).contains("index 0: own has no id");
     assertThat(judge("1 0xa invoke own - 'a'\n2 0xb invoke own - 'a'").reason())
         .contains("index 1: the id a was used before");

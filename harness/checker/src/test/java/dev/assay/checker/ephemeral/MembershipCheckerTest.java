@@ -84,7 +84,8 @@ class MembershipCheckerTest {
         .isEqualTo(
             "Member 1 is in the list by process 8 from 13.0 ms to 14.0 ms, although it had been"
                 + " removed.");
-    assertThat(guarantee.story().getFirst()).startsWith("Let session e join as member 1");
+    assertThat(guarantee.story().getFirst())
+        .startsWith("Session e (process 8) asked to join as member 1");
   }
 
   @Test

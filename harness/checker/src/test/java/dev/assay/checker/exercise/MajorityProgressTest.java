@@ -104,8 +104,9 @@ class MajorityProgressTest {
     Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
     assertThat(guarantee.reason())
         .endsWith(
-            "Not checked: a minority was also removed once, but within 1000 ms and before any"
-                + " response, the fault ended, another began or the harness stalled.");
+            "Not checked: a minority was also removed once, but too briefly: the fault"
+                + " ended, another fault began or the harness stalled within 1000 ms, before the"
+                + " majority had answered.");
   }
 
   @Test

@@ -70,7 +70,8 @@ class RunCheckersTest {
     RunHistory history = goodRun().operation("cas", List.of(1L, 2L), EntryType.FAIL).ending();
     Guarantee guarantee = judge(new ExercisedChecker(), history);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("None of the 1 cas operations succeeded");
+    assertThat(guarantee.reason())
+        .contains("The only cas operation before the final phase did not succeed");
   }
 
   @Test
@@ -142,7 +143,7 @@ class RunCheckersTest {
   void aFaultThatIsNotProvenHealedIsNamed() {
     RunHistory history = goodRun().fault(3, "kill", "begin", true);
     assertThat(judge(new ExercisedChecker(), history).reason())
-        .contains("2 kill faults were proven to be in effect, but only 1 were proven healed");
+        .contains("2 kill faults were proven to be in effect, but only 1 was proven healed");
     history.fault(3, "kill", "end", true);
     assertThat(judge(new ExercisedChecker(), history).verdict()).isEqualTo(Verdict.VALID);
   }

@@ -70,8 +70,8 @@ class ElectionCheckersTest {
                 + " 2 on n2.");
     assertThat(judge(0, table).story().getLast())
         .isEqualTo(
-            "However, process 2 on n2 becomes the leader of e, from 6.0 ms to 7.0 ms, with epoch 6"
-                + " in session b, while the first is still the holder.");
+            "However, process 2 on n2 became the leader of e, from 6.0 ms to 7.0 ms, with"
+                + " epoch 6 in session b, while process 1 was still the leader.");
   }
 
   @Test

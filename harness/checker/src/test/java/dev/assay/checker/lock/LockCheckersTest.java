@@ -70,13 +70,13 @@ class LockCheckersTest {
                 + " n2.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 on n1 acquire the lock, from 0.0 ms to 1.0 ms, with token 5 in session"
-                + " a.",
-            "Then let the work of session a that begins at 4.0 ms succeed: the session is still"
+            "Process 1 on n1 acquired the lock, from 0.0 ms to 1.0 ms, with token 5 in"
+                + " session a.",
+            "The work that session a began at 4.0 ms succeeded, so the session was still"
                 + " alive.",
-            "Before 3.0 ms, that session invokes no release.",
-            "However, process 2 on n2 acquires the lock, from 2.0 ms to 3.0 ms, with token 6 in"
-                + " session b, while the first is still the holder.");
+            "Before 3.0 ms, that session invoked no release.",
+            "However, process 2 on n2 acquired the lock, from 2.0 ms to 3.0 ms, with token"
+                + " 6 in session b, while process 1 was still the holder.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -104,8 +104,9 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            "and is alive too: its work that begins at 3.0 ms succeeds. So it cannot have finished"
-                + " before 2.0 ms, and after that the first is the holder.");
+            "and that session was alive too: its work that began at 3.0 ms succeeded. So"
+                + " process 1 cannot have finished before 2.0 ms, and from then on process 2 was"
+                + " the holder.");
   }
 
   @Test
@@ -183,7 +184,7 @@ class LockCheckersTest {
                 2 b ok work - {'token':6}
                 """);
     expect(guarantee, Verdict.INVALID, "two-holders");
-    assertThat(guarantee.story().getLast()).endsWith("At 3.0 ms both hold it.");
+    assertThat(guarantee.story().getLast()).endsWith("At 3.0 ms both held the lock.");
   }
 
   @Test
@@ -312,11 +313,11 @@ class LockCheckersTest {
         .isEqualTo("The resource accepted a request with token 5 after one with token 6.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let a request of process 2 with token 6 be accepted by the resource, "
-                + "from 0.0 ms to 1.0 ms.",
-            "Then let process 1 send a request with token 5 later, at 2.0 ms.",
-            "However, it is accepted, although its token is lower and its sender had been"
-                + " superseded.");
+            "The resource accepted a request with token 6 from process 2, from 0.0 ms to"
+                + " 1.0 ms.",
+            "Then process 1 sent a request with token 5 at 2.0 ms.",
+            "However, the resource accepted the second request too, although its token was"
+                + " lower and its sender had been superseded.");
   }
 
   @Test

@@ -111,7 +111,9 @@ class QueueCheckerTest {
     expectValid(table);
     Guarantee lost = expect("lost", table + "3 - invoke enqueue - 3\n3 - ok enqueue - 3\n");
     assertThat(lost.story())
-        .contains("No dequeue returns it; the 1 dequeues of unknown outcome account for 1 others.");
+        .contains(
+            "No dequeue returned the element. Each dequeue of unknown outcome (1 in all)"
+                + " accounts for a different element.");
   }
 
   @Test
@@ -150,10 +152,11 @@ class QueueCheckerTest {
     assertThat(guarantee.reason()).isEqualTo("The element 1 of q was acknowledged and is lost.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 on n1 enqueue the element 1 of q, from 0.0 ms to 1.0 ms, acknowledged.",
-            "No dequeue returns it.",
-            "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which begins after"
-                + " that, finds the queue empty.");
+            "Process 1 on n1 enqueued the element 1 of q, from 0.0 ms to 1.0 ms; the"
+                + " enqueue was acknowledged.",
+            "No dequeue returned the element.",
+            "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which began"
+                + " after the acknowledgement, found the queue empty.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 6L, 7L);
   }
 
@@ -224,11 +227,14 @@ class QueueCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 enqueue the element 1, from 0.0 ms to 1.0 ms, acknowledged.",
-            "Then let process 2 enqueue the element 2, begun at 2.0 ms, with unknown outcome.",
-            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms, returns the later element.",
-            "The earlier element is returned afterwards, by the dequeue by process 3, from 6.0 ms"
-                + " to 7.0 ms.");
+            "Process 1 enqueued the element 1, from 0.0 ms to 1.0 ms; the enqueue was"
+                + " acknowledged.",
+            "Then process 2 tried to enqueue the element 2, begun at 2.0 ms; the outcome is"
+                + " unknown.",
+            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms, returned the later"
+                + " element.",
+            "The earlier element was returned afterwards, by the dequeue by process 3, from"
+                + " 6.0 ms to 7.0 ms.");
   }
 
   @Test

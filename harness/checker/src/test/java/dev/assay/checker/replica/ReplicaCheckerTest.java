@@ -88,10 +88,11 @@ class ReplicaCheckerTest {
         .isEqualTo("Two servers disagree on mtime of /a, last changed at position 7: 120 and 1.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the inspect by process 1 on n1, from 0.0 ms to 1.0 ms, show /a, "
-                + "last changed at position 7, with mtime 120.",
-            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, shows it, also last"
-                + " changed at position 7, with mtime 1: one position must have one state.");
+            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, last changed"
+                + " at position 7, with mtime 120.",
+            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the same"
+                + " znode, also last changed at position 7, with mtime 1, although one position"
+                + " must have one state.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -126,11 +127,11 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "missing");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let the inspect by process 1 on n1, from 0.0 ms to 1.0 ms, show /a, a persistent node"
-                + " created at position 5.",
-            "No client deletes that node.",
-            "However, the inspect by process 2 on n2, from 2.0 ms to 3.0 ms, "
-                + "which began later, does not show it.");
+            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, a persistent"
+                + " znode created at position 5.",
+            "No client deleted that znode.",
+            "However, the inspect by process 2 on n2, from 2.0 ms to 3.0 ms, which began"
+                + " later, did not show /a.");
   }
 
   @Test
@@ -252,7 +253,7 @@ class ReplicaCheckerTest {
 
   @Test
   void whatIsNoTreeIsUnknownWithItsIndex() {
-    assertThat(judge(inspected(1, "'data':'x'")).reason()).contains("index 1: a node has no path");
+    assertThat(judge(inspected(1, "'data':'x'")).reason()).contains("index 1: a znode has no path");
     assertThat(judge(inspected(1, A.replace("5", "'5'"))).reason())
         .contains("index 1: czxid of /a of inspect is not a number");
     assertThat(judge("1 - invoke read -").reason())

@@ -82,10 +82,10 @@ class SequenceCheckerTest {
                 + " process 2 on n2, from 4.0 ms to 5.0 ms.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 1 on n1 be given the number 4 of q, from 0.0 ms to 1.0 ms.",
-            "Then let process 1 on n1 drop it, from 2.0 ms to 3.0 ms.",
-            "However, process 2 on n2 is given the number 4 of q, from 4.0 ms to 5.0 ms: numbers"
-                + " must be unique.");
+            "Process 1 on n1 was given the number 4 of q, from 0.0 ms to 1.0 ms.",
+            "Then process 1 on n1 asked to drop the number 4, from 2.0 ms to 3.0 ms.",
+            "However, process 2 on n2 was given the number 4 of q, from 4.0 ms to 5.0 ms,"
+                + " although numbers must be unique.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
@@ -119,9 +119,9 @@ class SequenceCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Let process 3 be given the number 11, from 2.0 ms to 3.0 ms.",
-            "Then let process 2 request the next number later, at 4.0 ms.",
-            "However, it is given 7, which is smaller.");
+            "Process 3 was given the number 11, from 2.0 ms to 3.0 ms.",
+            "Then process 2 requested the next number at 4.0 ms.",
+            "However, process 2 was given the smaller number 7.");
   }
 
   @Test

@@ -76,8 +76,8 @@ class SessionOrderCheckerTest {
                 + " 3.");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
-            "Let session 0xa write 5 to key x (request 1 of the burst by process 1 on n1, from"
-                + " 2.0 ms to 3.0 ms), acknowledged as version 4.");
+            "Session 0xa wrote 5 to key x (request 1 of the burst by process 1 on n1, from"
+                + " 2.0 ms to 3.0 ms); the write was acknowledged as version 4.");
     assertThat(guarantee.evidence()).hasSize(2);
   }
 
@@ -147,7 +147,7 @@ class SessionOrderCheckerTest {
             3 0xc ok     burst - [['r','x',3,'ok',1]]
             """);
     assertThat(guarantee.story())
-        .anyMatch(each -> each.startsWith("That write took effect. As proof, let session 0xc"));
+        .anyMatch(each -> each.startsWith("That write took effect, because session 0xc"));
   }
 
   @Test
@@ -313,7 +313,7 @@ class SessionOrderCheckerTest {
             1 0xa ok     burst - [['w','x',5,'ok',4],['r','y',null,'ok',-1]]
             """);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("no order to check", "1 bursts");
+    assertThat(guarantee.reason()).contains("no order to check", "requests answered: 1)");
   }
 
   @Test

@@ -87,8 +87,8 @@ class WatchCheckerTest {
                 + " notification.");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
-            "Let session 0xa observe x and set a watch (process 1 on n2, from 5.0 ms to 6.0 ms),"
-                + " which shows 5 as version 3.");
+            "Session 0xa set a watch on x (the observe by process 1 on n2, from 5.0 ms to"
+                + " 6.0 ms) and saw 5 as version 3.");
     assertThat(guarantee.evidence()).hasSize(4);
     expect(
         "missed",

@@ -51,9 +51,9 @@ class WatchOrderTest {
     assertThat(guarantee.story())
         .hasSize(5)
         .contains(
-            "Then let x be changed by the write by process 2 on n2, from 9.0 ms to 10.0 ms.",
-            "Then let the next change of y begin, at the earliest with the write by process 2 on"
-                + " n2, from 11.0 ms to 12.0 ms.");
+            "Then x was changed by the write by process 2 on n2, from 9.0 ms to 10.0 ms.",
+            "Then the next change of y began, at the earliest with the write by process 2"
+                + " on n2, from 11.0 ms to 12.0 ms.");
     assertThat(guarantee.evidence()).hasSize(9);
     expect("ordered", changed + TOLD_OF_Y);
   }
