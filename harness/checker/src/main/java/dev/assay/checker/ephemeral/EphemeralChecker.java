@@ -115,7 +115,7 @@ public final class EphemeralChecker implements Checker {
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
           ("All %d lists show the znodes of live sessions and none of ended sessions (%d znodes of"
-               + " %d sessions).")
+                  + " %d sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 

@@ -38,9 +38,9 @@ class SecuritySettingsTest {
         "quorum.auth.serverRequireSasl=true -> not supported",
         "quorum.auth.learnerRequireSasl=true -> not supported",
         "quorum.auth.serverRequiresSasl=true -> unknown security setting",
-        "authProvider.1=com.example.X509AuthenticationProvider -> custom authentication providers",
-        "authProvider.ip=com.example.Strict -> custom authentication providers",
-        "authProvider.1=com.example.Ldap enforce.auth.enabled=true -> custom authentication providers",
+        "authProvider.1=com.example.X509AuthenticationProvider -> custom authentication",
+        "authProvider.ip=com.example.Strict -> custom authentication",
+        "authProvider.1=com.example.Ldap enforce.auth.enabled=true -> custom authentication",
         "ssl.authProvider=custom -> not supported"
       })
   void authenticationThatCannotBeHonouredStopsTheStart(String settings, String why) {
