@@ -204,7 +204,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
                 accounts,
                 Words.when(since),
                 terms.total() / terms.accounts().size())
-        : "%s, showed the accounts %s, with a total of %d."
+        : "%s, showed the accounts named %s; their balances must sum to %d."
             .formatted(Words.operation(since), accounts, terms.total());
   }
 

@@ -83,10 +83,11 @@ public final class BarrierChecker implements Checker {
           round.byNumber().values().forEach(party -> lookForLeaving(round, party, exit));
         }
       }
-      tally.doubtIf(passed == 0 || proven == 0, "No round was entered and left by all parties.");
+      tally.doubtIf(passed == 0 || proven == 0, "In no round did all parties enter and leave.");
       return tally.conclude(
           Map.of("passed", passed, "exited", exited, "hadBegunToLeave", proven),
-          "None of the %d passes and %d exits of the barrier was early.".formatted(passed, exited));
+          "No party passed or left the barrier early (%d passes, %d exits)."
+              .formatted(passed, exited));
     }
 
     private void lookForEntry(Round round, OperationRecord pass) {

@@ -176,7 +176,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
             .toList();
     if (!given.isEmpty()) {
       story.add(
-          "The value that %s replaced is taken as given; the operations that led to it are omitted."
+          "The earlier operations that wrote the value expected by %s are not shown."
               .formatted(String.join(" and ", given)));
     }
     story.add(

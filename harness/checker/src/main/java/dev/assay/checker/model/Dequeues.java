@@ -86,7 +86,9 @@ public final class Dequeues {
       return;
     }
     if (!drain.ok()) {
-      throw HistoryException.at(drain.invoke(), "the outcome of this drain is unknown");
+      throw HistoryException.at(
+          drain.invoke(),
+          "this model cannot check a drain whose outcome is unknown; try --model total-queue");
     }
     if (!(completion.value() instanceof List<?> elements)) {
       throw HistoryException.at(

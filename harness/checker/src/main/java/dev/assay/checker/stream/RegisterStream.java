@@ -369,7 +369,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
             last, Words.begin(last), own);
       } else {
         story.then(
-            "However, that other value was the later one, and no client wrote the first again.");
+            "However, that other value was written later, and no client rewrote the first value.");
       }
       return story.showing(first, last, own).violation(anomaly(operation));
     }

@@ -139,7 +139,7 @@ class StoryTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("The value that c1 replaced is taken as given")
+        .contains("wrote the value expected by c1 are not shown")
         .contains("both c2 and c3 claim to have replaced the value 160");
   }
 

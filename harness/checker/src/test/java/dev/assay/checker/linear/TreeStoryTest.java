@@ -123,7 +123,7 @@ class TreeStoryTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("The value that s1 replaced is taken as given")
+        .contains("wrote the value expected by s1 are not shown")
         .contains("claim to have replaced the value version 1")
         .doesNotContain("/b");
   }
