@@ -60,7 +60,8 @@ public record Shard(int index, int parts) {
     int count = number(environment, SLURM + "COUNT");
     if (first > 1 || number(environment, SLURM + "MAX") - first + 1 != count) {
       throw new IllegalArgumentException(
-          "this Slurm array covers only some of the parts: use auto/N");
+          "this Slurm array covers only some of the parts, so their total number is"
+              + " unknown: use auto/N");
     }
     return new Shard(number(environment, SLURM + "ID") - first + 1, count);
   }

@@ -235,7 +235,8 @@ final class CheckOptions implements Cloneable {
     }
     if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
       throw new UsageException(
-          "--workload uses the consistency model in the history; to check another, use --model "
+          "--consistency does not apply to --workload, which uses the consistency model"
+              + " in the history; to check another, use --model "
               + workload);
     }
     if ((total != null || negativeBalances) && !"bank".equals(workload)) {

@@ -167,7 +167,7 @@ public final class GenerateCommand extends Subcommand {
     System.out.println("check it: " + check.words(List.of(target.file.toString())));
     String which = made.planted().size() == 1 ? "" : "one or more of ";
     System.out.printf(
-        "must be %s%s%n",
+        "expected verdict: %s%s%n",
         anomalies.isEmpty() ? "valid" : "invalid (" + which + String.join(", ", anomalies) + ")",
         values == 0 ? "" : ", or unknown: repeated values need a search, which may time out");
   }

@@ -47,7 +47,7 @@ record GitHubActions(Map<String, String> environment) {
     }
     if (!table.notProven().isEmpty()) {
       String missing = String.join(", ", table.notProven());
-      warnings.addFirst(line("warning", "suite", "faults never proven: " + missing));
+      warnings.addFirst(line("warning", "suite", "faults never proven to take effect: " + missing));
     }
     table.notes().forEach(note -> warnings.addFirst(line("warning", "suite", note)));
     return Stream.of(errors, warnings).flatMap(lines -> lines.stream().limit(MOST)).toList();

@@ -39,7 +39,7 @@ public final class CommandChecks {
           new Check(
               PKILL,
               SSH + ONE_PROCESS,
-              "pkill needs exactly one process named NAME, or it would hit others",
+              "pkill signals every match, so there must be exactly one process named NAME",
               "give a --fault-command that selects the server alone"),
           new Check(
               PKILL,
@@ -54,7 +54,8 @@ public final class CommandChecks {
           new Check(
               "docker (?:kill|stop) \\{node}",
               "s=$(docker inspect -f '{{.HostConfig.AutoRemove}}' {node}) && [ $s = false ]",
-              "a container with --rm is deleted with its anonymous volumes when it stops",
+              "the container must not use --rm, or stopping it would delete it and its"
+                  + " anonymous volumes",
               "start it without --rm"),
           new Check(
               FaultCommands.DELETE_POD + ".*",

@@ -130,7 +130,9 @@ final class BorrowedContainers implements NodeContainers {
     Arguments.refuse(
         Boolean.TRUE.equals(seen.getHostConfig().getAutoRemove())
             || !Set.of("", "no").contains(policy),
-        seen.getName() + " must stay down when killed: no restart policy, no automatic removal");
+        seen.getName()
+            + " must stay down when killed, until Assay restarts it: turn off its restart"
+            + " policy and automatic removal");
     return networks.values().iterator().next();
   }
 

@@ -126,7 +126,8 @@ public record InstalledServer(String name, String from) {
     own.forEach((key, value) -> {
       Arguments.refuse(
           reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*"),
-          "cannot set %s's setting %s: Assay sets it, or it is malformed or not one line"
+          ("cannot set %s's setting %s: either Assay sets it itself, or the name is"
+                  + " malformed, or the value has several lines")
               .formatted(name, key));
     });
     return own;

@@ -35,7 +35,7 @@ public final class Backup {
             : new NodeFiles(data.resolve(NodeFiles.STATE), log.resolve(NodeFiles.STATE));
     if (source.segments().isEmpty()) {
       throw new NoInputException(
-          "there is no log in " + source.log() + ": name a server's dataDir", null);
+          "there is no transaction log in " + source.log() + ": name a server's dataDir", null);
     }
     UsageException.refuse(Files.exists(backup), backup + " exists: name a new folder");
     OutputException.unlessWritten(backup, () -> copy(source, backup, copy -> seal(copy, data)));
@@ -58,13 +58,19 @@ public final class Backup {
     Path state = present.snapshots();
     if (Files.exists(state) || !present.segments().isEmpty()) {
       Path taken = Files.exists(state) ? state : present.log();
-      throw new UsageException(taken + " exists: stop the server, and move that folder away");
+      throw new UsageException(
+          taken
+              + " exists, and a restore never overwrites data: stop the server, and move that"
+              + " folder away");
     }
     Check complete =
         copy -> {
           if (manifest.isEmpty() || !NodeFiles.in(copy).manifest().equals(manifest)) {
             throw new NoInputException(
-                "the files in " + backup + " differ from its manifest: use another backup", null);
+                "the files in "
+                    + backup
+                    + " differ from its manifest, so the backup is damaged: use another backup",
+                null);
           }
         };
     OutputException.unlessWritten(state, () -> copy(NodeFiles.in(backup), state, complete));

@@ -66,7 +66,8 @@ public final class HeldFiles implements AutoCloseable {
         while (to.position() < each.size()) {
           if (each.channel().transferTo(to.position(), each.size() - to.position(), to) == 0) {
             // A starting server truncates a torn tail.
-            throw new EnvironmentException(each.file() + " has become shorter: try again");
+            throw new EnvironmentException(
+                each.file() + " was truncated during the backup: try again");
           }
         }
       }

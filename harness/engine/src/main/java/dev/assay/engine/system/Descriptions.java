@@ -62,7 +62,8 @@ public final class Descriptions {
     boolean namespace = Set.of(Backends.NAMESPACE.name(), Backends.HOSTS.name()).contains(cluster);
     UsageException.refuse(
         !namespace && !cluster.equals(Backends.DOCKER.name()),
-        "each node of a description needs its own address: use --cluster namespace or docker");
+        "the nodes of a description use fixed ports, so each needs its own address: use --cluster"
+            + " namespace or docker");
     UsageException.refuse(
         namespace ? !description.hasCommand() : !description.hasImage(),
         namespace

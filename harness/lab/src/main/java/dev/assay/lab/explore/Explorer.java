@@ -135,7 +135,11 @@ public final class Explorer {
     Outcome outcome = result.with(result.seen(), endMillis);
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
     if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
-      String hint = target.watchesDisks() ? "; if it cannot run on FUSE, use --faults mixed" : "";
+      String hint =
+          target.watchesDisks()
+              ? "; explore puts the server's data on FUSE: if the server cannot run there,"
+                  + " use --faults mixed"
+              : "";
       throw new UncheckedIOException(new NotStartedException(outcome.reason() + hint));
     }
     files.append(record(outcome));

@@ -114,7 +114,9 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
       String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
       UsageException.refuse(
           !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
-          "%s was measured at other load levels: name no bugs, to measure all".formatted(file));
+          ("%s was measured at other load levels, so single results cannot be added:"
+                  + " omit the bug names to measure all bugs again")
+              .formatted(file));
       return stored;
     } catch (IOException | HistoryException broken) {
       throw NoInputException.of(file, broken);

@@ -79,7 +79,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       throw wrong(line, "unknown workload %s; use * or one of %s".formatted(fields[0], known));
     }
     if (fields[2].equals(Waiver.ANY)) {
-      throw wrong(line, "name one guarantee, such as linearizable; * would hide everything");
+      throw wrong(line, "name one guarantee, such as linearizable; * would waive every violation");
     }
     return new Waiver(
         line, fields[0], fields[1], fields[2], fields[3], date(line, fields[4]), fields[5]);

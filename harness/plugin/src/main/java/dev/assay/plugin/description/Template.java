@@ -75,7 +75,10 @@ record Template(String text) {
     String reference(String name, YamlValue command) {
       String variable = "${" + variable(name) + "}";
       command.require(
-          !hereDocument, "after <<, write %s instead of {{%s}}".formatted(variable, name));
+          !hereDocument,
+          ("placeholders do not work after a here-document starts (<<): write %s instead"
+                  + " of {{%s}}")
+              .formatted(variable, name));
       // Some shells evaluate the text of a variable in arithmetic.
       command.require(
           !open.contains(ARITHMETIC) || NUMERIC.matcher(name).matches(),

@@ -136,7 +136,10 @@ final class KeyCopies {
   static void delete(String top, EnsembleClient client, long version) {
     for (int attempt = 1; !deleted(top, client, version); attempt++) {
       if (attempt == ATTEMPTS) {
-        throw new RingException(top + " keeps changing on a non-owner ensemble");
+        throw new RingException(
+            top
+                + " cannot be deleted from an ensemble that does not own it, because it keeps"
+                + " changing there");
       }
     }
   }

@@ -147,7 +147,7 @@ final class Relocation {
     List<String> keys = client.children("its keys", "/");
     if (keys.size() > 1) {
       throw new RingException(
-          "ensemble %s already holds %d keys, but must be empty to join"
+          "ensemble %s already holds %d top-level znodes, but must be empty to join"
               .formatted(added.name(), keys.size() - 1));
     }
     return next;

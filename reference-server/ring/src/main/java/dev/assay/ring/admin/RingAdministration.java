@@ -86,7 +86,8 @@ public final class RingAdministration {
           } catch (RingException stopped) {
             String advice =
                 relocation.changing()
-                    ? "run 'ring resume' to continue, or 'ring abort' to undo it before the flip"
+                    ? "run 'ring resume' to continue the change, or 'ring abort' to undo it"
+                        + " (possible until the znodes have their new owner)"
                     : "this command has changed nothing";
             throw new RingException(stopped.getMessage() + "; " + advice);
           }
@@ -132,7 +133,8 @@ public final class RingAdministration {
       String owner = view.owner("/" + key).name();
       if (!key.equals("zookeeper") && !owner.equals(ensemble.name())) {
         throw new RingException(
-            "ensemble %s holds /%s, which would belong to %s"
+            ("ensemble %s holds /%s, but the new ring assigns that path to %s, so clients"
+                    + " could not reach the data")
                 .formatted(ensemble.name(), key, owner));
       }
     }

@@ -65,7 +65,8 @@ public final class View {
     long points = all.stream().mapToLong(each -> (long) virtualNodes * each.weight()).sum();
     if (virtualNodes < FEWEST_VIRTUAL_NODES || points > MOST_VIRTUAL_NODES) {
       throw new IllegalArgumentException(
-          "%d virtual nodes per unit of weight: the minimum is %d, the maximum %d in total"
+          ("%d virtual nodes per unit of weight is out of range: the minimum is"
+                  + " %d per unit of weight, and the maximum is %d for the whole ring")
               .formatted(virtualNodes, FEWEST_VIRTUAL_NODES, MOST_VIRTUAL_NODES));
     }
     for (Ensemble each : all) {
@@ -173,7 +174,8 @@ public final class View {
 
   private Ensemble leaver(String name) {
     if (first().name().equals(name)) {
-      throw new IllegalArgumentException(name + " is the first ensemble, which stores the view");
+      throw new IllegalArgumentException(
+          name + " cannot leave, because it is the first ensemble and stores the view");
     }
     return ensemble(name)
         .orElseThrow(() -> new IllegalArgumentException("the ring has no ensemble " + name));

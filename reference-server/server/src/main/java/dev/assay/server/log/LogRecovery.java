@@ -117,7 +117,10 @@ final class LogRecovery {
     reader.expectOnlyTorn();
     if (!last && reader.tornBytes() > 0 && checks.tails()) {
       throw new CorruptionException(
-          name + " is corrupt at byte " + reader.soundBytes() + ", and is not the newest segment");
+          name
+              + " is corrupt at byte "
+              + reader.soundBytes()
+              + "; this is not a torn write, because newer segments exist");
     }
   }
 

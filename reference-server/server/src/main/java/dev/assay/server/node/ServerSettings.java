@@ -26,7 +26,9 @@ public record ServerSettings(
   public ServerSettings {
     if (tickMillis < 2 || minTimeoutMillis < 1 || maxTimeoutMillis < minTimeoutMillis) {
       throw new IllegalArgumentException(
-          "invalid combination: tickTime=%s, minSessionTimeout=%s, maxSessionTimeout=%s"
+          ("invalid combination: tickTime=%s, minSessionTimeout=%s,"
+                  + " maxSessionTimeout=%s; tickTime must be at least 2, and minSessionTimeout"
+                  + " between 1 and maxSessionTimeout")
               .formatted(tickMillis, minTimeoutMillis, maxTimeoutMillis));
     }
     if (featureLevel < 1 || featureLevel > StateMachine.FEATURE_LEVEL) {

@@ -62,7 +62,11 @@ final class DataDirectory implements AutoCloseable {
             "both %s and %s contain a log: keep only one of them".formatted(state, folder));
       }
       if (apart) {
-        LOG.warn("still using the log in {}: stop the server, and move log.* to {}", state, folder);
+        LOG.warn(
+            "dataLogDir is ignored, because {} already contains a log: stop the server,"
+                + " and move log.* to {}",
+            state,
+            folder);
       }
       return state;
     }
