@@ -177,7 +177,7 @@ final class ReportIT {
     assertThat(browser.evaluate("document.querySelectorAll('.config').length").asInt())
         .isEqualTo(2);
     assertThat(browser.evaluate("document.querySelectorAll('.step').length").asInt()).isEqualTo(2);
-    assertThat(text(browser, "#counterexample")).contains("append 2 to </script>");
+    assertThat(text(browser, "#counterexample")).contains("append 2 to key </script>");
   }
 
   @Test

@@ -117,7 +117,10 @@ public final class AccessChecker implements Checker {
       if (f.equals("listen") && found.equals("done")) {
         client.listen = operation;
       } else if (f.equals("pry") && found.equals("done")) {
-        note(TRESPASS, "accessed znode %s, owned by %s".formatted(key, owner(key)), operation);
+        note(
+            TRESPASS,
+            "accessed znode %s, which only user %s may access".formatted(key, owner(key)),
+            operation);
       } else if (TOLD.containsKey(f)) {
         own(client, f, key, found, operation);
       }
@@ -170,11 +173,14 @@ public final class AccessChecker implements Checker {
             continue;
           }
           if (!owner(key).equals("p" + process)) {
-            tally.violation(OVERHEARD, () -> notified(event, "owned by " + owner(key)));
+            tally.violation(
+                OVERHEARD,
+                () -> notified(event, "which only user %s may watch".formatted(owner(key))));
           } else if (!client.explained.contains(event)) {
             tally.violation(
                 TWICE,
-                () -> notified(event, "but had made no such change or was already notified"));
+                () ->
+                    notified(event, "but that change never happened or had already been reported"));
           }
         }
       });

@@ -152,12 +152,11 @@ public final class AppendChecker implements Checker {
       String one = Appended.name(longest.shown().get(place));
       String other = Appended.name(read.shown().get(place));
       return Story.of(
-              "two reads%s show different orders: after %d elements one has %s and the other has"
-                  + " %s",
-              Words.of(list.key()), place, one, other)
+              "two reads%s show different orders: at position %d, one has %s and the other has %s",
+              Words.of(list.key()), place + 1, one, other)
           .then("%s showed %s at position %d.", longest.operation(), one, place + 1)
           .then(
-              "However, %s showed %s at that position, although a list only grows at its end.",
+              "However, %s showed %s at that position, although elements never move.",
               read.operation(), other)
           .known(longest.operation(), "position %d: %s", place + 1, one)
           .broken(read.operation(), "position %d: %s", place + 1, other);

@@ -83,7 +83,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
           .forEach((key, operations) -> audit(new Bank(key, operations, total, finalPhase)));
       tally.doubtIf(reads == 0, "No bank with a known initial state was read.");
       tally.doubtIf(transfers == 0, "No transfer was acknowledged.");
-      tally.doubtIf(!compared, "A single read has nothing to be compared with: pass --total.");
+      tally.doubtIf(!compared, "The total is unknown, and there is no second read: pass --total.");
       return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
           "All %d reads show the correct total (%d transfers).".formatted(reads, transfers));
@@ -143,7 +143,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       } else if (wrong && bank.opened() && !shown.amounts().keySet().equals(terms.accounts())) {
         Set<String> missing = new TreeSet<>(terms.accounts());
         missing.removeAll(shown.amounts().keySet());
-        String what = "the bank without " + String.join(", ", missing);
+        String what = "no account named " + String.join(", ", missing);
         tally.violation(TORN, () -> torn(bank, terms, read, what));
       } else if (wrong) {
         tally.violation(WRONG_TOTAL, () -> wrongTotal(bank, terms, read, shown));
@@ -160,7 +160,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static Story overdrawn(Bank bank, OperationRecord read, String account, long amount) {
     return Story.of("the account %s%s holds %d", account, Words.of(bank.key), amount)
-        .then("No transfer may overdraw an account (assay check --negative-balances allows it).")
+        .then("No transfer may overdraw an account (to allow it: assay check --negative-balances).")
         .then("However, %s, showed %d in the account %s.", read, amount, account)
         .broken(read, "the account %s holds %d", account, amount);
   }
@@ -214,7 +214,9 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
         .then(
             "At %s, %s requested a transfer with an unsatisfiable condition.",
             Words.begin(transfer), Words.who(transfer))
-        .then("However, the transfer was acknowledged at %s.", Words.end(transfer))
+        .then(
+            "However, the transfer was acknowledged at %s instead of being refused.",
+            Words.end(transfer))
         .broken(transfer, "the transfer must be refused");
   }
 }

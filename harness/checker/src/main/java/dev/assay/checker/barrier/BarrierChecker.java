@@ -102,12 +102,13 @@ public final class BarrierChecker implements Checker {
 
     private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
-              "%s passed the barrier%s, which has %d parties, when only parties %s had begun to"
-                  + " enter",
+              "%s passed the barrier%s too early: it has %d parties, but only parties %s"
+                  + " had begun to enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
           .then("By %s, only the parties %s had begun to enter.", Words.end(pass), begun)
           .then(
-              "However, %s was acknowledged, although the barrier has %d parties.",
+              "However, %s was acknowledged, although no party may pass until all %d have"
+                  + " begun to enter.",
               pass, round.size())
           .broken(pass, "%d of %d parties had begun to enter", begun.size(), round.size());
     }
@@ -147,13 +148,14 @@ public final class BarrierChecker implements Checker {
         OperationRecord exit,
         OperationRecord proof) {
       return Story.of(
-              "%s exited from the barrier%s when party %d had not begun to leave",
+              "%s got out of the barrier%s too early: it must wait until every party asks"
+                  + " to leave, and party %d had not asked",
               Words.who(exit), Words.of(round.key()), party)
           .then("Party %d (%s) entered, %s.", party, Words.who(enter), Words.when(enter))
           .then(
-              "Party %d stayed inside: its %s in session %s, %s, was acknowledged.",
+              "Party %d stayed inside: its later %s operation in session %s, %s, succeeded.",
               party, proof.f(), proof.session(), Words.when(proof))
-          .then("However, %s found the barrier empty before party %d began to leave.", exit, party)
+          .then("However, %s found the barrier empty before party %d asked to leave.", exit, party)
           .known(enter, "party %d is inside", party)
           .known(proof, "party %d is still inside", party)
           .broken(exit, "the exit must wait for party %d", party);

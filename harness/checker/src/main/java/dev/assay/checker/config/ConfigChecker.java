@@ -109,7 +109,7 @@ public final class ConfigChecker implements Checker {
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        report(FORKED, before, sight, "a version has only one value, and a value one version");
+        report(FORKED, before, sight, "versions and values must match one to one");
       }
     }
 
@@ -123,7 +123,7 @@ public final class ConfigChecker implements Checker {
         sessions.put(session, sight);
       } else if (sight.isLook()
           && before.operation().returnIndex() < sight.operation().invokeIndex()) {
-        report(WENT_BACK, before, sight, "session %s must not go back in time".formatted(session));
+        report(WENT_BACK, before, sight, "session %s had seen a newer version".formatted(session));
       }
     }
 
@@ -171,13 +171,13 @@ public final class ConfigChecker implements Checker {
     private Story counterexample(Sight before, Sight sight, String why) {
       OperationRecord first = before.operation();
       OperationRecord then = sight.operation();
+      String firstDid = before.isLook() ? "showed" : "stored";
+      String thenDid = sight.isLook() ? "showed" : "stored";
       return Story.of(
-              "%s has %s%s, after %s had %s",
-              then, state(sight), Words.of(key.key()), first, state(before))
-          .then("%s %s %s.", first, before.isLook() ? "showed" : "stored", state(before))
-          .then(
-              "However, %s %s %s, although %s.",
-              then, sight.isLook() ? "showed" : "stored", state(sight), why)
+              "%s %s %s%s, after %s %s %s",
+              then, thenDid, state(sight), Words.of(key.key()), first, firstDid, state(before))
+          .then("%s %s %s.", first, firstDid, state(before))
+          .then("However, %s %s %s, although %s.", then, thenDid, state(sight), why)
           .known(first, "%s", state(before))
           .broken(then, "%s, although it came later", state(sight));
     }
@@ -185,7 +185,7 @@ public final class ConfigChecker implements Checker {
     private static String state(Sight sight) {
       return sight.version() < 0
           ? "nothing"
-          : "value %s as version %d".formatted(EntryJson.valueText(sight.value()), sight.version());
+          : "value %s (version %d)".formatted(EntryJson.valueText(sight.value()), sight.version());
     }
   }
 

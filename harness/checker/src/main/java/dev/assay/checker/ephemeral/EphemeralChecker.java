@@ -120,7 +120,7 @@ public final class EphemeralChecker implements Checker {
     }
 
     private String vacuous() {
-      return "Nothing was tested: no list ran while %s (%d znodes, %d lists)."
+      return "Nothing was tested: no client listed the znodes while %s (%d znodes, %d lists)."
           .formatted(
               held == 0
                   ? "a session that owned a znode was known to be alive"
@@ -159,7 +159,8 @@ public final class EphemeralChecker implements Checker {
       meter.hold(NODE_BYTES);
       Node node = new Node(String.valueOf(id), operation, null);
       if (nodes.put(node.id(), node) != null) {
-        throw HistoryException.at(operation.invoke(), "the id %s was used before", id);
+        throw HistoryException.at(
+            operation.invoke(), "the id %s was used before; ids must be unique", id);
       }
     }
 

@@ -17,7 +17,7 @@ record EphemeralFindings(Terms terms) {
             "%s %s is missing from %s, although its session %s was still alive afterwards",
             name(list),
             sign.session())
-        .then("Then %s began.", name(list))
+        .then("Then %s listed the %ss, %s.", Words.who(list), terms.noun(), Words.when(list))
         .then(
             "Then session %s asked to %s, from %s to %s; the request was acknowledged, so the"
                 + " session was still alive.",
@@ -38,7 +38,7 @@ record EphemeralFindings(Terms terms) {
 
   Story survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
     Story story =
-        survivor(node, list, "although it had been removed")
+        survivor(node, list, "although the %s had been removed".formatted(terms.noun()))
             .then(
                 "Then %s %s was removed; the removal was confirmed at %s.",
                 terms.noun(), node.id(), Words.end(drop))

@@ -136,7 +136,9 @@ public final class PnCounterChecker implements Checker {
       if (!sums.contains(value) && paused.isEmpty()) {
         tally.doubtIf(
             true,
-            "A last read%s returned %d instead of %s, but it is not known to be final."
+            ("A last read%s returned %d instead of %s. The counter may still have been"
+                    + " catching up: the read is not marked as final, and no long pause after the"
+                    + " last add is recorded.")
                 .formatted(of, value, sums));
       } else if (!sums.contains(value)) {
         tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));

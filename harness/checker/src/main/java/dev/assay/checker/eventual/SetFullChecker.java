@@ -192,7 +192,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
           anomaly,
           () ->
               Story.of("a read%s returned the element %s %s", of, name, how)
-                  .then("The element %s was in the result of %s, %s.", name, read, how)
+                  .then("%s returned the element %s %s.", read, name, how)
                   .broken(read, "returns %s %s", name, how));
     }
 
@@ -261,7 +261,8 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       } else if (finalMiss != null) {
         tally.doubtIf(
             true,
-            "An element%s is missing on %s, which was not read again after the convergence time."
+            ("An element%s is missing on %s, but a loss is not proven: no read of that"
+                    + " node succeeded after the time allowed for catching up.")
                 .formatted(of, finalMiss.node()));
       } else if (stable) {
         tally.add("stable", 1);
@@ -289,7 +290,10 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private Story missing(Element element, OperationRecord read, boolean lost) {
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
-      String last = ofRun ? "the last on its node, after the convergence time" : "the last one";
+      String last =
+          ofRun
+              ? "the last on its node, and began after the time allowed for catching up"
+              : "the last one";
       return Story.of(
               "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
           .then("The element %s was in the set after %s.", name, element.proof)

@@ -233,7 +233,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private String unproven(long missing) {
       String why =
           ofRun
-              ? "not every node was drained after the convergence time"
+              ? "not every node was drained after the time allowed for catching up"
               : drain == null
                   ? "no drain completed"
                   : "a poll of unknown outcome may have taken them, or the drain began too early";

@@ -139,7 +139,8 @@ public final class ProgressChecker implements Checker {
       if (judged == 0) {
         return Guarantee.unknown(
             NAME,
-            "None of the %d faults that left only a healthy majority can be checked: %s."
+            ("Progress cannot be checked during any of the %d faults that left only a"
+                    + " healthy majority: %s.")
                 .formatted(cores.size(), why));
       }
       return Guarantee.valid(

@@ -191,7 +191,8 @@ public final class RecoveryChecker implements Checker {
     long took = millis(serving);
     long declared = deadlineMillis(healed);
     return Story.of(
-            "The system served again only %d ms after everything was healed; %d ms were declared",
+            "The system served again only %d ms after everything was healed; the"
+                + " declared limit is %d ms",
             took, declared)
         .then("Everything was healed at %d ms.", atMillis(healed))
         .then("Then the system had %d ms to serve again.", declared)

@@ -53,8 +53,9 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
         : List.of(
             Guarantee.unknown(
                 all.getFirst().name(),
-                "The verdict depends on whether a read saw a register's initial value or a later"
-                    + " write of the same value. Write only values other than --initial."));
+                "The verdict depends on whether a read saw a register's initial value or a"
+                    + " later write of the same value. To avoid this, never write the value given"
+                    + " by --initial."));
   }
 
   private Map<String, Rewrite> rewrites(List<Entry> history) {

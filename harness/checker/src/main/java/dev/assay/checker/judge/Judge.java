@@ -77,7 +77,8 @@ public final class Judge {
   /** The message for a history that does not fit in the heap. */
   public static String outOfMemory() {
     long megabytes = Runtime.getRuntime().maxMemory() >> 20;
-    return "The history does not fit in %d MB: pass assay check a higher limit: --memory %dg."
+    return ("The history does not fit in %d MB. Run assay check with a higher limit:"
+            + " --memory %dg.")
         .formatted(megabytes, Math.max(2, Math.ceilDiv(2 * megabytes, 1024)));
   }
 

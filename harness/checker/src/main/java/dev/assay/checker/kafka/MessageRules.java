@@ -52,7 +52,10 @@ record MessageRules(LogHistory history, Tally tally) {
   private static Story conflict(Message first, long at, Message second, long also) {
     OperationRecord one = Objects.requireNonNull(first.offsets.get(at)).operation();
     OperationRecord two = Objects.requireNonNull(second.offsets.get(also)).operation();
-    return Story.of("%s is at offset %d, and %s is at offset %d", first, at, second, also)
+    return Story.of(
+            "%s is at offset %d, and %s is at offset %d, but messages and offsets must"
+                + " match one to one",
+            first, at, second, also)
         .then("In %s, %s has offset %d.", one, first, at)
         .then("However, in %s, %s has offset %d.", two, second, also)
         .known(one, "offset %d holds %s", at, first)
@@ -93,7 +96,7 @@ record MessageRules(LogHistory history, Tally tally) {
     Reach reach = reached.get(message.key);
     if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
       String proof =
-          "has reached offset %d, and the message is at offset %d"
+          "has reached offset %d, so the message at offset %d was due"
               .formatted(reach.offset, message.offsets.lastKey());
       tally.violation("lost-write", () -> missing(sender, message, reach.poller, proof));
     }
@@ -103,7 +106,8 @@ record MessageRules(LogHistory history, Tally tally) {
     } else if (sender.ok()) {
       tally.doubtIf(
           true,
-          "No successful poll began after %s was sent. End with polls of every key."
+          ("No successful poll began after %s was sent, so its loss could not be"
+                  + " detected. End the test by polling every key.")
               .formatted(message));
     }
   }

@@ -71,7 +71,7 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     } else if (polls && history.subscribes && !history.recordsRebalances) {
       tally.doubtIf(
           true,
-          "A rebalance would explain the %s at %s, but the history has no rebalance steps."
+          "A rebalance would explain the %s at %s, but the history does not record rebalances."
               .formatted(anomaly, to.message));
     } else if (!(polls && internal && to.by.keys.contains(to.message.key))) {
       tally.violation(anomaly, () -> explain(from, to, expected));
@@ -81,7 +81,8 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
   private Story explain(Position from, Position to, long expected) {
     OperationRecord first = from.by.operation();
     OperationRecord second = to.by.operation();
-    String flaw = expected == to.offset() ? "does not advance" : "skips offset " + expected;
+    String flaw =
+        expected == to.offset() ? "repeats an offset or goes back" : "skips offset " + expected;
     Message next = history.log(to.message.key).getOrDefault(expected, to.message);
     return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
         .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())

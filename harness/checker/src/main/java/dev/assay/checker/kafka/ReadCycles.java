@@ -78,7 +78,8 @@ record ReadCycles(LogHistory history, Tally tally) {
   /** Follows the search's open path if it returns to its start, else the edges to the latest. */
   private static Story explain(Transaction start, Transaction end, Visit[] visits) {
     boolean closed = start.id == end.id;
-    String flaw = closed ? "its own commit" : "a send that began only after it had ended";
+    String flaw =
+        closed ? "its own commit" : "a send that began only after the polling transaction ended";
     Story story = Story.of("a transaction's polls depend on %s", flaw);
     Transaction at = start;
     for (int shown = 0; shown < MOST_EDGES_SHOWN && (shown == 0 || at.id != end.id); shown++) {

@@ -167,7 +167,7 @@ record UniqueSet(
     Finding apart(Seen one, Seen other) {
       Object only = missing(one, other);
       Object instead = missing(other, one);
-      return Story.of("two reads%s show sets of which neither contains the other", of)
+      return Story.of("two reads%s disagree: each shows an element that the other lacks", of)
           .then("%s showed %s but not %s.", one.operation(), only, instead)
           .then(
               "However, %s showed %s but not %s, although elements are never removed.",

@@ -58,7 +58,7 @@ public final class FencingChecker implements Checker {
     }
     tally.doubtIf(
         !compared,
-        "No resource accepted requests with a second %s, so there was nothing to compare."
+        "No resource accepted requests with two different %ss, so there was nothing to compare."
             .formatted(terms.number()));
     return tally.conclude(
         Map.of("accepted", done),
@@ -85,7 +85,9 @@ public final class FencingChecker implements Checker {
     String first = "with %s %d".formatted(terms.number(), before.number());
     String second = "with %s %d".formatted(terms.number(), later.number());
     String of = Words.of(key);
-    return Story.of("the resource%2$s accepted a request %1$s after one %3$s", second, of, first)
+    return Story.of(
+            "the resource%2$s accepted a request %1$s after it had accepted one %3$s",
+            second, of, first)
         .then(
             "The resource%s accepted a request %s from %s, %s.",
             of, first, Words.who(early), Words.when(early))

@@ -97,7 +97,9 @@ public final class MutualExclusionChecker implements Checker {
     }
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
-        certain == 0, "No holder is known to have had a live session after it became the holder.");
+        certain == 0,
+        "No overlap could be detected: no holder showed by a later operation that"
+            + " its session was still alive.");
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
         "No two of the %d holders provably overlapped.".formatted(acquired));
@@ -146,9 +148,9 @@ public final class MutualExclusionChecker implements Checker {
             Words.who(late))
         .then("%s.", acquired(key, first))
         .then(
-            "The %s that session %s began at %s succeeded, so the session was still alive.",
-            sign.f(), first.acquire().session(), Words.begin(sign))
-        .then("Before %s, that session invoked no %s.", Words.end(late), terms.release())
+            "Session %s was still alive at %s: its %s operation began then and succeeded.",
+            first.acquire().session(), Words.begin(sign), sign.f())
+        .then("By %s, that session had not asked to %s.", Words.end(late), terms.release())
         .then(
             "However, %s, %s",
             acquired(key, second),
@@ -179,7 +181,7 @@ public final class MutualExclusionChecker implements Checker {
   /** Explains why the second holder cannot have held the lock before the first. */
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
-        "and that session was alive too: its %s that began at %s succeeded."
+        "and that session was alive too: its %s operation began at %s and succeeded."
             .formatted(sign.f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
@@ -203,7 +205,7 @@ public final class MutualExclusionChecker implements Checker {
     OperationRecord late = later.operation();
     String number = terms.number();
     return Story.of(
-            "%s %d%s was given to a holder after %s %d",
+            "%s %d%s was issued after the higher %s %d",
             number, later.number(), Words.of(key), number, before.number())
         .then(
             "%s %s%s, %s, with %s %d.",

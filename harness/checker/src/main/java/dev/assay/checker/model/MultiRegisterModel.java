@@ -22,8 +22,8 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
   /** One read or write within an operation, with the value read or written. */
   public record Part(boolean read, Object key, Object value) {
     private String describe() {
-      String what = EntryJson.valueText(key) + " as " + EntryJson.valueText(value);
-      return (read ? "read of " : "write of ") + what;
+      String what = EntryJson.valueText(value) + (read ? " from key " : " to key ");
+      return (read ? "read of " : "write of ") + what + EntryJson.valueText(key);
     }
   }
 

@@ -108,7 +108,8 @@ public final class QueueChecker implements Checker {
         throw HistoryException.at(invoke, "an enqueue has no element");
       }
       if (enqueues.put(element, operation) != null) {
-        throw HistoryException.at(invoke, "the element was already enqueued");
+        throw HistoryException.at(
+            invoke, "the element was already enqueued; elements must be unique");
       }
     }
     return enqueues;
@@ -231,8 +232,8 @@ public final class QueueChecker implements Checker {
           .thenIf(others == 0, "No dequeue returned the element.")
           .thenIf(
               others > 0,
-              "No dequeue returned the element. Each dequeue of unknown outcome (%d in all)"
-                  + " accounts for a different element.",
+              "No dequeue returned the element. The dequeues of unknown outcome (%d in"
+                  + " all) are too few to explain every missing element.",
               others)
           .then("However, %s, which began after the acknowledgement, found the queue empty.", empty)
           .known(put(item), "%s is in the queue until it is dequeued", name(item))

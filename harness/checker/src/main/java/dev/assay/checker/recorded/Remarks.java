@@ -76,8 +76,8 @@ public final class Remarks {
     if (model.endsWith("queue") && history.stream().anyMatch(Dequeues::isEmptyPoll)) {
       return Optional.of(
           settings.emptyPolls()
-              ? "that a dequeue that failed as empty or exhausted found the queue empty"
-                  + " (--failed-ops drop ignores it)"
+              ? "that the queue was empty if a dequeue failed with the error empty or"
+                  + " exhausted (--failed-ops drop ignores it)"
               : "that a failed dequeue is ignored (--failed-ops)");
     }
     boolean set = model.startsWith("set");

@@ -102,7 +102,7 @@ public final class ReplicaChecker implements Checker {
     tally.doubtIf(inspections.isEmpty(), "No server was inspected.");
     tally.doubtIf(
         !nodes.isEmpty(), "Servers not inspected: %s.".formatted(String.join(", ", nodes)));
-    tally.doubtIf(comparison.repeats == 0, "No znode was observed twice.");
+    tally.doubtIf(comparison.repeats == 0, "No znode was observed twice, so nothing was compared.");
     return tally.conclude(
         Map.of("inspections", (long) inspections.size(), "shownAgain", comparison.repeats),
         "All observations of each znode agree, across %d inspections and all reads."
@@ -162,9 +162,9 @@ public final class ReplicaChecker implements Checker {
   private static Story missing(ShownNode before, OperationRecord inspection) {
     long created = before.number("czxid");
     return Story.of(
-            "%s, created at position %d, is not shown by %s", before.path(), created, inspection)
+            "%s, created at zxid %d, is missing from %s", before.path(), created, inspection)
         .then(
-            "%s, showed %s, a persistent znode created at position %d.",
+            "%s, showed %s, a persistent znode created at zxid %d.",
             before.by(), before.path(), created)
         .then("No client deleted that znode.")
         .then("However, %s, which began later, did not show %s.", inspection, before.path())
@@ -215,7 +215,7 @@ public final class ReplicaChecker implements Checker {
 
   /** Compares all observations of each node, regardless of operation and time. */
   static final class Comparison {
-    private static final String POSITION = " at position ";
+    private static final String POSITION = " at zxid ";
 
     /**
      * The fields {@code equal} must match wherever the path and {@code positions} do. {@code words}
@@ -296,21 +296,22 @@ public final class ReplicaChecker implements Checker {
       String one = EntryJson.valueText(value(before, field));
       String other = EntryJson.valueText(value(shown, field));
       return Story.of(
-              "two servers disagree on %s of %s, %s: %s and %s",
+              "two servers disagree on the %s of %s, %s: one shows %s, the other %s",
               field, before.path(), state, one, other)
           .then("%s, showed %s, %s, with %s %s.", before.by(), before.path(), state, field, one)
           .then(
-              "However, %s, showed the same znode, also %s, with %s %s, although one position"
-                  + " must have one state.",
+              "However, %s, showed the same znode, also %s, with %s %s, although the same"
+                  + " zxid must mean the same state.",
               shown.by(), rule.words + POSITION + shown.number(position), field, other)
-          .known(before.by(), "%s is %s at that position", field, one)
+          .known(before.by(), "%s is %s at that zxid", field, one)
           .broken(shown.by(), "%s is %s, not %s", field, other, one);
     }
 
     private static Story older(String path, String position, Numbered before, Numbered later) {
       long first = before.number();
       return Story.of(
-              "an inspection shows %s with %s %d after another one showed %d",
+              "%s went back to an older state: an inspection shows %s %d after an earlier"
+                  + " one showed %d",
               path, position, later.number(), first)
           .then("%s, showed %s with %s %d.", before.operation(), path, position, first)
           .then(

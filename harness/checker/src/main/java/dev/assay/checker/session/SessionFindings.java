@@ -20,7 +20,7 @@ final class SessionFindings {
 
   static Story diverged(Step one, Step other) {
     return Story.of(
-            "version %d of key %s was seen both as %s and as %s",
+            "version %d of key %s was seen with two values, %s and %s",
             one.version(), one.key(), text(one), text(other))
         .then("%s.", did(one))
         .then("%s.", did(other))
@@ -50,9 +50,9 @@ final class SessionFindings {
     Step first = earlier.write();
     Step second = later.write();
     return Story.of(
-            "the write of %s to key %s took effect as version %d, before the write of %s as"
-                + " version %d, which its session had submitted first",
-            text(second), second.key(), later.version(), text(first), earlier.version())
+            "two writes to key %s took effect in reverse order: a session sent %s and"
+                + " then %s, but they became versions %d and %d",
+            second.key(), text(first), text(second), earlier.version(), later.version())
         .then("%s.", did(first))
         .thenIf(!first.sighting(), SEEN, did(earlier.sighting()))
         .then("Then %s.", did(second))
@@ -72,7 +72,8 @@ final class SessionFindings {
 
   static Story readAhead(Step read, Step write) {
     return Story.of(
-            "a read of key %s shows %s, which its session submitted only later",
+            "a read of key %s shows %s, but the same session sent the write of that"
+                + " value after the read",
             read.key(), text(read))
         .then("%s.", did(read))
         .then("Then %s.", did(write))
@@ -83,7 +84,7 @@ final class SessionFindings {
 
   static Story wentBack(Step newer, Step older) {
     return Story.of(
-            "session %s saw version %d of key %s, and then %s",
+            "session %s saw version %d of key %s, and then an older state: %s",
             session(older), newer.version(), newer.key(), state(older))
         .then("%s.", did(newer))
         .then("Then %s.", did(older))
@@ -95,7 +96,8 @@ final class SessionFindings {
   static Story tookEffectInThePast(Step read, Known late) {
     Step write = late.write();
     return Story.of(
-            "session %s saw version %d of key %s, and its later write became version %d",
+            "session %s saw version %d of key %s, but its later write became version %d,"
+                + " which is not newer",
             session(write), read.version(), read.key(), late.version())
         .then("%s.", did(read))
         .then("Then %s.", did(write))
@@ -109,7 +111,8 @@ final class SessionFindings {
   static Story lostOwnWrite(Known known, Step read) {
     Step write = known.write();
     return Story.of(
-            "session %s wrote %s to key %s, acknowledged as version %d, and then read %s",
+            "session %s wrote %s to key %s, acknowledged as version %d, and then read an"
+                + " older state: %s",
             session(read), text(write), read.key(), known.version(), state(read))
         .then("%s.", did(write))
         .then("Then %s.", did(read))
@@ -139,10 +142,10 @@ final class SessionFindings {
         .formatted(step.position() + 1, step.write() ? "write" : "read", step.key());
   }
 
-  /** "session 0x1 read key x (request 2 of the burst by process 3 on n1, …) and saw nothing". */
+  /** "session 0x1 read key x (request 2 of a batch by process 3 on n1, …) and saw nothing". */
   private static String did(Step step) {
     OperationRecord operation = step.operation();
-    return "session %s %s key %s (request %d of %s)%s"
+    return "session %s %s key %s (request %d of a batch by %s, %s)%s"
         .formatted(
             session(step),
             step.write()
@@ -150,7 +153,8 @@ final class SessionFindings {
                 : "read",
             step.key(),
             step.position() + 1,
-            Words.operation(operation),
+            Words.who(operation),
+            Words.when(operation),
             answer(step));
   }
 
@@ -167,7 +171,7 @@ final class SessionFindings {
   }
 
   private static String state(Step read) {
-    return read.version() < 0 ? "nothing" : "%s as %s".formatted(text(read), version(read));
+    return read.version() < 0 ? "nothing" : "value %s (%s)".formatted(text(read), version(read));
   }
 
   private static String text(Step step) {

@@ -287,7 +287,9 @@ public final class SessionOrderChecker implements Checker {
               case "w" -> write(operation, position, line, request);
               case "r" -> read(operation, position, line, request);
               case "sync", "move" -> null;
-              default -> throw HistoryException.at(line, "not a burst request: %s", request);
+              default ->
+                  throw HistoryException.at(
+                      line, "unknown request in a burst (a batch of requests): %s", request);
             };
         if (step != null) {
           steps.add(step);

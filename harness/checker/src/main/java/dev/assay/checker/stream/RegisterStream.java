@@ -314,7 +314,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
-              "%s shows that %s%s replaced %s, which could no longer be read",
+              "%s shows that %s%s replaced %s, but the register cannot have held %4$s then",
               operation, text(change.value), of, expected)
           .then("%s showed that the register held %s.", operation, text(change.value))
           .then(
@@ -345,7 +345,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       String value = text(stage.value);
       return Story.of("%s saw %s%s, which had already been replaced", operation, value, of)
           .then(
-              "Compare-and-sets led from %s to %s, which was seen by line %d.",
+              "Compare-and-sets changed the value from %s to %s, and a client had seen the"
+                  + " new value by line %d.",
               value, text(later.value), later.firstEnd + 1)
           .then("However, %s, which began later, saw %s.", operation, value)
           .showing(operation)
@@ -394,7 +395,9 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** A compare-and-set was refused while the register held its expected value. */
     Violation refused(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of("a compare-and-set from %s%s was refused although it matched", value, of)
+      return Story.of(
+              "a compare-and-set from %s%s was refused although the register held that value",
+              value, of)
           .then(
               "By line %2$d, the value was %1$s and a compare-and-set from %1$s had been refused.",
               value, stage.heldUntil + 1)

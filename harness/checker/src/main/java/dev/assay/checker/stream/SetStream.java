@@ -283,7 +283,8 @@ final class SetStream extends StreamingObjects.ObjectStream {
 
   private Violation turned(OperationRecord read, Object late, Object early) {
     return Story.of(
-            "%s shows %s but not %s, which was in the set before the add of the former began",
+            "%s shows %s but not %s, although the missing element was in the set before"
+                + " the other's add began",
             read, name(late), name(early))
         .then("The add of %s was acknowledged, or a read showed the element.", name(early))
         .then("Then the add of %s began.", name(late))
@@ -295,7 +296,8 @@ final class SetStream extends StreamingObjects.ObjectStream {
   private Violation apart(OperationRecord read, ReadChain.Apart apart) {
     String one = text(apart.one());
     String other = text(apart.other());
-    return Story.of("two reads%s show sets of which neither contains the other", Words.of(key))
+    return Story.of(
+            "two reads%s disagree: each shows an element that the other lacks", Words.of(key))
         .then("The read that ended at line %d showed %s but not %s.", apart.line() + 1, other, one)
         .then(
             "However, %s showed %s but not %s, although elements are never removed.",

@@ -216,7 +216,8 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     /** The operation that this entry completes, or null. Throws if the history is malformed. */
     @Nullable OperationRecord accept(Entry entry) {
       if (entry.index() <= lastIndex) {
-        throw HistoryException.at(entry, "out of order after index %d", lastIndex);
+        throw HistoryException.at(
+            entry, "out of order after index %d; indexes must increase", lastIndex);
       }
       lastIndex = entry.index();
       if (!(entry.actor() instanceof Actor.Client)) {

@@ -96,7 +96,8 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            "Only a whole-history search can check the refused compare-and-sets of %d values."
+            ("Streaming cannot check the refused compare-and-sets of %d values: that"
+                    + " needs a search of the whole history.")
                 .formatted(undecided));
   }
 }

@@ -126,9 +126,9 @@ record CycleStory(TxnHistory history, boolean lists) {
     String key = history.keyOf(op);
     return switch (history.opKind[op]) {
       case TxnHistory.WRITE ->
-          "%s %s to %s".formatted(lists ? "append" : "write", history.written(op), key);
-      case TxnHistory.READ -> "read %s as %s".formatted(key, history.readText(op));
-      default -> "read " + key;
+          "%s %s to key %s".formatted(lists ? "append" : "write", history.written(op), key);
+      case TxnHistory.READ -> "read key %s as %s".formatted(key, history.readText(op));
+      default -> "read key " + key;
     };
   }
 
@@ -154,7 +154,8 @@ record CycleStory(TxnHistory history, boolean lists) {
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.WW_FRACTURED ->
           new Reason(
-              "a transaction that read another write of T%1$d saw T%2$d's write instead",
+              "a transaction saw T%1$d's write to one key, but T%2$d's write to another"
+                  + " key that both wrote",
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.RW_REALTIME ->
           new Reason(
@@ -174,7 +175,7 @@ record CycleStory(TxnHistory history, boolean lists) {
             && history.opKind[other] == TxnHistory.WRITE
             && history.opKey[op] == history.opKey[other]
             && replaces(history.opElement[op], to, other)) {
-          String words = "T%2$d wrote %4$s to %3$s after T%1$d had written %5$s";
+          String words = "T%2$d wrote %4$s to key %3$s after T%1$d had written %5$s";
           return new Reason(words, history.keyOf(op), history.written(other), history.written(op));
         }
       }
@@ -226,7 +227,7 @@ record CycleStory(TxnHistory history, boolean lists) {
         for (int at = history.opLength[op] - 1; at >= 0; at--) {
           int element = history.shown(op, at);
           if (history.writer[element] == from) {
-            String words = "T%2$d's read of %3$s shows %4$s, which T%1$d wrote";
+            String words = "T%2$d's read of key %3$s shows %4$s, which T%1$d wrote";
             return new Reason(words, history.keyOf(op), history.value(element));
           }
         }
@@ -242,7 +243,7 @@ record CycleStory(TxnHistory history, boolean lists) {
             && history.opKind[other] == TxnHistory.WRITE
             && history.opKey[op] == history.opKey[other]
             && missed(op, to, other)) {
-          String words = "T%1$d's read of %3$s, %4$s, does not show %5$s, which T%2$d wrote";
+          String words = "T%1$d read key %3$s as %4$s and so missed T%2$d's write of %5$s";
           return new Reason(words, history.keyOf(op), history.readText(op), history.written(other));
         }
       }

@@ -85,13 +85,13 @@ final class ListVersions {
     if (writer == TxnHistory.NONE) {
       anomalies.add(
           AnomalyKind.PHANTOM_READ,
-          "the list %s was read with %s, which no transaction appended"
+          "a read of the list %s shows %s, which no transaction appended"
               .formatted(history.key(key), history.value(element)),
           who);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
-          "the list %s was read with %s, which only a failed transaction appended"
+          "a read of the list %s shows %s, which only a failed transaction appended"
               .formatted(history.key(key), history.value(element)),
           writer,
           who);
@@ -109,9 +109,9 @@ final class ListVersions {
         int key = history.opKey[op];
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
-            "the list %s was read with %s but without %s before it, which the same transaction"
-                    .formatted(history.key(key), history.written(op), history.written(before))
-                + " appended first",
+            ("a read of the list %1$s shows %2$s without %3$s before it, although one transaction"
+                    + " appended %3$s and then %2$s")
+                .formatted(history.key(key), history.written(op), history.written(before)),
             txn,
             reader[key]);
       }
@@ -188,7 +188,8 @@ final class ListVersions {
         && !history.lastWriteOfKey(writer, history.writerOp[last])) {
       anomalies.add(
           AnomalyKind.G1B,
-          "a read of the list %s ends with %s, which was not its writer's last append"
+          ("a read of the list %s shows an intermediate state: it ends with %s, but the"
+                  + " transaction that appended that element went on to append more")
               .formatted(history.keyOf(op), history.value(last)),
           writer,
           txn);
@@ -202,7 +203,7 @@ final class ListVersions {
           && shows(op, history.opElement[write], prefix)) {
         anomalies.add(
             AnomalyKind.FUTURE_READ,
-            "a transaction read the list %s with %s, which it appended only later"
+            "a transaction read the list %s and saw %s before it appended that element itself"
                 .formatted(history.keyOf(op), history.written(write)),
             txn);
         return;

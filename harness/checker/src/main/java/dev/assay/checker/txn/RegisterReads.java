@@ -51,7 +51,8 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
   }
 
   private String what(int op, int shown) {
-    return "the register %s was read as %s".formatted(history.keyOf(op), history.value(shown));
+    return "a read of the register %s returned %s"
+        .formatted(history.keyOf(op), history.value(shown));
   }
 
   private void checkInternal(int txn, int op, int shown) {

@@ -286,7 +286,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       Integer other = replaced.putIfAbsent((long) history.opKey[op] << 32 | last, txn);
       if (other != null) {
         String sentence =
-            "two transactions read %s as %s and both replaced it"
+            "two transactions read key %s as %s, and both replaced that version"
                 .formatted(history.keyOf(op), history.readText(op));
         anomalies.add(AnomalyKind.LOST_UPDATE, sentence, other, txn);
       }

@@ -36,7 +36,7 @@ final class WatchFindings {
   static Story missed(Registration earlier, Registration later) {
     return waiting(
             earlier,
-            "session %s saw %s of %s change from %s to %s without a notification",
+            "session %s was not notified of a change to %s of %s: it saw %s, and later %s",
             session(later),
             later.kind() == Kind.DATA ? "the data" : "the children",
             later.key(),
@@ -52,7 +52,7 @@ final class WatchFindings {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
-            "session %s was not notified that %s, although it saw a later change in %s",
+            "session %s was not notified that %s, although %s showed it a later change",
             session(earlier),
             change(earlier),
             answered)
@@ -84,15 +84,15 @@ final class WatchFindings {
     return waits(
             waiting(
                 earlier,
-                "session %s was notified at %s that %s, but not of the earlier change: %s",
+                "session %s was notified at %s that %s, but had not yet been notified of an"
+                    + " earlier change: %s",
                 session(earlier),
                 event.moment(),
                 change(event),
                 change(earlier)),
             registration)
         .then("Then %s was changed by %s.", earlier.key(), missing.change())
-        .then(
-            "Then the next change of %s began, at the earliest with %s.", registration.key(), next)
+        .then("Then %s was changed by %s or by a later operation.", registration.key(), next)
         .then(
             "However, an event notified session %s, before any event had reported that %s.",
             told, change(earlier))
@@ -102,11 +102,11 @@ final class WatchFindings {
   }
 
   static Story twice(String session, Entry event, @Nullable Entry before) {
-    String again = before == null ? "" : " again";
+    String fresh = before == null ? "" : "new ";
     Story story =
         Story.of(
-            "session %s was notified at %s that %s, but had not set a watch for that%s",
-            session, event.moment(), change(event), again);
+            "session %s was notified at %s that %s, but had no %swatch for that change",
+            session, event.moment(), change(event), fresh);
     if (before != null) {
       story
           .then(TELL, "An", session, before.moment(), change(before))
@@ -114,9 +114,7 @@ final class WatchFindings {
     }
     return story
         .then(TELL, before == null ? "An" : "Then an", session, event.moment(), change(event))
-        .then(
-            "However, the session had set no %swatch for this change.",
-            before == null ? "" : "new ")
+        .then("However, the session had set no %swatch for this change.", fresh)
         .broken(event, "no watch matches this event");
   }
 
@@ -161,10 +159,10 @@ final class WatchFindings {
 
   private static String state(Registration registration) {
     if (registration.version() < 0) {
-      return "nothing";
+      return "no znode";
     }
     return registration.kind() == Kind.DATA
-        ? "%s as version %d"
+        ? "value %s (version %d)"
             .formatted(EntryJson.valueText(registration.shown()), registration.version())
         : "version %d".formatted(registration.version());
   }

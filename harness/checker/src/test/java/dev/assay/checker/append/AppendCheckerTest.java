@@ -157,8 +157,8 @@ class AppendCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Two reads show different orders: after 0 elements one has element 2 and the other "
-                + "has element 1.");
+            "Two reads show different orders: at position 1, one has element 2 and the"
+                + " other has element 1.");
   }
 
   @Test

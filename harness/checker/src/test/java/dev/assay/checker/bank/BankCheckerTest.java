@@ -86,7 +86,7 @@ class BankCheckerTest {
   void accountsThatAreMissingAreTorn() {
     Guarantee guarantee = judge(OPENED + TRANSFERRED + read("{'b':105}"));
     expect(guarantee, Verdict.INVALID, "torn");
-    assertThat(guarantee.reason()).isEqualTo("A read shows the bank without a.");
+    assertThat(guarantee.reason()).isEqualTo("A read shows no account named a.");
     expect(judge(OPENED + TRANSFERRED + read("{'a':95,'b':105,'c':1}")), Verdict.INVALID, "torn");
   }
 

@@ -73,8 +73,8 @@ class BarrierCheckerTest {
         did(0, "pass"));
     assertThat(judge(did(0, "enter", "pass")).reason())
         .isEqualTo(
-            "Process 0 passed the barrier of r, which has 2 parties, when only parties [0] had"
-                + " begun to enter.");
+            "Process 0 passed the barrier of r too early: it has 2 parties, but only"
+                + " parties [0] had begun to enter.");
   }
 
   @Test
@@ -88,7 +88,7 @@ class BarrierCheckerTest {
     expect("", all, lives(1).replace(" b ", " c "));
     assertThat(judge(all, did(1, "leave")).story().getLast())
         .startsWith("However, the exit by process 0")
-        .endsWith("before party 1 began to leave.");
+        .endsWith("before party 1 asked to leave.");
   }
 
   @Test

@@ -68,9 +68,9 @@ class ConfigCheckerTest {
     Guarantee back = expect("went-back", WRITES + look(2, "b", "11", 1) + look(2, "b", "10", 0));
     assertThat(back.reason())
         .isEqualTo(
-            "The observe by process 2 on n1, from 6.0 ms to 7.0 ms, has value 10 as version 0 of k,"
-                + " after the observe by process 2 on n1, from 4.0 ms to 5.0 ms, had value 11 as"
-                + " version 1.");
+            "The observe by process 2 on n1, from 6.0 ms to 7.0 ms, showed value 10"
+                + " (version 0) of k, after the observe by process 2 on n1, from 4.0 ms to 5.0"
+                + " ms, showed value 11 (version 1).");
     expect("", WRITES + look(2, "b", "11", 1) + look(2, "c", "10", 0));
     expect("went-back", WRITES + look(1, "a", "10", 0));
     expect("went-back", WRITES + look(1, "a", "null", -1));

@@ -303,8 +303,8 @@ class EphemeralCheckerTest {
             """);
     assertThat(nobodyLives.reason())
         .isEqualTo(
-            "Nothing was tested: no list ran while a session that owned a znode was known"
-                + " to be alive (1 znodes, 1 lists).");
+            "Nothing was tested: no client listed the znodes while a session that owned"
+                + " a znode was known to be alive (1 znodes, 1 lists).");
     Guarantee nobodyEnds =
         judge(
             """

@@ -37,7 +37,7 @@ class ProgressCheckerTest {
   private static void expectUnknown(String why, String... tables) {
     Guarantee guarantee = judge(tables);
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("only a healthy majority can be checked", why);
+    assertThat(guarantee.reason()).contains("Progress cannot be checked during any of the", why);
   }
 
   private static String read(int process, String node, long from, long to, String outcome) {

@@ -134,7 +134,9 @@ class ElectionCheckersTest {
     assertThat(stale.name()).isEqualTo("fenced");
     assertThat(stale.anomaly()).isEqualTo("stale-leader");
     assertThat(stale.reason())
-        .isEqualTo("The resource of e accepted a request with epoch 5 after one with epoch 6.");
+        .isEqualTo(
+            "The resource of e accepted a request with epoch 5 after it had accepted one"
+                + " with epoch 6.");
     assertThat(judge(1, FIRST + FIRST_PUBLISHES.formatted("ok") + later).verdict())
         .isEqualTo(Verdict.VALID);
     assertThat(judge(1, FIRST + later + FIRST_PUBLISHES.formatted("info")).verdict())

@@ -72,9 +72,9 @@ class LockCheckersTest {
         .containsExactly(
             "Process 1 on n1 acquired the lock, from 0.0 ms to 1.0 ms, with token 5 in"
                 + " session a.",
-            "The work that session a began at 4.0 ms succeeded, so the session was still"
-                + " alive.",
-            "Before 3.0 ms, that session invoked no release.",
+            "Session a was still alive at 4.0 ms: its work operation began then and"
+                + " succeeded.",
+            "By 3.0 ms, that session had not asked to release.",
             "However, process 2 on n2 acquired the lock, from 2.0 ms to 3.0 ms, with token"
                 + " 6 in session b, while process 1 was still the holder.");
     assertThat(guarantee.evidence())
@@ -104,9 +104,9 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            "and that session was alive too: its work that began at 3.0 ms succeeded. So"
-                + " process 1 cannot have finished before 2.0 ms, and from then on process 2 was"
-                + " the holder.");
+            "and that session was alive too: its work operation began at 3.0 ms and"
+                + " succeeded. So process 1 cannot have finished before 2.0 ms, and from then"
+                + " on process 2 was the holder.");
   }
 
   @Test
@@ -256,7 +256,7 @@ class LockCheckersTest {
     expect(exclusion(table.formatted(5)), Verdict.INVALID, "token-order");
     Guarantee guarantee = exclusion(table.formatted(4));
     expect(guarantee, Verdict.INVALID, "token-order");
-    assertThat(guarantee.reason()).isEqualTo("Token 4 was given to a holder after token 5.");
+    assertThat(guarantee.reason()).isEqualTo("Token 4 was issued after the higher token 5.");
     assertThat(guarantee.details()).containsEntry("token-order", 1L);
   }
 
@@ -288,7 +288,7 @@ class LockCheckersTest {
                     2 - ok acquire - {'token':6}
                     """)
                 .reason())
-        .contains("No holder is known");
+        .contains("no holder showed by a later operation");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
     assertThat(exclusion("1 - invoke read -").reason()).contains("expected acquire, work, release");
@@ -310,7 +310,9 @@ class LockCheckersTest {
     Guarantee guarantee = fencing(table.formatted("ok"));
     expect(guarantee, Verdict.INVALID, "stale-holder");
     assertThat(guarantee.reason())
-        .isEqualTo("The resource accepted a request with token 5 after one with token 6.");
+        .isEqualTo(
+            "The resource accepted a request with token 5 after it had accepted one with"
+                + " token 6.");
     assertThat(guarantee.story())
         .containsExactly(
             "The resource accepted a request with token 6 from process 2, from 0.0 ms to"

@@ -112,8 +112,8 @@ class QueueCheckerTest {
     Guarantee lost = expect("lost", table + "3 - invoke enqueue - 3\n3 - ok enqueue - 3\n");
     assertThat(lost.story())
         .contains(
-            "No dequeue returned the element. Each dequeue of unknown outcome (1 in all)"
-                + " accounts for a different element.");
+            "No dequeue returned the element. The dequeues of unknown outcome (1 in all)"
+                + " are too few to explain every missing element.");
   }
 
   @Test

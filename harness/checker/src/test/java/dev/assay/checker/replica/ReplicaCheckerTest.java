@@ -85,14 +85,16 @@ class ReplicaCheckerTest {
             inspected(1, A), inspected(2, A), looked(2, look.replace("'mtime':120", "'mtime':1")));
     expect(guarantee, Verdict.INVALID, "diverged");
     assertThat(guarantee.reason())
-        .isEqualTo("Two servers disagree on mtime of /a, last changed at position 7: 120 and 1.");
+        .isEqualTo(
+            "Two servers disagree on the mtime of /a, last changed at zxid 7: one shows"
+                + " 120, the other 1.");
     assertThat(guarantee.story())
         .containsExactly(
-            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, last changed"
-                + " at position 7, with mtime 120.",
-            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the same"
-                + " znode, also last changed at position 7, with mtime 1, although one position"
-                + " must have one state.");
+            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, last"
+                + " changed at zxid 7, with mtime 120.",
+            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the"
+                + " same znode, also last changed at zxid 7, with mtime 1, although the same"
+                + " zxid must mean the same state.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -127,8 +129,8 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "missing");
     assertThat(guarantee.story())
         .containsExactly(
-            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, a persistent"
-                + " znode created at position 5.",
+            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, a"
+                + " persistent znode created at zxid 5.",
             "No client deleted that znode.",
             "However, the inspect by process 2 on n2, from 2.0 ms to 3.0 ms, which began"
                 + " later, did not show /a.");

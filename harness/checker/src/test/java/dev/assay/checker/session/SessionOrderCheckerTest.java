@@ -72,11 +72,11 @@ class SessionOrderCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa wrote 5 to key x, acknowledged as version 4, and then read 3 as version"
-                + " 3.");
+            "Session 0xa wrote 5 to key x, acknowledged as version 4, and then read an"
+                + " older state: value 3 (version 3).");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
-            "Session 0xa wrote 5 to key x (request 1 of the burst by process 1 on n1, from"
+            "Session 0xa wrote 5 to key x (request 1 of a batch by process 1 on n1, from"
                 + " 2.0 ms to 3.0 ms); the write was acknowledged as version 4.");
     assertThat(guarantee.evidence()).hasSize(2);
   }

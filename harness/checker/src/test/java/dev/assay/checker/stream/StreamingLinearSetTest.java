@@ -86,7 +86,7 @@ class StreamingLinearSetTest {
   void readsThatDisagreeAreFound() {
     isInvalid(
         twoAddsAndTwoReads().ok(2, "read", List.of(1L)).ok(3, "read", List.of(2L)),
-        "neither contains the other");
+        "each shows an element that the other lacks");
     isValid(twoAddsAndTwoReads().ok(2, "read", List.of(1L)).ok(3, "read", List.of(1L, 2L)));
     isValid(twoAddsAndTwoReads().ok(2, "read", List.of(1L, 2L)).ok(3, "read", List.of(1L)));
   }
@@ -104,7 +104,7 @@ class StreamingLinearSetTest {
             .did(5, "read", List.of(1L, 2L, 3L))
             .ok(3, "read", List.of(1L, 3L));
     assertThat(judge(fast.entries()).guarantee().verdict()).isEqualTo(Verdict.VALID);
-    isInvalid(fast.ok(4, "read", List.of(1L, 2L)), "neither contains the other");
+    isInvalid(fast.ok(4, "read", List.of(1L, 2L)), "each shows an element that the other lacks");
   }
 
   @Test
@@ -124,7 +124,8 @@ class StreamingLinearSetTest {
             .did(0, "add", 2L);
     isInvalid(
         lines.ok(3, "read", List.of(1L)).ok(2, "read", List.of(2L)),
-        "shows element 2 but not element 1, which was in the set before");
+        "shows element 2 but not element 1, although the missing element was in the"
+            + " set before");
   }
 
   @Test

@@ -35,7 +35,8 @@ class CycleGraphTest {
     assertThat(graph.title()).isEqualTo("G1c: 2 transactions form a cycle (T1 wr T2 wr T1)");
     assertThat(graph.edges()).containsExactly(new Edge(0, 1, "wr on x"), new Edge(1, 0, "wr on y"));
     assertThat(graph.nodes().getFirst().lines())
-        .containsExactly("T1 of process 0 from line 1 to 3", "append 1 to x", "read y as [1]");
+        .containsExactly(
+            "T1 of process 0 from line 1 to 3", "append 1 to key x", "read key y as [1]");
   }
 
   /** Both write both keys, in opposite orders: each edge is by a key of its own. */
@@ -56,7 +57,8 @@ class CycleGraphTest {
         .containsExactlyInAnyOrder("ww on x", "ww on y");
     assertThat(guarantee.story().toString())
         .contains(
-            "T2 wrote 2 to x after T1 had written 1", "T1 wrote 1 to y after T2 had written 2");
+            "T2 wrote 2 to key x after T1 had written 1",
+            "T1 wrote 1 to key y after T2 had written 2");
   }
 
   @Test

@@ -112,10 +112,10 @@ class TxnCheckerTest {
     Guarantee guarantee = strict(txns);
     breaks(guarantee, "G1c", "read-committed");
     assertThat(guarantee.story())
-        .contains("Then T1 is before T2, because T2's read of x shows 1, which T1 wrote.")
+        .contains("Then T1 is before T2, because T2's read of key x shows 1, which T1 wrote.")
         .contains(
-            "However, T2 is before T1, because T1's read of y shows 1, which T2 wrote:"
-                + " a contradiction.");
+            "However, T2 is before T1, because T1's read of key y shows 1, which T2"
+                + " wrote: a contradiction.");
   }
 
   private static Txns halfSeen() {
@@ -130,9 +130,9 @@ class TxnCheckerTest {
     breaks(guarantee, "fractured-read", "read-atomic", "repeatable-read");
     assertThat(guarantee.story())
         .contains(
-            "Then T1 is before T2, because T2's read of x shows 1, which T1 wrote.",
-            "However, T2 is before T1, because T2's read of y, [], does not show 1, which T1"
-                + " wrote: a contradiction.");
+            "Then T1 is before T2, because T2's read of key x shows 1, which T1 wrote.",
+            "However, T2 is before T1, because T2 read key y as [] and so missed T1's"
+                + " write of 1: a contradiction.");
     breaks(strict(halfSeen()), "fractured-read", "read-atomic", "repeatable-read");
     assertThat(lists(halfSeen(), Consistency.READ_COMMITTED).verdict()).isEqualTo(Verdict.VALID);
   }

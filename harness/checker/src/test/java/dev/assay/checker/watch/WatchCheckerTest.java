@@ -83,12 +83,12 @@ class WatchCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa saw the data of x change from 5 as version 3 to 6 as version 4 without a"
-                + " notification.");
+            "Session 0xa was not notified of a change to the data of x: it saw value 5"
+                + " (version 3), and later value 6 (version 4).");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
-            "Session 0xa set a watch on x (the observe by process 1 on n2, from 5.0 ms to"
-                + " 6.0 ms) and saw 5 as version 3.");
+            "Session 0xa set a watch on x (the observe by process 1 on n2, from 5.0 ms"
+                + " to 6.0 ms) and saw value 5 (version 3).");
     assertThat(guarantee.evidence()).hasSize(4);
     expect(
         "missed",
@@ -169,8 +169,8 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("twice", table + "1 0xa event watch x {'change':'data-changed'}");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 10.0 ms that the data of x changed, but had not set a"
-                + " watch for that again.");
+            "Session 0xa was notified at 10.0 ms that the data of x changed, but had no"
+                + " new watch for that change.");
     assertThat(guarantee.story()).hasSize(3);
   }
 
@@ -178,7 +178,7 @@ class WatchCheckerTest {
   void anEventThatNobodyEverAskedForIsOneTooMany() {
     Guarantee guarantee = expect("twice", "1 0xa event watch x {'change':'created'}");
     assertThat(guarantee.story()).hasSize(2);
-    assertThat(guarantee.reason()).contains("x was created, but had not set a watch for that.");
+    assertThat(guarantee.reason()).contains("x was created, but had no watch for that change.");
   }
 
   @Test
@@ -209,8 +209,8 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("before-data", table.formatted("5", 3));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 7.0 ms that the data of x changed, but then still saw 5 as"
-                + " version 3.");
+            "Session 0xa was notified at 7.0 ms that the data of x changed, but then"
+                + " still saw value 5 (version 3).");
     assertThat(guarantee.evidence()).hasSize(5);
     expect("before-data", table.formatted("4", 2));
     expect("before-data", table.formatted("null", -1));

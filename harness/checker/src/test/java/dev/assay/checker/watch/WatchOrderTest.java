@@ -46,14 +46,14 @@ class WatchOrderTest {
     Guarantee guarantee = expect("ordered", changed + TOLD_OF_Y + TOLD_OF_X);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 13.0 ms that the data of y changed, but not of the earlier"
-                + " change: x was written.");
+            "Session 0xa was notified at 13.0 ms that the data of y changed, but had not"
+                + " yet been notified of an earlier change: x was written.");
     assertThat(guarantee.story())
         .hasSize(5)
         .contains(
             "Then x was changed by the write by process 2 on n2, from 9.0 ms to 10.0 ms.",
-            "Then the next change of y began, at the earliest with the write by process 2"
-                + " on n2, from 11.0 ms to 12.0 ms.");
+            "Then y was changed by the write by process 2 on n2, from 11.0 ms to 12.0"
+                + " ms, or by a later operation.");
     assertThat(guarantee.evidence()).hasSize(9);
     expect("ordered", changed + TOLD_OF_Y);
   }
@@ -137,8 +137,8 @@ class WatchOrderTest {
     Guarantee guarantee = expect("missed", changed + own);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was not notified that x was written, although it saw a later change in the"
-                + " write by process 1 on n1, from 11.0 ms to 12.0 ms.");
+            "Session 0xa was not notified that x was written, although the write by"
+                + " process 1 on n1, from 11.0 ms to 12.0 ms, showed it a later change.");
     assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(6);
     expect("missed", changed + CONNECTED + own);

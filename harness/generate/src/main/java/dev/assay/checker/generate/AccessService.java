@@ -108,11 +108,12 @@ final class AccessService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("trespass", "a client reads another client's node", this::trespass),
-        Plant.of("overheard", "a client is notified of another client's node", this::overheard),
+        Plant.of("trespass", "a client reads another client's znode", this::trespass),
+        Plant.of("overheard", "a client is notified of another client's znode", this::overheard),
         Plant.of(
             "locked-out", "a client is denied access to its own znode", s -> own(s, "refused")),
-        Plant.of("vanished", "a node vanishes without a delete", s -> own(s, "nothing")),
+        Plant.of(
+            "vanished", "a znode is missing although no client deleted it", s -> own(s, "nothing")),
         Plant.of("missed", "a watching client is not notified of a change", s -> own(s, "done")),
         Plant.of("twice", "a watching client is notified of a change twice", this::twice));
   }

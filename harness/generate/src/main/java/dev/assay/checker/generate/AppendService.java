@@ -81,7 +81,10 @@ final class AppendService extends Store.Randomized implements Service {
         plant("incompatible-order", "two reads show different orders", List.of(1L, 0L)),
         plant("duplicated", "a read shows an element twice", List.of(0L, 1L, 1L)),
         plant("phantom", "a read shows an element that no client appended", List.of(0L, 1L, 2L)),
-        Plant.of("out-of-order", "an element precedes an earlier append", this::outOfOrder),
+        Plant.of(
+            "out-of-order",
+            "an element comes before one that was appended earlier",
+            this::outOfOrder),
         Plant.of("stale", "a read misses an element that was already seen", this::stale));
   }
 

@@ -105,7 +105,7 @@ final class BankService extends Service.OfSeveral {
     return List.of(
         wrongRead(
             "wrong-total",
-            "a read shows one half of a transfer",
+            "a read shows balances with the wrong total",
             (shown, account) -> shown.put(account, balance(shown, account) + 1)),
         wrongRead("torn", "a read omits an account that holds money", Map::remove),
         wrongRead(

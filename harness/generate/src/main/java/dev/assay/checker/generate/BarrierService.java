@@ -131,8 +131,14 @@ final class BarrierService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("entered-early", "a party passes before all have begun to enter", this::entered),
-        Plant.of("left-early", "a party exits before another begins to leave", this::left));
+        Plant.of(
+            "entered-early",
+            "a client passes the barrier before all have begun to enter",
+            this::entered),
+        Plant.of(
+            "left-early",
+            "a client gets out of the barrier before all have asked to leave",
+            this::left));
   }
 
   private void entered(Script script) {

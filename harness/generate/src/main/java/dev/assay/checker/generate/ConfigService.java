@@ -58,7 +58,7 @@ final class ConfigService extends Watched {
     List<Plant> plants = new ArrayList<>();
     plants.add(Plant.of("phantom", "a read shows a value that no client wrote", this::phantom));
     plants.add(Plant.of("forked", "one version has two values", this::forked));
-    plants.add(Plant.of("out-of-order", "a change lowers the version", this::falls));
+    plants.add(Plant.of("out-of-order", "a later write gets a lower version", this::falls));
     plants.add(Plant.of("went-back", "a session sees an older version than before", this::back));
     plants.add(Plant.of("stale", "a read after a sync misses a change", this::stale));
     plants.addAll(super.plants());

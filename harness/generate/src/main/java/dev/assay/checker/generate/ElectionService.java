@@ -134,9 +134,12 @@ final class ElectionService extends Service.OfSeveral {
   public List<Plant> plants() {
     return List.of(
         Plant.of("two-leaders", "a client leads while another leader is alive", this::twoLeaders),
-        Plant.of("epoch-order", "an epoch is lower than an earlier leader's", this::falls),
+        Plant.of("epoch-order", "a new leader has a lower epoch than an earlier one", this::falls),
         new Plant("same-epoch", "epoch-order", "two leaders have the same epoch", this::same),
-        Plant.of("stale-leader", "a publish by a former leader is accepted", this::staleLeader));
+        Plant.of(
+            "stale-leader",
+            "a former leader's write is accepted after its successor's",
+            this::staleLeader));
   }
 
   /** Picks an election and makes all its candidates resign. */

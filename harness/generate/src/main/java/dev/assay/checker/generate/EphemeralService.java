@@ -188,12 +188,17 @@ final class EphemeralService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
-    plants.add(Plant.of("vanished", "a live session's node is missing", this::vanished));
+    plants.add(
+        Plant.of("vanished", "a znode is missing although its session is alive", this::vanished));
     plants.add(survives("survives", "was closed", (script, owner) -> script.did(owner, leave())));
     plants.add(survives("survives-expiry", "has expired", Script::expires));
     if (members) {
       plants.add(
-          new Plant("survives-quitting", "survives", "a member quits but stays", this::quits));
+          new Plant(
+              "survives-quitting",
+              "survives",
+              "a member is still listed after it quit",
+              this::quits));
     }
     plants.add(Plant.of("expired-early", "a session expires too early", this::expiredEarly));
     return plants;

@@ -81,12 +81,15 @@ final class KafkaService extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        plant("inconsistent-offsets", "two messages at one offset", "s00 s01 p00"),
-        plant("duplicate", "a message at two offsets", "s00 p0010"),
+        plant("inconsistent-offsets", "two messages have the same offset", "s00 s01 p00"),
+        plant("duplicate", "a message appears at two offsets", "s00 p0010"),
         plant("phantom", "a polled message was never sent", "p00"),
         plant("G1a", "a poll returns a message whose send failed", "f00 p00"),
-        plant("lost-write", "polls pass over an acknowledged message", "s00 s11 p11"),
-        plant("int-poll-skip", "a poll leaves out a message", "s00 s11 s22 p0022, p11"),
+        plant(
+            "lost-write",
+            "an acknowledged message is never polled, but a later one is",
+            "s00 s11 p11"),
+        plant("int-poll-skip", "a message is skipped within one poll", "s00 s11 s22 p0022, p11"),
         plant("poll-skip", "a message is skipped between polls", "s00 s11 s22 p00 p22, p11"),
         plant("nonmonotonic-poll", "a consumer polls a message again", "s00 p00 p00"),
         plant("nonmonotonic-send", "a later send gets a lower offset", "s11 s00 p0011"),

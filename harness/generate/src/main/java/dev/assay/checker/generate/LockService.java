@@ -111,13 +111,23 @@ final class LockService extends Service.OfSeveral {
     List<Plant> plants = new ArrayList<>();
     plants.add(
         Plant.of("two-holders", "the lock is granted while its holder is alive", this::twoHolders));
-    plants.add(Plant.of("token-order", "a token is lower than an earlier one", this::tokenFalls));
     plants.add(
-        new Plant("same-token", "token-order", "two holders share a token", this::sameToken));
+        Plant.of(
+            "token-order",
+            "a new holder gets a lower fencing token than an earlier one",
+            this::tokenFalls));
+    plants.add(
+        new Plant(
+            "same-token",
+            "token-order",
+            "two holders get the same fencing token",
+            this::sameToken));
     if (fenced) {
       plants.add(
           Plant.of(
-              "stale-holder", "a former holder's work is accepted too late", this::staleHolder));
+              "stale-holder",
+              "a former holder's write is accepted after its successor's",
+              this::staleHolder));
     }
     return plants;
   }

@@ -103,7 +103,10 @@ final class QueueService extends Service.OfSeveral {
               Request dequeue = dequeue(String.valueOf(enqueue.key()));
               script.says(script.process(), dequeue, enqueue.ok());
             }),
-        Plant.of("out-of-order", "an element is overtaken by a later one", this::overtaken),
+        Plant.of(
+            "out-of-order",
+            "an element is dequeued before one that was enqueued earlier",
+            this::overtaken),
         Plant.of("missed", "a non-empty queue is found empty", this::missed));
   }
 

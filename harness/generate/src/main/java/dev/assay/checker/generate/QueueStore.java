@@ -56,7 +56,11 @@ final class QueueStore extends Store.Randomized {
     plants.add(plant("lost", "an enqueued element is never dequeued", this::lost));
     plants.add(plant("twice", "an element is dequeued twice", this::twice));
     if (ordered) {
-      plants.add(plant("out-of-order", "an element is overtaken by a later one", this::overtaken));
+      plants.add(
+          plant(
+              "out-of-order",
+              "an element is dequeued before one that was enqueued earlier",
+              this::overtaken));
     }
     plants.add(
         plant(

@@ -73,9 +73,14 @@ final class RegisterStore extends Store.Randomized {
             "a read shows a value that no client wrote",
             script -> script.says("read", null, Answer.ok(fresh()))));
     plants.add(Plant.of("failed-write", "a read shows a write that failed", this::failed));
-    plants.add(Plant.of("future-read", "a read shows a write that comes later", this::future));
+    plants.add(
+        Plant.of("future-read", "a read shows a value before its write begins", this::future));
     if (compareAndSets) {
-      plants.add(Plant.of("double-cas", "two compare-and-sets replace one value", this::twice));
+      plants.add(
+          Plant.of(
+              "double-cas",
+              "two compare-and-sets both replace a value that was written once",
+              this::twice));
       plants.add(
           new Plant(
               "wrong-refusal",

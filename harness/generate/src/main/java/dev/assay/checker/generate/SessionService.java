@@ -176,12 +176,16 @@ final class SessionService extends Store.Randomized implements Service {
         Plant.of("diverged", "one version has two values", this::diverged),
         Plant.of("repeated", "one write appears as two versions", this::repeated),
         Plant.of("reordered", "a session's writes take effect in reverse order", this::reordered),
-        new Plant("read-ahead", "reordered", "a read shows a later write", this::readAhead),
+        new Plant(
+            "read-ahead",
+            "reordered",
+            "a read shows a write that its session sends later",
+            this::readAhead),
         Plant.of("went-back", "a session sees an older version than before", this::wentBack),
         new Plant(
             "written-in-the-past",
             "went-back",
-            "a session's write gets an older version than it had seen",
+            "a write gets an older version than its session has already seen",
             this::writtenInThePast),
         Plant.of("lost-own-write", "a session does not see its own write", this::lostOwnWrite),
         Plant.of("phantom", "a session reads a value that no client wrote", this::phantom));

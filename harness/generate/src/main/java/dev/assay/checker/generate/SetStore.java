@@ -61,7 +61,10 @@ class SetStore extends Store.Randomized {
         plant("phantom", "a read shows an element that no client added", this::phantom),
         plant("failed-add", "a read shows an element whose add failed", this::failed),
         plant("duplicated", "a read shows an element twice", this::twice),
-        plant("disagreeing", "two reads each miss the other's element", this::disagree));
+        plant(
+            "disagreeing",
+            "each of two reads shows an element that the other lacks",
+            this::disagree));
   }
 
   final void lost(Script script) {

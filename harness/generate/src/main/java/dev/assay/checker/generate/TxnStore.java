@@ -127,17 +127,17 @@ final class TxnStore extends Store.Randomized {
     /** Each plant's name, the stores it applies to, its description and its script. */
     private static final String ALL =
         """
-        G0 lists: writes of two transactions are interleaved
+        G0 lists: two transactions write two keys in opposite orders
           x=1 y=1 | x=2 y=2 | x:12 | y:21
         G1a all: a read shows what a failed transaction wrote
           ! x=1 ; x:1
-        G1b all: a read shows a value that its writer overwrote
+        G1b all: a read shows an intermediate write of another transaction
           x=1 x=2 | x:1 | x:12
         G1c all: two transactions see each other's writes
           x=1 y:1 | y=1 x:1
-        fractured-read all: one write of a transaction is seen, another not
+        fractured-read all: a read sees only some of a transaction's writes
           x=1 y=1 | x:1 y:
-        G-single all: a write is seen, and one that was seen by its writer is not
+        G-single all: a read sees a write, but misses an earlier write that it depends on
           x=1 | x:1 y=1 | y:1 x:
         G-nonadjacent all: two reads see two writes in different orders
           x=1 | y=1 | x:1 y: | y:1 x:
@@ -149,9 +149,9 @@ final class TxnStore extends Store.Randomized {
           A x:1 ; A x=1
         G-single-process transactions: a process misses its own write
           A x=1 ; A x: ; A x:1
-        G0-realtime lists: two writes are in the wrong order
+        G0-realtime lists: a write takes effect before one that had already completed
           x=1 ; x=2 ; x:21
-        G1c-realtime all: a read shows what is written later
+        G1c-realtime all: a read shows a value before its write begins
           x:1 ; x=1
         G-single-realtime all: a read misses a write that had completed
           x=1 ; A x: ; A x:1
@@ -159,7 +159,7 @@ final class TxnStore extends Store.Randomized {
           x=1 x:
         future-read all: a transaction reads what it writes only later
           x:1 x=1
-        lost-update all: two transactions replace one version
+        lost-update all: two transactions read the same version and both replace it
           x: x=1 | x: x=2
         duplicate-elements lists: a read shows an element twice
           x=1 ; x:11

@@ -144,15 +144,18 @@ abstract class Watched extends Store.Randomized implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("before-data", "a notified client does not see the change", this::beforeData),
+        Plant.of(
+            "before-data",
+            "a client is notified of a change, but then reads the old state",
+            this::beforeData),
         Plant.of("missed", "a client sees a change without a notification", this::missed),
         new Plant(
             "missed-before-another",
             "missed",
-            "a client sees a later change elsewhere before it is notified of the first",
+            "a client misses a notification, yet sees a later change to another znode",
             this::missedBeforeAnother),
         Plant.of("ordered", "notifications arrive out of order", this::ordered),
-        Plant.of("twice", "an event arrives without a watch", this::twice));
+        Plant.of("twice", "a client is notified again without setting a new watch", this::twice));
   }
 
   /** A key that was written once. */

@@ -103,7 +103,8 @@ final class LooseEntries {
   private void demandInvocations() {
     if (completionsAlone) {
       throw new HistoryException(
-          "this line is an invocation, but earlier lines are completions without invocations");
+          "this line is an invocation, but earlier lines are completions without"
+              + " invocations; give every operation an invocation, or none");
     }
     invoked = true;
   }
@@ -113,7 +114,9 @@ final class LooseEntries {
     if (clients && withoutProcess != anonymous) {
       throw withoutProcess
           ? missing("process")
-          : new HistoryException("this line names a process, but earlier lines do not");
+          : new HistoryException(
+              "this line names a process, but earlier lines do not; name one on every"
+                  + " line, or on none");
     }
     boolean unnamed =
         f == null && (type == EntryType.INVOKE || (!invoked && (withoutProcess || steps)));
@@ -122,7 +125,8 @@ final class LooseEntries {
     } else if (unnamed && !nameless) {
       throw missing("f");
     } else if (f != null && nameless) {
-      throw new HistoryException("this line has an :f, but earlier lines do not");
+      throw new HistoryException(
+          "this line has an :f, but earlier lines do not; give :f on every line, or on none");
     }
     anonymous = withoutProcess;
     clients = true;

@@ -24,7 +24,9 @@ final class PositionPairs {
   int invoke(String f, @Nullable Object value, long index) {
     if (open.size() == MOST_OPEN) {
       throw new HistoryException(
-          "%d operations are open, and no line names a process".formatted(MOST_OPEN));
+          ("%d operations are open, and no line names a process; add :process so that"
+                  + " completions can be paired with invocations")
+              .formatted(MOST_OPEN));
     }
     open.add(new Open(operations, f, value, index));
     return operations++;
@@ -44,7 +46,8 @@ final class PositionPairs {
     if (candidates.isEmpty()
         || (candidates.size() > 1 && candidates.getLast().index() != index - 1)) {
       throw new HistoryException(
-          "this completion matches %d open operations, and no line names a process"
+          ("this completion matches %d open operations, and no line names a process;"
+                  + " add :process to show which one it completes")
               .formatted(candidates.size()));
     }
     open.remove(candidates.getLast());

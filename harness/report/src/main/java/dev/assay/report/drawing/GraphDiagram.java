@@ -63,9 +63,9 @@ public final class GraphDiagram {
             + " overwrote the first one's write. wr: the second read that write. rw: the second"
             + " overwrote a value that the first had read."
         : shown
-            + "Each box shows the operations that may have taken effect so far, and the resulting"
-            + " state. An arrow is the next operation. A box with ✕ is a dead end: no remaining"
-            + " operation can follow.";
+            + "Each box shows one candidate order of the operations so far, and the"
+            + " resulting state. An arrow adds the next operation. A box with ✕ is a dead"
+            + " end: no remaining operation can follow.";
   }
 
   private static void box(Html html, Box box) {

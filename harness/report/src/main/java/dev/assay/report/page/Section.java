@@ -106,9 +106,10 @@ public record Section(String id, String title, Consumer<Html> content) {
   record LogsSection(PageModel picture) {
     void write(Html html) {
       html.note(
-          "Shown are the rarest log lines around the violation, and the lines nearest to its start"
-              + " and end, by each node's own clock. If a log's timestamps are not recognized, its"
-              + " rarest lines are shown.");
+          "Each excerpt has the log's rarest lines from the time of the violation, and"
+              + " the lines nearest to the violation's start and end. Times are by each"
+              + " node's own clock. If a log's timestamps are not recognized, the excerpt"
+              + " has the rarest lines of the whole log.");
       for (LogExcerpt excerpt : picture.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
@@ -234,7 +235,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "serving" -> "serving again" + lasting(event, " after ");
         case Events.NOT_SERVING -> "not serving by the deadline: " + Wording.value(event.value());
         case "phase" -> "phase “" + Wording.value(event.value()) + "” begins";
-        case "late" -> "stalled by this machine" + lasting(event, " for ");
+        case "late" -> "the harness stalled" + lasting(event, " for ");
         case "end" -> "run ends";
         case "interrupted" -> "run interrupted";
         default -> event.f() + " " + Wording.value(event.value());

@@ -155,7 +155,9 @@ record VerdictSection(PageModel picture) {
       case "one-leader" -> "at most one node leads at any time";
       case "mutual-exclusion" -> "at most one client holds the lock at any time";
       case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
-      case "configuration" -> "all clients see changes in the same order, and never go back";
+      case "configuration" ->
+          "all clients see changes in the same order, and none sees an older version"
+              + " after a newer one";
       case "watches" -> "a watcher is notified of the next change, once, before any later change";
       case "ephemerals" -> "an ephemeral node exists exactly as long as its session";
       case "membership" -> "a group lists only its live members";
@@ -164,7 +166,7 @@ record VerdictSection(PageModel picture) {
       case "ordered-log" -> "each sent message has one offset, and is polled in order";
       case "unique-names" -> "sequential names are unique and increasing";
       case "atomic" -> "either all changes of a transaction are visible, or none";
-      case "replicas-agree" -> "all nodes hold the same data at the same position";
+      case "replicas-agree" -> "all nodes hold the same data after the same transaction";
       case "survives" -> "no node exits unless a fault causes it";
       case "recovers" -> "the system serves again soon after all faults are healed";
       case "progress" -> "a healthy majority keeps serving";

@@ -46,8 +46,9 @@ public record ExplorePage(ExploreTable table, Html html) {
     coverage();
     html.open("section", "id", "points").leaf("h2", "Crash points");
     html.note(
-        "A fault is injected just before the call. \"Not reached\" means that the call did not"
-            + " recur in that trial.");
+        "A crash point is a disk call together with the role of the node, its phase"
+            + " and the previous call. A fault is injected just before the call. \"Not"
+            + " reached\" means that the call did not recur in that trial.");
     table.points().stream()
         .collect(Collectors.groupingBy(Point::phase, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::phase);
@@ -80,7 +81,9 @@ public record ExplorePage(ExploreTable table, Html html) {
     }
     html.open("section", "id", "coverage").leaf("h2", "Coverage over time");
     html.note(
-        "Total of crash points, log templates and role sequences. Dashed lines mark findings.");
+        "Coverage is the number of crash points, kinds of log line (log templates)"
+            + " and sequences of leaders (role sequences) seen so far. Dashed lines mark"
+            + " findings.");
     html.open(
         "svg", "class", "coverage", "viewBox", "-50 -14 %d %d".formatted(WIDTH + 70, HEIGHT + 40));
     html.with("role", "img", "aria-label", "Coverage grew to " + most);

@@ -91,11 +91,11 @@ public record ExploreTable(
       verdict = sure ? Verdict.INVALID : verdict;
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      reason = "No trial after learning was valid; a larger --time-budget may help: ";
+      reason = "No trial after the learning step was valid; a larger --time-budget may help: ";
     } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
       reason = "No crash point was hit; a larger --time-budget may help: ";
     } else if (2 * passed.size() < trials.size()) {
-      reason = "Most trials had no verdict or missed a fault: ";
+      reason = "Most trials had no verdict or failed to inject a fault: ";
     } else {
       verdict = Verdict.VALID;
       reason = "No finding in ";

@@ -131,13 +131,14 @@ public record HuntPage(HuntTable table, Html html) {
     html.open("section", "id", "reading").leaf("h2", "How to read this");
     html.leaf(
         "p",
-        "A seeded bug is a defect, known from a real system, that can be enabled in the reference"
-            + " server. Starting from each base seed, runs are tried in turn until one is invalid."
-            + " The bug counts as caught if that happens within its budget, the anomaly is of a"
-            + " declared class, and the same run without the bug is not invalid. A negative control"
-            + " is unusual but correct behaviour: none of its runs may be invalid. A bug is not"
-            + " visible if other parts of the server compensate for it: none of its runs may be"
-            + " invalid either.");
+        "A seeded bug is a defect, known from a real system, that can be enabled in"
+            + " the reference server. For each base seed, Assay tries one run after"
+            + " another until a run is invalid. The bug counts as caught if that happens"
+            + " within its budget, the anomaly is one that the bug is expected to cause,"
+            + " and the same run without the bug is not invalid. A negative control is"
+            + " unusual but correct behaviour: none of its runs may be invalid. A bug is"
+            + " not visible if other parts of the server compensate for it: none of its"
+            + " runs may be invalid either.");
     html.open("dl", "class", "details");
     html.fact("Started", table.began());
     html.fact(

@@ -34,7 +34,11 @@ public record HuntTable(
 
   /** The table of the page that a row belongs to. */
   public enum Kind {
-    BUG("bugs", "Bugs", "Each must be caught. The rate is the share of base seeds that caught it."),
+    BUG(
+        "bugs",
+        "Bugs",
+        "Each must be caught. The rate is the share of searches (one per base seed)"
+            + " that caught the bug."),
     TWIN(
         "twins",
         "Negative controls",
