@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The faults that test failover, limited to the kinds that the run requested. */
 public record MinorityFaults(List<String> kinds, List<String> targets, List<String> nodes)
@@ -53,8 +54,10 @@ public record MinorityFaults(List<String> kinds, List<String> targets, List<Stri
     List<String> order = new ArrayList<>(nodes);
     order.remove(node);
     order.addFirst(node);
-    Map<String, Object> parameters =
-        Map.of(Parameters.ORDER, List.copyOf(order), Parameters.SIZE, 1L, ADDED, true);
+    Map<String, Object> parameters = new TreeMap<>();
+    parameters.put(Parameters.ORDER, List.copyOf(order));
+    parameters.put(Parameters.SIZE, 1L);
+    parameters.put(ADDED, true);
     return new PlannedFault(id, kind, atNanos, LASTS.toNanos(), parameters);
   }
 }

@@ -38,7 +38,7 @@ final class KeyCopies {
 
   /** Copies all moving keys, one at a time. */
   void copy() {
-    steps.accept("delete copies left by an earlier attempt");
+    steps.accept("clear copies left by an earlier attempt");
     forget(ensembles, view, steps);
     Change change = view.change().orElseThrow();
     if (change.phase() == Change.Phase.JOINING) {
