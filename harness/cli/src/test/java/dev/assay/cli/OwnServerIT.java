@@ -67,7 +67,8 @@ class OwnServerIT {
   void initKeepsItsHandsOffAFolderThatIsNotEmpty() throws IOException, InterruptedException {
     AssayProcess again = AssayProcess.run(folder, "init", "own");
     assertThat(again.exitCode()).isEqualTo(ExitCode.NO_OUTPUT);
-    assertThat(again.err().strip()).isEqualTo("assay init: own is not empty");
+    assertThat(again.err().strip())
+        .isEqualTo("assay init: own is not empty; choose a new or empty folder");
     Files.writeString(folder.resolve("file"), "");
     assertThat(AssayProcess.run(folder, "init", "file").exitCode()).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(AssayProcess.run(folder, "init").exitCode()).isEqualTo(ExitCode.USAGE);

@@ -57,7 +57,7 @@ final class TutorialIT {
     assertThat(follow("3-two-bugs.md"))
         .containsExactly("linearizable", "valid", "durable: lost", "valid");
     assertThat(follow("4-explore.md"))
-        .containsExactly("survives: node-exits", "survives: node-exits", "valid");
+        .containsExactly("survives: node-exits", "survives: unprovoked-death", "valid");
     assertThat(follow("6-ci.md")).containsExactly("valid");
     assertThat(result("suite-*").resolve("junit.xml")).content().contains("register", "set");
   }
