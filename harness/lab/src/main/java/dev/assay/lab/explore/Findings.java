@@ -53,8 +53,9 @@ final class Findings {
     /** The next script to try: first without any fault, then without each fault, last to first. */
     private Optional<Script> smaller() {
       Script script = smallest.job().script();
+      boolean exitAtCrashPoint = first.job().purpose() == Purpose.CRASH && !first.cause().isEmpty();
       Stream<Script> calm =
-          first.job().purpose() == Purpose.CRASH && !first.cause().isEmpty()
+          exitAtCrashPoint
               ? Stream.empty()
               : Stream.of(script.withSteps(script.steps().stream().filter(Step::works).toList()));
       // A fault that waits for a call is not tried without the step that causes the call.
@@ -66,6 +67,8 @@ final class Findings {
       }
       Stream<Script> fewer =
           script.faults().reversed().stream()
+              // Without the step that blocks the call, a crash would hit that call only by chance.
+              .filter(step -> !exitAtCrashPoint || !step.parameters().containsKey(PlanStep.AT))
               .map(Step::fault)
               .filter(fault -> !causes.contains(fault))
               .map(script::without);

@@ -22,13 +22,13 @@ class FindingsTest {
   }
 
   /** Runs all replays and steps of shrinking against a server that fails under one kind. */
-  private void followUp(String kind, String anomaly) {
+  private void followUp(String kind, String anomaly, String exitMessage) {
     for (Optional<Job> next = findings.next(); next.isPresent(); next = findings.next()) {
       Job job = next.get();
       findings.started(job);
       findings.ended(
           job.script().kinds().contains(kind)
-              ? Searches.invalid(job, anomaly, "")
+              ? Searches.invalid(job, anomaly, exitMessage)
               : Searches.valid(job, Searches.target(3, true)));
     }
   }
@@ -36,7 +36,7 @@ class FindingsTest {
   @Test
   void aFindingIsShrunkToTheFaultThatCausesItAndThenExplainsOtherTrialsWithThatFault() {
     findings.ended(Searches.invalid(job("kill", "power-loss", "delay"), "durable: lost", ""));
-    followUp("power-loss", "durable: lost");
+    followUp("power-loss", "durable: lost", "");
     findings.ended(Searches.invalid(job("pause", "power-loss"), "durable: stale", ""));
     assertThat(findings.distinct()).hasSize(1);
     Finding finding = findings.distinct().getFirst();
@@ -44,6 +44,25 @@ class FindingsTest {
     assertThat(finding.smallest.job().script().kinds()).containsExactly("power-loss");
     findings.ended(Searches.invalid(job("reset"), "durable: lost", ""));
     assertThat(findings.distinct()).hasSize(2);
+  }
+
+  @Test
+  void anExitKeepsItsCrashPointEvenIfAnUnaimedKillHitsThatPointByChance() {
+    Script aimed =
+        Script.of("set")
+            .begin("disk-slow", List.of("n1"))
+            .set("at", "write:snapshot")
+            .begin("kill", List.of("n1"))
+            .begin("delay", List.of("n1"))
+            .end()
+            .end()
+            .end();
+    Job crash = new Job(Purpose.CRASH, aimed, List.of(), 0);
+    findings.ended(Searches.invalid(crash, "survives: node-exits", "empty snapshot"));
+    followUp("kill", "survives: node-exits", "empty snapshot");
+    Finding finding = findings.distinct().getFirst();
+    assertThat(finding.shrunk()).isTrue();
+    assertThat(finding.smallest.job().script().kinds()).containsExactly("disk-slow", "kill");
   }
 
   @Test
@@ -58,7 +77,7 @@ class FindingsTest {
   void withoutAReplayALostWriteIsStillInvalidAndAMissedDeadlineIsUnknown() {
     findings.ended(Searches.invalid(job("kill"), "durable: lost", ""));
     findings.ended(Searches.invalid(job("kill"), "progress: stalled", ""));
-    followUp("none", "");
+    followUp("none", "", "");
     assertThat(findings.distinct())
         .extracting(Finding::status)
         .containsExactly(Status.INVALID, Status.UNKNOWN);

@@ -389,7 +389,8 @@ final class RelocationIT {
       assertThat(state(holder)).isEqualTo(before);
       assertThat(done(step -> step.startsWith("delete"), next -> next.joining(next.view(), added)))
           .isFalse();
-      assertThatThrownBy(() -> RingAdministration.abort(command())).hasMessageContaining("too late");
+      assertThatThrownBy(() -> RingAdministration.abort(command()))
+          .hasMessageContaining("too late");
       assertThat(RingAdministration.resume(command())).isTrue();
       // The leaving ensemble has the fence of the flip already, but the view is not stored.
       assertThat(done(step -> step.matches("left.* at a"), next -> next.view().leaving("c")))
