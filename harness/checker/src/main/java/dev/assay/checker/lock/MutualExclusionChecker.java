@@ -150,7 +150,9 @@ public final class MutualExclusionChecker implements Checker {
         .then(
             "Session %s was still alive at %s: its %s operation began then and succeeded.",
             first.acquire().session(), Words.begin(sign), sign.f())
-        .then("By %s, that session had not asked to %s.", Words.end(late), terms.release())
+        .then(
+            "That session had not asked to %s before the next holder's request succeeded.",
+            terms.release())
         .then(
             "However, %s, %s",
             acquired(key, second),

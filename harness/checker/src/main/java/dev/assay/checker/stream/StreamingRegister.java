@@ -96,8 +96,8 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            ("Streaming cannot check the refused compare-and-sets of %d values: that"
-                    + " needs a search of the whole history.")
+            ("Only the whole history shows whether some compare-and-sets were right to report a"
+                    + " mismatch (expected values affected: %d). Check it without streaming.")
                 .formatted(undecided));
   }
 }

@@ -250,7 +250,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
           order,
           fault.isEmpty()
               ? ""
-              : "The serial order that was found is not valid: %s.".formatted(fault));
+              : "No anomaly was found, but a replay did not confirm the checker's serial order: %s."
+                  .formatted(fault));
     }
 
     private int[] topological(Components components, boolean[] part) {

@@ -74,7 +74,7 @@ class LockCheckersTest {
                 + " session a.",
             "Session a was still alive at 4.0 ms: its work operation began then and"
                 + " succeeded.",
-            "By 3.0 ms, that session had not asked to release.",
+            "That session had not asked to release before the next holder's request succeeded.",
             "However, process 2 on n2 acquired the lock, from 2.0 ms to 3.0 ms, with token"
                 + " 6 in session b, while process 1 was still the holder.");
     assertThat(guarantee.evidence())

@@ -106,7 +106,8 @@ public final class CommandFaults implements FaultFamily {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
         return Evidence.unproven(
-            "not injected: %s before the fault, but must exit with 1".formatted(before.text()));
+            "not injected: %s before the fault, but must exit with 1 (no fault in effect)"
+                .formatted(before.text()));
       }
     }
     String id = id(node, deadline);

@@ -2,11 +2,12 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Ports;
-import dev.assay.cluster.linux.SocketTable;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A port of 127.0.0.1 that leads to a port of a host, so that clients need no route to it. */
 final class Tunnel implements AutoCloseable {
@@ -31,16 +32,33 @@ final class Tunnel implements AutoCloseable {
 
   /** Only a connection shows whether the SSH server forwards ports. */
   private void requireForwarding(Host host) throws IOException, InterruptedException {
-    Deadline deadline = Deadline.in(LIMIT);
-    long self = ProcessHandle.current().pid();
-    var _ = deadline.poll(() -> !ssh.process().isAlive() || SocketTable.listens(self, port));
-    try (Socket _ = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
-      var _ = deadline.poll(() -> !ssh.process().isAlive() || ssh.errors().contains(REFUSED));
-    } catch (IOException _) {
+    AtomicBoolean connected = new AtomicBoolean();
+    var _ =
+        Deadline.in(LIMIT)
+            .poll(() -> {
+              connected.set(connect());
+              return !ssh.process().isAlive()
+                  || (connected.get() && ssh.errors().contains(REFUSED));
+            });
+    if (!connected.get() || !ssh.process().isAlive()) {
       throw host.problem("port forwarding failed: " + ssh.failure("no answer"));
     }
     if (ssh.errors().contains(REFUSED + "administratively")) {
       throw host.problem("its SSH server forbids port forwarding: set AllowTcpForwarding local");
+    }
+  }
+
+  /**
+   * Connects, and waits until the other side closes. One attempt is not enough: a process that is
+   * being forked can briefly keep the listener that reserved the port.
+   */
+  private boolean connect() {
+    try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
+      socket.setSoTimeout((int) LIMIT.toMillis());
+      var _ = socket.getInputStream().read();
+      return true;
+    } catch (IOException e) {
+      return !(e instanceof ConnectException);
     }
   }
 
