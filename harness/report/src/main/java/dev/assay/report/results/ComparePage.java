@@ -48,8 +48,9 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     run("First", comparison.first());
     run("Second", comparison.second());
     html.close();
-    html.note("● marks a difference. A factor is the second run's value divided by the"
- + " first run's.");
+    html.note(
+        "● marks a difference. A factor is the second run's value divided by the"
+            + " first run's.");
     html.close();
     groups.forEach(this::group);
     return html.close().finished();
