@@ -71,8 +71,9 @@ public final class NodeClocks implements AutoCloseable {
     for (long pid : pids) {
       if (ProcessTable.find(pid).filter(process -> !process.dead()).isEmpty()) {
         // Most processes leave none, and a file of another user stays.
-        var _ = new File("/dev/shm/faketime_shm_" + pid).delete();
+        // Semaphore first: a process that finds it without the memory dies of SIGBUS.
         var _ = new File("/dev/shm/sem.faketime_sem_" + pid).delete();
+        var _ = new File("/dev/shm/faketime_shm_" + pid).delete();
       }
     }
   }

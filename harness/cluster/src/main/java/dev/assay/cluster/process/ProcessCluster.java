@@ -255,8 +255,9 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } finally {
       wiring.close();
     }
-    // The PID namespaces of concurrent runs share /dev/shm, and use the same pids.
-    if (clocks.library().isPresent() || !(wiring instanceof BridgeWiring)) {
+    // The PID namespaces of concurrent runs share /dev/shm and use the same pids, so a file there
+    // may belong to another run's live node. Deleting it could crash that node's children.
+    if (!(wiring instanceof BridgeWiring)) {
       NodeClocks.removeLeftovers(run.children());
     }
     if (processes().isEmpty()) {
