@@ -54,7 +54,7 @@ public final class AccessChecker implements Checker {
   static final String TWICE = "twice";
 
   /** The notification that the owner receives for each kind of change. */
-  private static final Map<String, String> TOLD =
+  private static final Map<String, String> CHANGES =
       Map.of("enter", "created", "write", "data-changed", "leave", "deleted");
 
   @Override
@@ -121,7 +121,7 @@ public final class AccessChecker implements Checker {
             TRESPASS,
             "accessed znode %s, which only user %s may access".formatted(key, owner(key)),
             operation);
-      } else if (TOLD.containsKey(f)) {
+      } else if (CHANGES.containsKey(f)) {
         own(client, f, key, found, operation);
       }
       return f.equals("pry") && found.equals("refused");
@@ -143,23 +143,23 @@ public final class AccessChecker implements Checker {
         client.inside.remove(key);
       }
       Collection<Entry> during = client.during(operation);
-      Optional<Entry> told =
+      Optional<Entry> notification =
           during.stream()
               .filter(event ->
                   key.equals(event.key())
-                      && Objects.equals(TOLD.get(f), Events.fields(event).get("change")))
+                      && Objects.equals(CHANGES.get(f), Events.fields(event).get("change")))
               .findFirst();
-      told.ifPresent(client.explained::add);
+      notification.ifPresent(client.explained::add);
       OperationRecord listen = client.listen;
       boolean whole = during.stream().noneMatch(event -> event.f().equals("session"));
       if (listen != null
           && Objects.equals(listen.session(), operation.session())
           && found.equals("done")
           && whole
-          && told.isEmpty()) {
+          && notification.isEmpty()) {
         String what =
             "changed znode %2$s, but the process, which was watching, got no %1$s event"
-                .formatted(TOLD.get(f), key);
+                .formatted(CHANGES.get(f), key);
         note(MISSED, what, listen, operation);
       }
     }

@@ -69,10 +69,10 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     if (!shrinker.impossible(prelude.after())) {
       return null;
     }
-    String told =
+    String premise =
         "After %d earlier operations, the state could only be %s."
             .formatted(prelude.before(), model.describeState(prelude.state()));
-    return new Explainer<>(guarantee, begun, order, told)
+    return new Explainer<>(guarantee, begun, order, premise)
         .tell(key, shrinker.shrink(prelude.after()), Set.of(), invalidKeys);
   }
 
@@ -81,12 +81,12 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
       List<OperationRecord> small,
       Set<OperationRecord> loose,
       int invalidKeys) {
-    List<NamedOperation<C>> told = told(small);
-    RegisterAnomalies.Shape shape = shape(key, told);
+    List<NamedOperation<C>> shown = named(small);
+    RegisterAnomalies.Shape shape = shape(key, shown);
     String anomaly = shape == null ? "non-" + guarantee : shape.anomaly();
-    DeadEnds<S, C> ends = DeadEnds.of(model, order, told);
+    DeadEnds<S, C> ends = DeadEnds.of(model, order, shown);
     Map<String, Object> details = new TreeMap<>();
-    details.put("operationsInStory", (long) told.size());
+    details.put("operationsInStory", (long) shown.size());
     details.put("keysInvalid", (long) invalidKeys);
     if (key.key() != null) {
       details.put("key", key.key());
@@ -95,8 +95,8 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         guarantee,
         Verdict.INVALID,
         anomaly,
-        reason(key, told, anomaly, invalidKeys),
-        story(key, told, loose, shape, ends),
+        reason(key, shown, anomaly, invalidKeys),
+        story(key, shown, loose, shape, ends),
         Judging.entries(small),
         details,
         ends.graph("Not %s: %s".formatted(guarantee, OrderChecker.keyName(key.key()))),
@@ -110,34 +110,34 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         .toList();
   }
 
-  private List<NamedOperation<C>> told(List<OperationRecord> operations) {
+  private List<NamedOperation<C>> named(List<OperationRecord> operations) {
     List<OperationRecord> sorted = new ArrayList<>(operations);
     sorted.sort(
         Comparator.comparingLong(OperationRecord::returnIndex)
             .thenComparingLong(OperationRecord::invokeIndex));
     // Indeterminate operations first: the others may depend on them.
     sorted.sort(Comparator.comparing(operation -> !operation.indeterminate()));
-    List<NamedOperation<C>> told = new ArrayList<>();
+    List<NamedOperation<C>> shown = new ArrayList<>();
     for (OperationRecord operation : sorted) {
       C call = model.interpret(operation);
       if (call != null) {
-        String name = operation.f().charAt(0) + Integer.toString(told.size() + 1);
-        told.add(new NamedOperation<>(name, operation, call, model.describe(call)));
+        String name = operation.f().charAt(0) + Integer.toString(shown.size() + 1);
+        shown.add(new NamedOperation<>(name, operation, call, model.describe(call)));
       }
     }
-    return told;
+    return shown;
   }
 
   private RegisterAnomalies.@Nullable Shape shape(
-      OrderChecker.KeyHistory key, List<NamedOperation<C>> told) {
+      OrderChecker.KeyHistory key, List<NamedOperation<C>> shown) {
     return model instanceof RegisterLike<S, C> register
-        ? new RegisterAnomalies<>(register, order, key.operations(), told).recognise()
+        ? new RegisterAnomalies<>(register, order, key.operations(), shown).recognise()
         : null;
   }
 
   private String reason(
-      OrderChecker.KeyHistory key, List<NamedOperation<C>> told, String anomaly, int invalidKeys) {
-    NamedOperation<C> last = told.getLast();
+      OrderChecker.KeyHistory key, List<NamedOperation<C>> shown, String anomaly, int invalidKeys) {
+    NamedOperation<C> last = shown.getLast();
     return "Not %s (%s) on %s: no valid order allows %s%s."
         .formatted(
             guarantee,
@@ -149,7 +149,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
 
   private List<String> story(
       OrderChecker.KeyHistory key,
-      List<NamedOperation<C>> told,
+      List<NamedOperation<C>> shown,
       Set<OperationRecord> loose,
       RegisterAnomalies.@Nullable Shape shape,
       DeadEnds<S, C> ends) {
@@ -157,20 +157,20 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     if (!preface.isEmpty()) {
       story.add(preface);
     }
-    int left = Math.max(0, told.size() - LONGEST_STORY);
-    for (int at = 0; at < told.size(); at++) {
+    int left = Math.max(0, shown.size() - LONGEST_STORY);
+    for (int at = 0; at < shown.size(); at++) {
       if (left > 0 && at == LONGEST_STORY / 2) {
         story.add("(Then there were %d more operations.)".formatted(left));
         at += left;
       }
-      NamedOperation<C> each = told.get(at);
+      NamedOperation<C> each = shown.get(at);
       String on = at == 0 ? " (all on %s)".formatted(OrderChecker.keyName(key.key())) : "";
       story.add(
           "%s %s be %s%s."
               .formatted(at == 0 ? "Let" : "Then let", each.name(), each.sentence(), on));
     }
     List<String> given =
-        told.stream()
+        shown.stream()
             .filter(each -> loose.contains(each.operation()))
             .map(NamedOperation::name)
             .toList();

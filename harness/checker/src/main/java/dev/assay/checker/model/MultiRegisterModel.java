@@ -38,13 +38,13 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     }
     Entry last = operation.lastEntry();
     boolean known = operation.ok() && last.value() != null && last.value() != Nil.NIL;
-    Entry told = known ? last : operation.invoke();
-    if (!(told.value() instanceof List<?> things)) {
-      throw HistoryException.at(told, "the value is not a list: %s", told.value());
+    Entry source = known ? last : operation.invoke();
+    if (!(source.value() instanceof List<?> things)) {
+      throw HistoryException.at(source, "the value is not a list: %s", source.value());
     }
     List<Part> parts = new ArrayList<>();
     for (Object thing : things) {
-      Part part = part(told, thing);
+      Part part = part(source, thing);
       boolean says = known && (part.value() != Nil.NIL || nilReads == NilReads.ABSENT);
       if (!part.read() || says) {
         parts.add(part);

@@ -228,12 +228,13 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       int number = invoke.actor() instanceof Actor.Client(int process) ? process : -1;
       builder.begin(number, Math.toIntExact(invoke.index()));
       boolean known = operation.ok() && says(operation.lastEntry().value());
-      Entry told = known ? operation.lastEntry() : invoke;
-      if (!(told.value() instanceof List<?> parts)) {
-        throw HistoryException.at(told, "the value is not a list of operations: %s", told.value());
+      Entry source = known ? operation.lastEntry() : invoke;
+      if (!(source.value() instanceof List<?> parts)) {
+        throw HistoryException.at(
+            source, "the value is not a list of operations: %s", source.value());
       }
       for (Object part : parts) {
-        part(told, part, known);
+        part(source, part, known);
       }
       switch (operation.outcome()) {
         case OK -> builder.committed(Math.toIntExact(operation.returnIndex()));

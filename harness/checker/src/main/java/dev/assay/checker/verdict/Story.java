@@ -31,7 +31,8 @@ public final class Story {
     String filled =
         text.formatted(
             Arrays.stream(parts)
-                .map(part -> part instanceof OperationRecord told ? Words.operation(told) : part)
+                .map(part ->
+                    part instanceof OperationRecord operation ? Words.operation(operation) : part)
                 .toArray());
     for (Object part : parts) {
       if (part instanceof OperationRecord operation) {

@@ -69,7 +69,7 @@ public final class WatchChecker implements Checker {
 
     private Guarantee judge() {
       tally.within(this::walk);
-      String told =
+      String summary =
           anyLate
               ? "Notifications arrived in the order of the changes"
               : "Every session was notified of a change before it saw that change";
@@ -83,7 +83,7 @@ public final class WatchChecker implements Checker {
       tally.add("looksAfterEvents", looks);
       tally.add("sessions", watchers.keySet().stream().map(Place::owner).distinct().count());
       return tally.conclude(
-          Map.of(), "%s, and each of the %d events matches a watch.".formatted(told, events));
+          Map.of(), "%s, and each of the %d events matches a watch.".formatted(summary, events));
     }
 
     private void walk() {
@@ -207,7 +207,7 @@ public final class WatchChecker implements Checker {
         Registration registration = watcher.usesUp(event);
         if (registration != null) {
           session(session).released(registration);
-          session(session).told(event, registration);
+          session(session).notified(event, registration);
           if (registration.wakes() && !session(session).ofThisConnection(registration)) {
             watcher.doubt();
           }
@@ -253,14 +253,14 @@ public final class WatchChecker implements Checker {
     /** The registration that awaits an event. */
     @Nullable Registration armed;
 
-    private @Nullable Told told;
+    private @Nullable Notification lastNotification;
     @Nullable Entry lastEvent;
     private boolean doubtful;
     private int underWay;
     private int excusesUsed;
 
     /** An event and the registration that it consumed. */
-    record Told(Entry event, Registration registration) {}
+    record Notification(Entry event, Registration registration) {}
 
     Watcher(boolean mortal) {
       this.mortal = mortal;
@@ -275,7 +275,7 @@ public final class WatchChecker implements Checker {
     boolean registered(Registration registration, Tally tally) {
       underWay = Math.max(0, underWay - 1);
       excusesUsed = Math.max(0, excusesUsed - 1);
-      Told before = told;
+      Notification before = lastNotification;
       Registration earlier = armed;
       if (before != null) {
         if (!doubtful && registration.stillShows(before.registration(), mortal)) {
@@ -284,7 +284,7 @@ public final class WatchChecker implements Checker {
       } else if (earlier != null && !earlier.late() && registration.newerThan(earlier, mortal)) {
         tally.violation("missed", () -> WatchFindings.missed(earlier, registration));
       }
-      told = null;
+      lastNotification = null;
       armed = registration;
       return before != null;
     }
@@ -295,7 +295,7 @@ public final class WatchChecker implements Checker {
       Registration registration = armed;
       if (registration != null) {
         armed = null;
-        told = new Told(event, registration);
+        lastNotification = new Notification(event, registration);
         doubtful = false;
       }
       return registration;
@@ -364,7 +364,7 @@ public final class WatchChecker implements Checker {
      * watches were set on this connection: after a reconnect, events arrive in the order in which
      * the server scans for missed changes.
      */
-    void told(Entry event, Registration registration) {
+    void notified(Entry event, Registration registration) {
       OperationRecord next = changes.next(registration);
       if (next != null && ofThisConnection(registration)) {
         for (Due missing : overdue(next)) {

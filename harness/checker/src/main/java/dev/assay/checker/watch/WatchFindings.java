@@ -17,10 +17,10 @@ final class WatchFindings {
 
   private WatchFindings() {}
 
-  static Story beforeData(Watcher.Told told, Registration next) {
-    Entry event = told.event();
+  static Story beforeData(Watcher.Notification notification, Registration next) {
+    Entry event = notification.event();
     return waiting(
-            told.registration(),
+            notification.registration(),
             "session %s was notified at %s that %s, but then still saw %s",
             session(next),
             event.moment(),
@@ -80,7 +80,7 @@ final class WatchFindings {
   static Story ordered(
       SessionView.Due missing, Entry event, Registration registration, OperationRecord next) {
     Registration earlier = missing.registration();
-    String told = "%s at %s that %s".formatted(session(earlier), event.moment(), change(event));
+    String what = "%s at %s that %s".formatted(session(earlier), event.moment(), change(event));
     return waits(
             waiting(
                 earlier,
@@ -95,7 +95,7 @@ final class WatchFindings {
         .then("Then %s was changed by %s or by a later operation.", registration.key(), next)
         .then(
             "However, an event notified session %s, before any event had reported that %s.",
-            told, change(earlier))
+            what, change(earlier))
         .showing(next)
         .known(missing.change(), "the event for %s is due", earlier.key())
         .broken(event, "the event for %s must come first", earlier.key());

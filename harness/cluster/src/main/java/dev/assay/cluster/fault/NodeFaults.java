@@ -262,13 +262,13 @@ public final class NodeFaults implements FaultFamily {
    * paused or busy one could exit at any later time, and would then not be replaced.
    */
   private boolean ended(FaultyNode node) throws IOException, InterruptedException {
-    Optional<? extends Life> told = node.running().filter(life -> life.provoked().get());
-    if (told.isEmpty()) {
+    Optional<? extends Life> stopping = node.running().filter(life -> life.provoked().get());
+    if (stopping.isEmpty()) {
       return true;
     }
-    control.signal(Signal.KILL, List.of(told.get()));
+    control.signal(Signal.KILL, List.of(stopping.get()));
     // SIGKILL always works, so this ignores the custom timeout.
-    return Deadline.in(PATIENCE).poll(() -> !told.get().running());
+    return Deadline.in(PATIENCE).poll(() -> !stopping.get().running());
   }
 
   /** Starts a node, with retries: a brief shortage on the host is not the node's fault. */
