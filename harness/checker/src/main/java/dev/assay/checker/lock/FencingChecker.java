@@ -62,7 +62,7 @@ public final class FencingChecker implements Checker {
             .formatted(terms.number()));
     return tally.conclude(
         Map.of("accepted", done),
-        "None of %d accepted requests came after a request with a higher %s."
+        "None of the %d accepted requests came after an accepted request with a higher %s."
             .formatted(done, terms.number()));
   }
 

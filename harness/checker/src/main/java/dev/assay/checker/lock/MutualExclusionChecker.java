@@ -98,11 +98,13 @@ public final class MutualExclusionChecker implements Checker {
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
         certain == 0,
-        "No overlap could be detected: no holder showed by a later operation that"
-            + " its session was still alive.");
+        ("Two simultaneous %1$ss could not have been detected: no %1$s completed a later operation,"
+                + " which would show that its session was still alive.")
+            .formatted(terms.holder()));
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
-        "No two of the %d holders provably overlapped.".formatted(acquired));
+        "The history never shows two %1$ss at the same time (%2$d %1$ss in all)."
+            .formatted(terms.holder(), acquired));
   }
 
   /**
@@ -151,7 +153,7 @@ public final class MutualExclusionChecker implements Checker {
             "Session %s was still alive at %s: its %s operation began then and succeeded.",
             first.acquire().session(), Words.begin(sign), sign.f())
         .then(
-            "That session had not asked to %s before the next holder's request succeeded.",
+            "That session had not yet invoked %s when the other client's request succeeded.",
             terms.release())
         .then(
             "However, %s, %s",
@@ -187,7 +189,7 @@ public final class MutualExclusionChecker implements Checker {
             .formatted(sign.f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
-        : "%s So %s cannot have finished before %s, and from then on %s was the %s."
+        : "%s So the turn of %s cannot have ended before %s, and from then on %s was the %s."
             .formatted(alive, who(second), Words.end(first.acquire()), who(first), terms.holder());
   }
 
@@ -206,9 +208,11 @@ public final class MutualExclusionChecker implements Checker {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String number = terms.number();
-    return Story.of(
-            "%s %d%s was issued after the higher %s %d",
-            number, later.number(), Words.of(key), number, before.number())
+    String flaw =
+        later.number() == before.number()
+            ? "twice"
+            : "after the higher %s %d".formatted(number, before.number());
+    return Story.of("%s %d%s was issued %s", number, later.number(), Words.of(key), flaw)
         .then(
             "%s %s%s, %s, with %s %d.",
             Words.who(early),

@@ -54,8 +54,8 @@ record Terms(
           "token",
           "acquired the lock",
           "two clients hold the lock",
-          "both held the lock",
-          "No lock was acquired more than once.");
+          "both clients held the lock",
+          "No lock was acquired more than once, so mutual exclusion was not tested.");
 
   static final Terms ELECTION =
       new Terms(
@@ -71,7 +71,7 @@ record Terms(
           "epoch",
           "became the leader",
           "two clients are the leader",
-          "both were the leader",
+          "both clients were the leader",
           "No election had a second leader, so there was nothing to compare.");
 
   /** The client operations of a history; throws if one is not named by these terms. */

@@ -74,7 +74,7 @@ class LockCheckersTest {
                 + " session a.",
             "Session a was still alive at 4.0 ms: its work operation began then and"
                 + " succeeded.",
-            "That session had not asked to release before the next holder's request succeeded.",
+            "That session had not yet invoked release when the other client's request succeeded.",
             "However, process 2 on n2 acquired the lock, from 2.0 ms to 3.0 ms, with token"
                 + " 6 in session b, while process 1 was still the holder.");
     assertThat(guarantee.evidence())
@@ -104,9 +104,9 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            "and that session was alive too: its work operation began at 3.0 ms and"
-                + " succeeded. So process 1 cannot have finished before 2.0 ms, and from then"
-                + " on process 2 was the holder.");
+            "and that session was alive too: its work operation began at 3.0 ms and succeeded. So"
+                + " the turn of process 1 cannot have ended before 2.0 ms, and from then on process"
+                + " 2 was the holder.");
   }
 
   @Test
@@ -184,7 +184,7 @@ class LockCheckersTest {
                 2 b ok work - {'token':6}
                 """);
     expect(guarantee, Verdict.INVALID, "two-holders");
-    assertThat(guarantee.story().getLast()).endsWith("At 3.0 ms both held the lock.");
+    assertThat(guarantee.story().getLast()).endsWith("At 3.0 ms both clients held the lock.");
   }
 
   @Test
@@ -254,6 +254,7 @@ class LockCheckersTest {
         """;
     expect(exclusion(table.formatted(6)), Verdict.VALID, "");
     expect(exclusion(table.formatted(5)), Verdict.INVALID, "token-order");
+    assertThat(exclusion(table.formatted(5)).reason()).isEqualTo("Token 5 was issued twice.");
     Guarantee guarantee = exclusion(table.formatted(4));
     expect(guarantee, Verdict.INVALID, "token-order");
     assertThat(guarantee.reason()).isEqualTo("Token 4 was issued after the higher token 5.");
@@ -278,7 +279,8 @@ class LockCheckersTest {
 
   @Test
   void withoutHoldersThatAreKnownItIsUnknown() {
-    assertThat(exclusion("").reason()).isEqualTo("No lock was acquired more than once.");
+    assertThat(exclusion("").reason())
+        .isEqualTo("No lock was acquired more than once, so mutual exclusion was not tested.");
     assertThat(
             exclusion(
                     """
@@ -288,7 +290,7 @@ class LockCheckersTest {
                     2 - ok acquire - {'token':6}
                     """)
                 .reason())
-        .contains("no holder showed by a later operation");
+        .contains("no holder completed a later operation");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
     assertThat(exclusion("1 - invoke read -").reason()).contains("expected acquire, work, release");
