@@ -75,10 +75,11 @@ public final class AccessChecker implements Checker {
       refused += audit.did(operation) ? 1 : 0;
     }
     audit.unexplained();
-    tally.doubtIf(refused == 0, "No attempt to access another user's znode was refused.");
+    tally.doubtIf(
+        refused == 0, "Too little was tested: no access to another user's znode was refused.");
     return tally.conclude(
         Map.of("refused", refused),
-        "All %d attempts on other users' znodes were refused; each user could access its own."
+        "No user could access another user's znode (%d attempts refused); no owner was refused."
             .formatted(refused));
   }
 
@@ -130,7 +131,7 @@ public final class AccessChecker implements Checker {
     private void own(Client client, String f, String key, Object found, OperationRecord operation) {
       OperationRecord entered = client.inside.get(key);
       if (found.equals("refused")) {
-        note(LOCKED_OUT, "was denied access to its user's own znode " + key, operation);
+        note(LOCKED_OUT, "was refused, although the caller owns znode " + key, operation);
       } else if (found.equals("nothing") && entered != null) {
         client.inside.remove(key);
         String what =
@@ -158,7 +159,7 @@ public final class AccessChecker implements Checker {
           && whole
           && notification.isEmpty()) {
         String what =
-            "changed znode %2$s, but the process, which was watching, got no %1$s event"
+            "changed znode %2$s, but its process, which was watching the znode, got no %1$s event"
                 .formatted(CHANGES.get(f), key);
         note(MISSED, what, listen, operation);
       }

@@ -80,7 +80,8 @@ public final class AppendChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "read"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        "All %d reads agree on one order, and none is stale (%d acknowledged appends)."
+        ("All %d reads agree on the order of the elements, and none is stale (%d acknowledged"
+                + " appends).")
             .formatted(reads, acknowledged));
   }
 
@@ -124,7 +125,7 @@ public final class AppendChecker implements Checker {
           .then("%s was appended at most once.", name)
           .then("However, %s showed %s twice.", read.operation(), name)
           .known(list.appends().get(element), "%s is in the list once", name)
-          .broken(read.operation(), "it shows %s twice", name);
+          .broken(read.operation(), "this read shows %s twice", name);
     }
 
     private Story phantom(Object element, @Nullable OperationRecord append, Read read) {
@@ -134,9 +135,9 @@ public final class AppendChecker implements Checker {
               ? "no client appended " + name
               : append.failed()
                   ? "the append of %s, %s, failed".formatted(name, Words.when(append))
-                  : "the append of %s began at %s".formatted(name, Words.begin(append));
+                  : "the append of %s did not begin until %s".formatted(name, Words.begin(append));
       return Story.of(
-              "%s%s appears in %s, but no client can have appended it",
+              "%s%s appears in %s, but no client can have appended the element by then",
               name, Words.of(list.key()), read.operation())
           .then("%s.", what)
           .then("However, %s showed %s.", read.operation(), name)
@@ -252,7 +253,8 @@ public final class AppendChecker implements Checker {
       String cause =
           after.ofRead()
               ? Words.operation(after.operation()) + ", does not show it"
-              : other + " precedes it despite being appended later";
+              : "a read shows %s, which was appended later, without %s before it"
+                  .formatted(other, name);
       String end = Words.end(before.operation());
       return Story.of(
               "%s, %s at %s, %s %s",
@@ -272,7 +274,7 @@ public final class AppendChecker implements Checker {
           .then(
               after.ofRead()
                   ? "However, %1$s, which began later, did not show %2$s."
-                  : "However, %3$s, which was appended later, came before %2$s.",
+                  : "However, a read showed %3$s, which was appended later, and no %2$s before it.",
               after.operation(),
               name,
               other)

@@ -119,7 +119,7 @@ final class Bank {
   private static Terms termsOf(OperationRecord opening) {
     Entry open = opening.invoke();
     if (!(Values.map(open).get("accounts") instanceof List<?> names) || names.isEmpty()) {
-      throw HistoryException.at(open, "an open needs a non-empty list in the field accounts");
+      throw HistoryException.at(open, "an open operation needs a non-empty list in accounts");
     }
     Set<String> accounts = new LinkedHashSet<>();
     names.forEach(name -> accounts.add(String.valueOf(name)));

@@ -81,12 +81,16 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       long finalPhase = Events.finalPhase(history);
       Operations.byKey(Operations.ofClients(history))
           .forEach((key, operations) -> audit(new Bank(key, operations, total, finalPhase)));
-      tally.doubtIf(reads == 0, "No bank with a known initial state was read.");
+      tally.doubtIf(reads == 0, "No read showed the accounts of a bank whose total is known.");
       tally.doubtIf(transfers == 0, "No transfer was acknowledged.");
-      tally.doubtIf(!compared, "The total is unknown, and there is no second read: pass --total.");
+      tally.doubtIf(
+          !compared,
+          "The expected total is unknown, and a single read cannot be compared with another. Pass"
+              + " --total to assay check.");
       return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
-          "All %d reads show the correct total (%d transfers).".formatted(reads, transfers));
+          "All %d reads show the correct total balance (%d transfers)."
+              .formatted(reads, transfers));
     }
 
     private void audit(Bank bank) {
@@ -153,24 +157,25 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static Story impossible(Bank bank, OperationRecord read, String what) {
     return Story.of("a read%s shows %s", Words.of(bank.key), what)
-        .then("Every account has a name and holds a number.")
+        .then("Every account must have a name and a numeric balance.")
         .then("However, %s, showed %s.", read, what)
-        .broken(read, "it shows %s", what);
+        .broken(read, "this read shows %s", what);
   }
 
   private static Story overdrawn(Bank bank, OperationRecord read, String account, long amount) {
-    return Story.of("the account %s%s holds %d", account, Words.of(bank.key), amount)
-        .then("No transfer may overdraw an account (to allow it: assay check --negative-balances).")
-        .then("However, %s, showed %d in the account %s.", read, amount, account)
+    return Story.of(
+            "the account %s%s has a negative balance: %d", account, Words.of(bank.key), amount)
+        .then("Balances must not be negative, unless you pass --negative-balances to assay check.")
+        .then("However, %s, showed a balance of %d in the account %s.", read, amount, account)
         .broken(read, "the account %s holds %d", account, amount);
   }
 
   private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
-    return Story.of("a read%s shows no account, although the bank is open", Words.of(bank.key))
-        .then("%s, showed that the bank was open.", proof)
+    return Story.of("a read%s shows no account, although accounts exist", Words.of(bank.key))
+        .then("%s, showed that the accounts had been created.", proof)
         .then("However, %s, began later and showed no account.", read)
-        .known(proof, "the bank is open")
-        .broken(read, "it shows no account");
+        .known(proof, "the accounts exist")
+        .broken(read, "this read shows no account");
   }
 
   private static Story torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
@@ -178,7 +183,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
         .then("%s", premise(bank, terms))
         .then("However, %s, showed %s.", read, what)
         .known(terms.since(), "all %d accounts exist", terms.accounts().size())
-        .broken(read, "it shows %s", what);
+        .broken(read, "this read shows %s", what);
   }
 
   private static Story wrongTotal(
@@ -198,7 +203,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     OperationRecord since = terms.since();
     String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key);
     return bank.opened()
-        ? "%s opened the accounts %s atomically, %s, with %d each."
+        ? "%s opened the accounts %s atomically, %s, with a balance of %d each."
             .formatted(
                 Words.who(since),
                 accounts,
@@ -210,9 +215,9 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static Story notRefused(Bank bank, OperationRecord transfer) {
     return Story.of(
-            "a transfer%s with an unsatisfiable condition was acknowledged", Words.of(bank.key))
+            "a transfer%s succeeded, although its precondition was false", Words.of(bank.key))
         .then(
-            "At %s, %s requested a transfer with an unsatisfiable condition.",
+            "At %s, %s requested a transfer with a precondition that can never be true.",
             Words.begin(transfer), Words.who(transfer))
         .then(
             "However, the transfer was acknowledged at %s instead of being refused.",

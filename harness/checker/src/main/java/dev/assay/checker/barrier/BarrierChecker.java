@@ -83,7 +83,8 @@ public final class BarrierChecker implements Checker {
           round.byNumber().values().forEach(party -> lookForLeaving(round, party, exit));
         }
       }
-      tally.doubtIf(passed == 0 || proven == 0, "In no round did all parties enter and leave.");
+      tally.doubtIf(
+          passed == 0 || proven == 0, "In no round did all parties enter and leave the barrier.");
       return tally.conclude(
           Map.of("passed", passed, "exited", exited, "hadBegunToLeave", proven),
           "No party passed or left the barrier early (%d passes, %d exits)."
@@ -102,10 +103,10 @@ public final class BarrierChecker implements Checker {
 
     private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
-              "%s passed the barrier%s too early: it has %d parties, but only parties %s"
-                  + " had begun to enter",
+              "%s passed the barrier%s too early: the barrier waits for %d parties, but only the"
+                  + " parties numbered %s had begun to enter",
               Words.who(pass), Words.of(round.key()), round.size(), begun)
-          .then("By %s, only the parties %s had begun to enter.", Words.end(pass), begun)
+          .then("By %s, only the parties numbered %s had begun to enter.", Words.end(pass), begun)
           .then(
               "However, %s was acknowledged, although no party may pass until all %d have"
                   + " begun to enter.",
@@ -148,12 +149,13 @@ public final class BarrierChecker implements Checker {
         OperationRecord exit,
         OperationRecord proof) {
       return Story.of(
-              "%s got out of the barrier%s too early: it must wait until every party asks"
-                  + " to leave, and party %d had not asked",
+              "%s exited the barrier%s too early: no party may exit until every party has asked to"
+                  + " leave, and party %d had not asked",
               Words.who(exit), Words.of(round.key()), party)
           .then("Party %d (%s) entered, %s.", party, Words.who(enter), Words.when(enter))
           .then(
-              "Party %d stayed inside: its later %s operation in session %s, %s, succeeded.",
+              "Party %d was still in the barrier: its later %s operation in session %s, %s,"
+                  + " succeeded.",
               party, proof.f(), proof.session(), Words.when(proof))
           .then("However, %s found the barrier empty before party %d asked to leave.", exit, party)
           .known(enter, "party %d is inside", party)

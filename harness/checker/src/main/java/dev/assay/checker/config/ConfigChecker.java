@@ -72,11 +72,11 @@ public final class ConfigChecker implements Checker {
       changes += configured.acknowledged().size();
       looks += configured.looks().size();
     }
-    tally.doubtIf(changes == 0, "No change was acknowledged.");
+    tally.doubtIf(changes == 0, "No change to the configuration was acknowledged.");
     tally.doubt(NodesAsked.gap(history, operations, "observe"));
     return tally.conclude(
         Map.of("changes", changes, "looks", looks),
-        "All %d reads show the %d changes in the same order, and none goes back in time."
+        "All %d reads show the %d changes in the same order, and no read goes back in time."
             .formatted(looks, changes));
   }
 
@@ -109,7 +109,7 @@ public final class ConfigChecker implements Checker {
     private void lookForFork(@Nullable Sight before, Sight sight) {
       if (before != null
           && (before.version() != sight.version() || !before.value().equals(sight.value()))) {
-        report(FORKED, before, sight, "versions and values must match one to one");
+        report(FORKED, before, sight, "a version must have only one value, and vice versa");
       }
     }
 
@@ -142,7 +142,7 @@ public final class ConfigChecker implements Checker {
             if (!sight.isLook() && sight.version() <= before.version()) {
               report(OUT_OF_ORDER, before, sight, "versions must increase in real-time order");
             } else if (sight.synced() && sight.version() < before.version()) {
-              report(STALE, before, sight, "a read after a sync must not be stale");
+              report(STALE, before, sight, "this read followed a sync and must not be stale");
             }
           });
     }
@@ -154,14 +154,14 @@ public final class ConfigChecker implements Checker {
               ? "no client wrote " + value
               : write.failed()
                   ? "the write of %s, %s, failed".formatted(value, Words.when(write))
-                  : "the write of %s began at %s".formatted(value, Words.begin(write));
+                  : "the write of %s did not begin until %s".formatted(value, Words.begin(write));
       return Story.of(
-              "value %s%s appears in %s, but no client can have written it",
+              "value %s%s appears in %s, but no client can have written that value by then",
               value, Words.of(key.key()), look.operation())
           .then("%s.", what)
           .then("However, %s showed the value %s.", look.operation(), value)
           .showing(write)
-          .broken(look.operation(), "it shows %s, which was not written", value);
+          .broken(look.operation(), "this read shows %s, which had not been written", value);
     }
 
     private void report(String anomaly, Sight before, Sight sight, String why) {
@@ -179,12 +179,12 @@ public final class ConfigChecker implements Checker {
           .then("%s %s %s.", first, firstDid, state(before))
           .then("However, %s %s %s, although %s.", then, thenDid, state(sight), why)
           .known(first, "%s", state(before))
-          .broken(then, "%s, although it came later", state(sight));
+          .broken(then, "%s, which contradicts the earlier operation", state(sight));
     }
 
     private static String state(Sight sight) {
       return sight.version() < 0
-          ? "nothing"
+          ? "no value"
           : "value %s (version %d)".formatted(EntryJson.valueText(sight.value()), sight.version());
     }
   }
@@ -210,7 +210,7 @@ public final class ConfigChecker implements Checker {
               configured.looks.add(new Sight(operation, version, value == null ? Nil.NIL : value));
             }
           }
-          default -> throw HistoryException.unknown(invoke, "config supports write and observe");
+          default -> throw HistoryException.unknown(invoke, "expected write or observe");
         }
       }
       return configured;

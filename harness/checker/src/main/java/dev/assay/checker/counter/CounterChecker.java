@@ -72,7 +72,7 @@ public final class CounterChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "read"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "reads", reads),
-        "All %d reads are within the possible range (%d acknowledged increments)."
+        "All %d reads show a count that the increments explain (%d acknowledged increments)."
             .formatted(reads, acknowledged));
   }
 
@@ -88,7 +88,7 @@ public final class CounterChecker implements Checker {
     Entry completion = Values.completion(read);
     long count = Values.number(completion);
     if (Math.abs(count) > MOST) {
-      throw HistoryException.at(completion, "the count is out of range");
+      throw HistoryException.at(completion, "the count is out of range (-2^40 to 2^40)");
     }
     return count;
   }
@@ -135,7 +135,7 @@ public final class CounterChecker implements Checker {
       story.then(
           between.size() == 1
               ? "Then %s began and was acknowledged, %s."
-              : "Then %s began and were acknowledged, the last one %s.",
+              : "Then %s began and were acknowledged; the last one ran %s.",
           increments,
           Words.when(between.getLast()));
     }

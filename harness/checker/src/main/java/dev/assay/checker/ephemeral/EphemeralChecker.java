@@ -114,13 +114,13 @@ public final class EphemeralChecker implements Checker {
       tally.add("expiriesTimed", expiries);
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
-          ("All %d lists show the znodes of live sessions and none of ended sessions (%d znodes of"
-                  + " %d sessions).")
+          ("All %d listings show every znode of a live session and no znode of an ended session (%d"
+              + " znodes, %d sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 
     private String vacuous() {
-      return "Nothing was tested: no client listed the znodes while %s (%d znodes, %d lists)."
+      return "Too little was tested: no client listed znodes while %s (znodes: %d, listings: %d)."
           .formatted(
               held == 0
                   ? "a session that owned a znode was known to be alive"
@@ -134,7 +134,7 @@ public final class EphemeralChecker implements Checker {
       if (!terms.known().contains(invoke.f())) {
         throw HistoryException.at(
             invoke,
-            "the operations on %ss are %s, not %s",
+            "unknown operation %3$s; the operations on %1$ss are %2$s",
             terms.noun(),
             String.join(", ", new TreeSet<>(terms.known())),
             invoke.f());
@@ -154,7 +154,7 @@ public final class EphemeralChecker implements Checker {
     private void own(OperationRecord operation) {
       Object id = operation.invoke().value();
       if (id == null) {
-        throw HistoryException.at(operation.invoke(), "%s has no id", terms.own());
+        throw HistoryException.at(operation.invoke(), "%s needs an id as its value", terms.own());
       }
       meter.hold(NODE_BYTES);
       Node node = new Node(String.valueOf(id), operation, null);
@@ -251,7 +251,7 @@ public final class EphemeralChecker implements Checker {
         ids.forEach(id -> shown.add(String.valueOf(id)));
         return shown;
       }
-      throw HistoryException.at(list.lastEntry(), "a list operation must return a list");
+      throw HistoryException.at(list.lastEntry(), "a list operation must return a list of ids");
     }
 
     private void lookForSurvivors(OperationRecord list, Set<String> shown) {

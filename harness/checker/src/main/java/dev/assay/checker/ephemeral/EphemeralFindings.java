@@ -14,7 +14,7 @@ record EphemeralFindings(Terms terms) {
   Story vanished(Node node, OperationRecord list, OperationRecord sign) {
     return owned(
             node,
-            "%s %s is missing from %s, although its session %s was still alive afterwards",
+            "%s %s is missing from %s, although the owning session %s was still alive afterwards",
             name(list),
             sign.session())
         .then("Then %s listed the %ss, %s.", Words.who(list), terms.noun(), Words.when(list))
@@ -22,7 +22,7 @@ record EphemeralFindings(Terms terms) {
             "Then session %s asked to %s, from %s to %s; the request was acknowledged, so the"
                 + " session was still alive.",
             sign.session(), does(sign), Words.begin(sign), Words.end(sign))
-        .then("However, the list omitted that session's %s %s.", terms.noun(), node.id())
+        .then("However, the listing omitted that session's %s %s.", terms.noun(), node.id())
         .known(sign, "the session %s is alive", sign.session())
         .broken(list, "%s is missing", node.id());
   }
@@ -48,7 +48,7 @@ record EphemeralFindings(Terms terms) {
 
   Story survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
     Story story =
-        survivor(node, list, "although its session had been closed")
+        survivor(node, list, "although the owning session had been closed")
             .then("Then the session was closed; the close was confirmed at %s.", Words.end(leave))
             .known(leave, "the session has ended: %s is gone", node.id());
     return stillShown(node, list, AFTER, story);
@@ -56,7 +56,7 @@ record EphemeralFindings(Terms terms) {
 
   Story survivesExpiry(Node node, Entry expired, OperationRecord list) {
     Story story =
-        survivor(node, list, "although a server had reported its session as expired")
+        survivor(node, list, "although a server had reported the owning session as expired")
             .then(
                 "Then a server notified the client at %s that the session had expired.",
                 expired.moment())
@@ -68,19 +68,22 @@ record EphemeralFindings(Terms terms) {
   Story survivesTheEnd(
       Node node, Entry gone, Entry serving, long allowedMillis, OperationRecord list) {
     Story story =
-        survivor(node, list, "long after its client had stopped")
+        survivor(node, list, "long after the client of the owning session had stopped")
             .then(
-                "Then the session's client stopped at %s, and the system served from %s on.",
+                "The session's client had stopped by %s, and the cluster was serving from %s on.",
                 gone.moment(), serving.moment())
-            .then("Then the session had %d ms to expire (twice its timeout + 3 s).", allowedMillis)
-            .known(gone, "its client has stopped")
+            .then(
+                "After the later of these two times, the session had %d ms to expire (twice its"
+                    + " timeout + 3 s).",
+                allowedMillis)
+            .known(gone, "the session's client has stopped")
             .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis);
     return stillShown(node, list, "", story);
   }
 
   /** Begins the explanation of a node that a list shows after its end. */
   private Story survivor(Node node, OperationRecord list, String though) {
-    return owned(node, "%s %s is in %s, %s", name(list), though);
+    return owned(node, "%s %s still appears in %s, %s", name(list), though);
   }
 
   /** Ends the explanation of a surviving node. */
@@ -94,7 +97,8 @@ record EphemeralFindings(Terms terms) {
     long millis = (expired.time() - own.invoke().time()) / 1_000_000;
     long timeout = life.timeoutMillis;
     return Story.of(
-            "session %s expired %d ms after an acknowledged request, but its timeout is %d ms",
+            "session %s expired only %d ms after it sent a successful request, but its timeout is"
+                + " %d ms",
             life.name, millis, timeout)
         .then(
             "Session %s, whose timeout is %d ms, asked at %s to %s %s; the request was"
@@ -103,8 +107,8 @@ record EphemeralFindings(Terms terms) {
         .then(
             "However, the client learned at %s, %d ms later, that the session had expired.",
             expired.moment(), millis)
-        .known(own, "the session must last %d ms", timeout)
-        .broken(expired, "expired after %d ms", millis);
+        .known(own, "the session must last another %d ms", timeout)
+        .broken(expired, "the session expired after %d ms", millis);
   }
 
   /** Begins an explanation with a node and its owner. */
@@ -134,6 +138,6 @@ record EphemeralFindings(Terms terms) {
   }
 
   private static String name(OperationRecord list) {
-    return "the list by %s %s".formatted(Words.who(list), Words.when(list));
+    return "the listing by %s (%s)".formatted(Words.who(list), Words.when(list));
   }
 }

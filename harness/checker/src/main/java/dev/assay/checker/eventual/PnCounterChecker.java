@@ -50,7 +50,7 @@ public final class PnCounterChecker implements Checker {
         () ->
             String.format(
                 Locale.ROOT,
-                "All final reads (%,d) agree with the adds (%,d acknowledged).",
+                "All final reads (%,d) match the sum of the adds (%,d adds acknowledged).",
                 tally.count("finalReads"),
                 tally.count("acknowledged")));
   }
@@ -136,9 +136,9 @@ public final class PnCounterChecker implements Checker {
       if (!sums.contains(value) && paused.isEmpty()) {
         tally.doubtIf(
             true,
-            ("A last read%s returned %d instead of %s. The counter may still have been"
-                    + " catching up: the read is not marked as final, and no long pause after the"
-                    + " last add is recorded.")
+            ("A process's last read%s returned %d instead of %s. The counter may still have been"
+                + " converging: the read is not marked as final, and the history does not show that"
+                + " it began at least 1 s after the last add.")
                 .formatted(of, value, sums));
       } else if (!sums.contains(value)) {
         tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));
@@ -150,8 +150,10 @@ public final class PnCounterChecker implements Checker {
       String of, OperationRecord read, long value, PossibleSums sums, List<OperationRecord> adds) {
     Story story =
         Story.of("a final read%s returned %d instead of %s", of, value, sums)
-            .then("The acknowledged adds, plus any of unknown outcome, sum to %s.", sums)
-            .then("However, %s, began after all adds and returned %d.", read, value)
+            .then(
+                "The acknowledged adds, plus any subset of the indeterminate adds, sum to %s.",
+                sums)
+            .then("However, %s, was a final read and returned %d.", read, value)
             .broken(read, "the counter must be %s", sums);
     for (OperationRecord add : adds.reversed()) {
       long delta = Values.number(add.invoke());

@@ -65,6 +65,6 @@ final class PossibleSums {
     return ranges.stream()
         .limit(MOST_SHOWN)
         .map(range -> range.low + (range.low == range.high ? "" : " to " + range.high))
-        .collect(Collectors.joining(", ", "", ranges.size() > MOST_SHOWN ? ", …" : ""));
+        .collect(Collectors.joining(" or ", "", ranges.size() > MOST_SHOWN ? " or …" : ""));
   }
 }

@@ -64,7 +64,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         () ->
             String.format(
                 Locale.ROOT,
-                "No element was lost: %,d stable%s.",
+                "No element was lost: %,d elements were in the set at the end%s.",
                 tally.count("stable"),
                 tally.remarks("stale", "never-read", "unexpected", "duplicated")));
   }
@@ -131,7 +131,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       tally.add("attempted", elements.size());
       tally.doubtIf(
           tally.count("stable") == before,
-          "No read of the set%s confirmed an element, so a loss could not be detected."
+          "No added element%s was read back at the end, so a loss could not be detected."
               .formatted(of));
       meter.hold(-ELEMENT_BYTES * (elements.size() + unexpected.size()));
     }
@@ -168,7 +168,8 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         boolean early = element == null || end < element.firstAdd;
         if ((element == null || early || !element.mayBeAdded) && unexpected.add(value)) {
           meter.hold(ELEMENT_BYTES);
-          oddity("unexpected", value, read, "although no add of it can have taken effect");
+          oddity(
+              "unexpected", value, read, "although no add of that element can have taken effect");
         }
         if (element != null && !early) {
           if (element.scan == scan && duplicated.add(value)) {
@@ -261,8 +262,8 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       } else if (finalMiss != null) {
         tally.doubtIf(
             true,
-            ("An element%s is missing on %s, but a loss is not proven: no read of that"
-                    + " node succeeded after the time allowed for catching up.")
+            ("An element%s is missing on node %s, but the node may only have been lagging: no read"
+                + " on it succeeded after the time allowed for convergence.")
                 .formatted(of, finalMiss.node()));
       } else if (stable) {
         tally.add("stable", 1);
@@ -292,8 +293,8 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       OperationRecord present = element.lastPresent;
       String last =
           ofRun
-              ? "the last on its node, and began after the time allowed for catching up"
-              : "the last one";
+              ? "the last on its node, and began after the time allowed for convergence had passed"
+              : "the last read of the set";
       return Story.of(
               "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
           .then("The element %s was in the set after %s.", name, element.proof)

@@ -55,10 +55,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
         history,
         (of, operations) -> new OneQueue(of, phase, tally, meter).check(operations),
         () -> {
-          tally.doubtIf(tally.count("delivered") == 0, "No element was enqueued and dequeued.");
+          tally.doubtIf(tally.count("delivered") == 0, "No enqueued element was ever dequeued.");
           return String.format(
               Locale.ROOT,
-              "No acknowledged element was lost: %,d delivered%s.",
+              "No acknowledged element was lost: %,d elements were delivered%s.",
               tally.count("delivered"),
               tally.remarks("duplicated", "recovered", "unconfirmed"));
         });
@@ -233,22 +233,24 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     private String unproven(long missing) {
       String why =
           ofRun
-              ? "not every node was drained after the time allowed for catching up"
+              ? "not every node's queue was drained after the time allowed for convergence"
               : drain == null
                   ? "no drain completed"
-                  : "a poll of unknown outcome may have taken them, or the drain began too early";
-      return "Acknowledged elements%s were never dequeued (%d), but a loss is not proven: %s."
+                  : "an indeterminate dequeue may have taken them, or the drain began before they"
+                      + " were enqueued";
+      return "Acknowledged elements%s (%d in all) were never dequeued, but a loss is uncertain: %s."
           .formatted(of, missing, why);
     }
 
     private Story lost(Object value, Element element, int missing) {
       String name = EntryJson.valueText(value);
-      return Story.of("the element %s%s was acknowledged and is lost", name, of)
+      return Story.of("the element %s%s is lost, although its enqueue was acknowledged", name, of)
           .then("The element %s was in the queue after %s.", name, element.enqueue)
           .thenIf(element.taken == 0, "No dequeue returned the element.")
           .thenIf(
               element.taken > 0,
-              "Of its %d acknowledged copies, dequeues returned %d.",
+              "The element had %d acknowledged enqueues, but dequeues returned only %d of the"
+                  + " copies.",
               element.acknowledged,
               element.taken)
           .thenIf(
@@ -256,7 +258,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
               "Dequeues of unknown outcome can account for only %d of the %d missing elements.",
               unknownTakes,
               missing)
-          .then("However, %s, began later and left the queue empty.", drain)
+          .then("However, %s, began after the enqueue and left the queue empty.", drain)
           .known(element.enqueue, "%s is in the queue until it is dequeued", name)
           .broken(drain, "%s must still be in the queue", name);
     }

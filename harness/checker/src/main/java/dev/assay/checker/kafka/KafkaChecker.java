@@ -60,7 +60,7 @@ public final class KafkaChecker implements Checker {
     tally.doubtIf(
         polled == 0, "No successful poll returned a message, so no violation could be detected.");
     String valid =
-        "Every acknowledged message was polled (%d polled), with no anomaly%s."
+        "Every acknowledged message was polled (%d messages polled), with no anomaly%s."
             .formatted(polled, allowed.isEmpty() ? "" : " except the allowed " + allowed.keySet());
     Guarantee result = tally.conclude(Map.of("polled", polled, "allowed", allowed), valid);
     List<String> found =

@@ -63,7 +63,7 @@ final class LogHistory {
     Entry done = operation.lastEntry();
     Entry line = done.value() == null || done.value() == Nil.NIL ? invoke : done;
     if (invoke.key() != null) {
-      throw HistoryException.at(invoke, "a log's keys belong in the value, not in the field key");
+      throw HistoryException.at(invoke, "log keys belong in the field value, not in the field key");
     }
     subscribes |= invoke.f().equals("subscribe");
     switch (invoke.f()) {
@@ -101,7 +101,9 @@ final class LogHistory {
       addKeys(transaction, keys);
     } else {
       throw HistoryException.at(
-          line, "a step must be [send key message], [poll {key messages}] or [rebalance keys]");
+          line,
+          "a micro-operation must be [send key message], [poll {key messages}] or"
+              + " [rebalance keys]");
     }
   }
 

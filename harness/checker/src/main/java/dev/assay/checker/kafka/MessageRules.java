@@ -53,8 +53,8 @@ record MessageRules(LogHistory history, Tally tally) {
     OperationRecord one = Objects.requireNonNull(first.offsets.get(at)).operation();
     OperationRecord two = Objects.requireNonNull(second.offsets.get(also)).operation();
     return Story.of(
-            "%s is at offset %d, and %s is at offset %d, but messages and offsets must"
-                + " match one to one",
+            "%s is at offset %d, and %s is at offset %d, but a message must have only one offset,"
+                + " and an offset only one message",
             first, at, second, also)
         .then("In %s, %s has offset %d.", one, first, at)
         .then("However, in %s, %s has offset %d.", two, second, also)
@@ -65,12 +65,12 @@ record MessageRules(LogHistory history, Tally tally) {
   private void checkRead(Transaction poller, Message message) {
     Transaction sender = message.sender;
     if (sender == null) {
-      tally.violation("phantom", () -> badRead(poller, message, "no operation sent it"));
+      tally.violation("phantom", () -> badRead(poller, message, "no operation sent that message"));
     } else if (sender.id == poller.id) {
-      String flaw = "the same transaction sent it and had not committed";
+      String flaw = "the polling transaction itself sent that message and had not yet committed";
       tally.violation("precommitted-read", () -> badRead(poller, message, flaw));
     } else if (poller.ok() && sender.outcome == EntryType.FAIL) {
-      tally.violation("G1a", () -> badRead(poller, message, "its send failed"));
+      tally.violation("G1a", () -> badRead(poller, message, "the send of that message failed"));
     }
   }
 
@@ -88,15 +88,15 @@ record MessageRules(LogHistory history, Tally tally) {
     if (history.hasBlindPolls) {
       tally.doubtIf(
           true,
-          "No anomaly was found, but no recorded poll returned %s, and some polls"
+          "It is unknown whether %s was lost: no recorded poll returned it, but some polls"
                   .formatted(message)
-              + " ended ok without a recorded result, so they may have returned it.");
+              + " ended ok without a recorded result and may have returned the message.");
       return;
     }
     Reach reach = reached.get(message.key);
     if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
       String proof =
-          "has reached offset %d, so the message at offset %d was due"
+          "has reached offset %d, so the message at offset %d should have been polled"
               .formatted(reach.offset, message.offsets.lastKey());
       tally.violation("lost-write", () -> missing(sender, message, reach.poller, proof));
     }
@@ -113,9 +113,11 @@ record MessageRules(LogHistory history, Tally tally) {
   }
 
   private static Story missing(Transaction sender, Message message, Transaction by, String proof) {
-    return Story.of("%s was committed and never polled", message)
+    return Story.of("%s was committed, but no successful poll returned it", message)
         .then("In %s, the producer sends %s.", sender.operation(), message)
-        .thenIf(!sender.ok(), "That transaction committed: another of its messages was polled.")
+        .thenIf(
+            !sender.ok(),
+            "That indeterminate transaction committed: one of its messages was polled.")
         .then("In %s, a consumer %s.", by.operation(), proof)
         .then("However, no successful poll returns the message.")
         .known(sender.operation(), "%s is in the log", message)

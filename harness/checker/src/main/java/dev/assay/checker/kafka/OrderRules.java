@@ -71,7 +71,7 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     } else if (polls && history.subscribes && !history.recordsRebalances) {
       tally.doubtIf(
           true,
-          "A rebalance would explain the %s at %s, but the history does not record rebalances."
+          "The %s anomaly at %s may be due to a rebalance, but the history records no rebalances."
               .formatted(anomaly, to.message));
     } else if (!(polls && internal && to.by.keys.contains(to.message.key))) {
       tally.violation(anomaly, () -> explain(from, to, expected));
@@ -82,15 +82,15 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     OperationRecord first = from.by.operation();
     OperationRecord second = to.by.operation();
     String flaw =
-        expected == to.offset() ? "repeats an offset or goes back" : "skips offset " + expected;
+        expected == to.offset() ? "repeats or lowers the offset" : "skips offset " + expected;
     Message next = history.log(to.message.key).getOrDefault(expected, to.message);
     return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
         .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
-        .then("Next, in %s, it %ss %s at offset %d.", second, f, to.message, to.offset())
+        .then("Next, in %s, the process %ss %s at offset %d.", second, f, to.message, to.offset())
         .then(
             "However, that %s %s.",
             f, expected == to.offset() ? flaw : flaw + ", which holds " + next)
         .showing(first, next.offsets.getOrDefault(expected, to.by).operation())
-        .broken(second, "offset %d after %d %s", to.offset(), from.offset(), flaw);
+        .broken(second, "going to offset %d from offset %d %s", to.offset(), from.offset(), flaw);
   }
 }

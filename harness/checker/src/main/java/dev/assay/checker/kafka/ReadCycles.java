@@ -80,19 +80,19 @@ record ReadCycles(LogHistory history, Tally tally) {
     boolean closed = start.id == end.id;
     String flaw =
         closed ? "its own commit" : "a send that began only after the polling transaction ended";
-    Story story = Story.of("a transaction's polls depend on %s", flaw);
+    Story story = Story.of("through the messages it polled, a transaction depends on %s", flaw);
     Transaction at = start;
     for (int shown = 0; shown < MOST_EDGES_SHOWN && (shown == 0 || at.id != end.id); shown++) {
       Message message = at.polled.get(closed ? visits[at.id].edge : visits[at.id].edgeToLatest);
       OperationRecord poll = at.operation();
       at = Objects.requireNonNull(message.sender);
-      story.then("In %s, the consumer receives %s from %s.", poll, message, at.operation());
+      story.then("In %s, the consumer receives %s, sent by %s.", poll, message, at.operation());
       story.showing(at.operation());
     }
     return story
-        .thenIf(at.id != end.id, "More such polls lead to %s.", end.operation())
+        .thenIf(at.id != end.id, "This chain of polls and sends continues to %s.", end.operation())
         .then("So the first of these transactions depends on %s.", flaw)
         .showing(end.operation())
-        .broken(start.operation(), "it depends on %s", flaw);
+        .broken(start.operation(), "this transaction depends on %s", flaw);
   }
 }

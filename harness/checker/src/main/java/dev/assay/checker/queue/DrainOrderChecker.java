@@ -100,7 +100,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     String before = text(first);
     String after = text(second);
     Finding finding =
-        Story.of("a drain returned %s before %s, which was enqueued first", after, before)
+        Story.of("a drain returned element %s before %s, which was enqueued first", after, before)
             .then("%s enqueued %s, %s.", Words.who(first), before, Words.when(first))
             .then("Then %s asked to enqueue %s, %s.", Words.who(second), after, Words.when(second))
             .then("However, %s, returned %s before %s.", drain, after, before)

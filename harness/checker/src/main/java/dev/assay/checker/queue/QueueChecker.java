@@ -84,7 +84,7 @@ public final class QueueChecker implements Checker {
     tally.doubt(NodesAsked.gap(history, operations, "dequeue"));
     return tally.conclude(
         Map.of("acknowledged", acknowledged, "taken", taken),
-        "%d elements were enqueued and %d dequeued, each once and in order."
+        "%d elements were enqueued and %d dequeued, in FIFO order and without duplicates."
             .formatted(acknowledged, taken));
   }
 
@@ -212,7 +212,7 @@ public final class QueueChecker implements Checker {
     private Story missed(OperationRecord empty, List<Stay> there) {
       Story story =
           Story.of(
-              "the queue%s was found empty by %s, although it was never empty in that time",
+              "the queue%s was found empty by %s, although it held an element the whole time",
               of, empty);
       for (Stay item : there.subList(0, Math.min(MOST_SHOWN, there.size()))) {
         story
@@ -222,18 +222,19 @@ public final class QueueChecker implements Checker {
             .known(item.take(), "%s is out of the queue", name(item));
       }
       return story
-          .then("However, %s found the queue empty in between.", empty)
+          .then("However, %s found the queue empty while an element must have been in it.", empty)
           .broken(empty, "the queue cannot be empty");
     }
 
     private Story lost(Stay item, OperationRecord empty, int others) {
-      return Story.of("the element %s%s was acknowledged and is lost", name(item), of)
+      return Story.of(
+              "the element %s%s is lost, although its enqueue was acknowledged", name(item), of)
           .then("%s.", enqueued(item))
           .thenIf(others == 0, "No dequeue returned the element.")
           .thenIf(
               others > 0,
-              "No dequeue returned the element. The dequeues of unknown outcome (%d in"
-                  + " all) are too few to explain every missing element.",
+              "No dequeue returned the element. The dequeues of unknown outcome (%d in all) are too"
+                  + " few to have taken every missing element.",
               others)
           .then("However, %s, which began after the acknowledgement, found the queue empty.", empty)
           .known(put(item), "%s is in the queue until it is dequeued", name(item))

@@ -99,13 +99,13 @@ public final class ReplicaChecker implements Checker {
     auditInspections(inspections, deletions, tally);
     Set<String> nodes = NodesAsked.nodes(history, operations);
     nodes.removeAll(NodesAsked.nodes(List.of(), inspections.keySet()));
-    tally.doubtIf(inspections.isEmpty(), "No server was inspected.");
+    tally.doubtIf(inspections.isEmpty(), "The whole tree was never read on any server.");
     tally.doubtIf(
-        !nodes.isEmpty(), "Servers not inspected: %s.".formatted(String.join(", ", nodes)));
+        !nodes.isEmpty(), "The whole tree was never read on " + String.join(", ", nodes) + ".");
     tally.doubtIf(comparison.repeats == 0, "No znode was observed twice, so nothing was compared.");
     return tally.conclude(
         Map.of("inspections", (long) inspections.size(), "shownAgain", comparison.repeats),
-        "All observations of each znode agree, across %d inspections and all reads."
+        "The servers agree on each znode, in %d reads of the whole tree and in all other reads."
             .formatted(inspections.size()));
   }
 
@@ -162,7 +162,8 @@ public final class ReplicaChecker implements Checker {
   private static Story missing(ShownNode before, OperationRecord inspection) {
     long created = before.number("czxid");
     return Story.of(
-            "%s, created at zxid %d, is missing from %s", before.path(), created, inspection)
+            "znode %s, created at zxid %d, is missing from %s, although no client deleted it",
+            before.path(), created, inspection)
         .then(
             "%s, showed %s, a persistent znode created at zxid %d.",
             before.by(), before.path(), created)
@@ -229,9 +230,7 @@ public final class ReplicaChecker implements Checker {
               new Rule("last changed", List.of("mzxid", "czxid"), List.of("version", "mtime")),
               new Rule("last changed", List.of("mzxid", "czxid"), List.of("data")),
               new Rule(
-                  "with children last changed",
-                  List.of("pzxid"),
-                  List.of("childVersion", "children")));
+                  "children last changed", List.of("pzxid"), List.of("childVersion", "children")));
     }
 
     private record Identity(Rule rule, String path, List<Long> positions) {}
@@ -296,12 +295,12 @@ public final class ReplicaChecker implements Checker {
       String one = EntryJson.valueText(value(before, field));
       String other = EntryJson.valueText(value(shown, field));
       return Story.of(
-              "two servers disagree on the %s of %s, %s: one shows %s, the other %s",
+              "two servers disagree on the %s of %s (%s): one shows %s, the other %s",
               field, before.path(), state, one, other)
-          .then("%s, showed %s, %s, with %s %s.", before.by(), before.path(), state, field, one)
+          .then("%s, showed %s (%s) with %s %s.", before.by(), before.path(), state, field, one)
           .then(
-              "However, %s, showed the same znode, also %s, with %s %s, although the same"
-                  + " zxid must mean the same state.",
+              "However, %s, showed the same znode (%s) with %s %s, although the same zxid must mean"
+                  + " the same state.",
               shown.by(), rule.words + POSITION + shown.number(position), field, other)
           .known(before.by(), "%s is %s at that zxid", field, one)
           .broken(shown.by(), "%s is %s, not %s", field, other, one);
@@ -310,8 +309,8 @@ public final class ReplicaChecker implements Checker {
     private static Story older(String path, String position, Numbered before, Numbered later) {
       long first = before.number();
       return Story.of(
-              "%s went back to an older state: an inspection shows %s %d after an earlier"
-                  + " one showed %d",
+              "%s went back to an older state: a read of the whole tree shows %s %d after an"
+                  + " earlier read showed %d",
               path, position, later.number(), first)
           .then("%s, showed %s with %s %d.", before.operation(), path, position, first)
           .then(
@@ -338,7 +337,8 @@ public final class ReplicaChecker implements Checker {
       List<ShownNode> nodes = new ArrayList<>();
       for (Object node : Values.list(completion)) {
         if (!(node instanceof Map<?, ?> fields)) {
-          throw HistoryException.at(completion, "an inspection must return maps, not %s", node);
+          throw HistoryException.at(
+              completion, "an inspect must return a list of maps, not %s", node);
         }
         nodes.add(of(completion, fields, inspection));
       }
@@ -347,7 +347,7 @@ public final class ReplicaChecker implements Checker {
 
     private static ShownNode of(Entry completion, Map<?, ?> fields, OperationRecord by) {
       if (!(fields.get("path") instanceof String path)) {
-        throw HistoryException.at(completion, "a znode has no path");
+        throw HistoryException.at(completion, "a znode in the result has no path");
       }
       return new ShownNode(path, fields, by);
     }

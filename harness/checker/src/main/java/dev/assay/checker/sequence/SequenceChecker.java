@@ -57,7 +57,7 @@ public final class SequenceChecker implements Checker {
     tally.doubtIf(names == 0, "No number was issued, so there is nothing to compare.");
     return tally.conclude(
         Map.of("names", names),
-        "All %d numbers are unique and increase in real-time order.".formatted(names));
+        "All %d sequence numbers are unique and increase in real-time order.".formatted(names));
   }
 
   /** One sequence's acknowledged {@code next} results, and each number's last possible drop. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the explanations of session-order violations. */
 final class SessionFindings {
   /** Cites the observation that gives the version of a write of unknown outcome. */
-  private static final String SEEN = "That write took effect, because %s.";
+  private static final String SEEN = "That write is known to have taken effect, because %s.";
 
   private static final String FROM_HERE = "%slater reads must show version %d or newer";
 
@@ -32,11 +32,12 @@ final class SessionFindings {
 
   static Story repeated(Step one, Step other, @Nullable Step write) {
     return Story.of(
-            "%s was written to key %s once, but appears as version %d and as version %d",
+            "the value %s was written to key %s once, but appears as version %d and as version %d",
             text(one), one.key(), one.version(), other.version())
         .then("%s.", did(one))
         .then("%s.", did(other))
-        .then("However, the value was written only once, so the write took effect twice.")
+        .then(
+            "However, the value was written only once, so that write must have taken effect twice.")
         .known(one.operation(), "%s%s appears as %s", which(one), text(one), version(one))
         .broken(other.operation(), "%s%s recurs as %s", which(other), text(other), version(other))
         .showing(write == null ? null : write.operation());
@@ -50,7 +51,7 @@ final class SessionFindings {
     Step first = earlier.write();
     Step second = later.write();
     return Story.of(
-            "two writes to key %s took effect in reverse order: a session sent %s and"
+            "two writes to key %s took effect in reverse order: a session sent the values %s and"
                 + " then %s, but they became versions %d and %d",
             second.key(), text(first), text(second), earlier.version(), later.version())
         .then("%s.", did(first))
@@ -60,10 +61,10 @@ final class SessionFindings {
         .then(
             "However, the first write got the higher version: the two took effect in reverse"
                 + " order.")
-        .known(first.operation(), "%sis version %d", which(first), earlier.version())
+        .known(first.operation(), "%sbecomes version %d", which(first), earlier.version())
         .broken(
             second.operation(),
-            "%sis version %d, not above %d",
+            "%sbecomes version %d, not above %d",
             which(second),
             later.version(),
             earlier.version())
@@ -72,8 +73,8 @@ final class SessionFindings {
 
   static Story readAhead(Step read, Step write) {
     return Story.of(
-            "a read of key %s shows %s, but the same session sent the write of that"
-                + " value after the read",
+            "a read of key %s shows %s, but the same session sent the write of that value only"
+                + " after the read",
             read.key(), text(read))
         .then("%s.", did(read))
         .then("Then %s.", did(write))
@@ -103,8 +104,9 @@ final class SessionFindings {
         .then("Then %s.", did(write))
         .thenIf(!write.sighting(), SEEN, did(late.sighting()))
         .then("However, the write's version was not newer than the one the session had read.")
-        .known(read.operation(), "%swrites get a version above %d", which(read), read.version())
-        .broken(write.operation(), "%sis version %d", which(write), late.version())
+        .known(
+            read.operation(), "%slater writes must exceed version %d", which(read), read.version())
+        .broken(write.operation(), "%sbecomes version %d", which(write), late.version())
         .showing(late.sighting().operation());
   }
 
@@ -171,7 +173,7 @@ final class SessionFindings {
   }
 
   private static String state(Step read) {
-    return read.version() < 0 ? "nothing" : "value %s (%s)".formatted(text(read), version(read));
+    return read.version() < 0 ? "no value" : "value %s (%s)".formatted(text(read), version(read));
   }
 
   private static String text(Step step) {

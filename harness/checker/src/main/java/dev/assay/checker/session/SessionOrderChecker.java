@@ -82,14 +82,14 @@ public final class SessionOrderChecker implements Checker {
           steps.stream().filter(step -> step.write() && step.outcome() == EntryType.INFO).count());
       return tally.conclude(
           Map.of(),
-          "The requests of all %d sessions took effect in session order (%d were compared)."
+          "The requests of all %d sessions took effect in the order sent (%d requests checked)."
               .formatted(sessions.size(), compared));
     }
 
     private void collect(OperationRecord operation) {
       String f = operation.f();
       if (!f.equals("burst") && !f.equals("init")) {
-        throw HistoryException.at(operation.invoke(), "sessions support init and burst, not %s", f);
+        throw HistoryException.at(operation.invoke(), "expected init or burst, not %s", f);
       }
       List<Step> own = Bursts.steps(operation);
       meter.hold(own.size() * STEP_BYTES);
@@ -289,7 +289,7 @@ public final class SessionOrderChecker implements Checker {
               case "sync", "move" -> null;
               default ->
                   throw HistoryException.at(
-                      line, "unknown request in a burst (a batch of requests): %s", request);
+                      line, "a request in a burst must be w, r, sync or move, not %s", request);
             };
         if (step != null) {
           steps.add(step);
@@ -349,7 +349,9 @@ public final class SessionOrderChecker implements Checker {
         case "ok" -> EntryType.OK;
         case "fail" -> EntryType.FAIL;
         case "info" -> EntryType.INFO;
-        default -> throw HistoryException.at(line, "not a valid outcome: %s", request.get(place));
+        default ->
+            throw HistoryException.at(
+                line, "a request's outcome must be ok, fail or info, not %s", request.get(place));
       };
     }
 
@@ -358,28 +360,28 @@ public final class SessionOrderChecker implements Checker {
         return list;
       }
       throw HistoryException.at(
-          line, "a burst must be a list of requests, and each request a list: %s", value);
+          line, "a burst must be a list of requests, and each request a list; found %s", value);
     }
 
     private static Object at(Entry line, List<?> request, int place) {
       if (place < request.size()) {
         return request.get(place);
       }
-      throw HistoryException.at(line, "the request is too short: %s", request);
+      throw HistoryException.at(line, "a request in the burst has too few elements: %s", request);
     }
 
     private static String word(Entry line, List<?> request, int place) {
       if (at(line, request, place) instanceof String word) {
         return word;
       }
-      throw HistoryException.at(line, "expected a string at position %d of %s", place, request);
+      throw HistoryException.at(line, "item %d (from 0) of %s must be a string", place, request);
     }
 
     private static long number(Entry line, List<?> request, int place) {
       if (at(line, request, place) instanceof Long number) {
         return number;
       }
-      throw HistoryException.at(line, "expected a number at position %d of %s", place, request);
+      throw HistoryException.at(line, "item %d (from 0) of %s must be a number", place, request);
     }
   }
 

@@ -40,14 +40,14 @@ final class SetFindings {
     String element = name(key, value);
     return Story.of("%s appears twice in %s", element, read)
         .then("The %s appeared twice in %s.", element, read)
-        .broken(read, "it shows %s twice", text(value));
+        .broken(read, "this read shows %s twice", text(value));
   }
 
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears in %s, but no client had added it", element, read)
         .then("The %s appeared in %s, but no client had added it.", element, read)
-        .broken(read, "it shows %s, which no client added", text(value));
+        .broken(read, "this read shows %s, which no client added", text(value));
   }
 
   static Story resurrected(String key, Object value, OperationRecord add, OperationRecord read) {
@@ -57,7 +57,7 @@ final class SetFindings {
             "%s learned at %s that its add of %s failed.", Words.who(add), Words.end(add), element)
         .then("However, %s showed the element.", read)
         .known(add, "%s is not in the set", text(value))
-        .broken(read, "it shows %s", text(value));
+        .broken(read, "this read shows %s", text(value));
   }
 
   /** Begins an explanation with the add, which took effect or may have. */

@@ -22,7 +22,8 @@ record Registration(
   static Registration of(OperationRecord operation, Kind kind, Entry completion) {
     Map<?, ?> fields = Events.fields(completion);
     if (!(fields.get("version") instanceof Long version)) {
-      throw HistoryException.at(completion, "the value of %s has no version", completion.f());
+      throw HistoryException.at(
+          completion, "the result of %s has no version number", completion.f());
     }
     Object shown = fields.get(kind == Kind.DATA ? "value" : "children");
     return new Registration(

@@ -75,15 +75,16 @@ public final class WatchChecker implements Checker {
               : "Every session was notified of a change before it saw that change";
       tally.doubtIf(
           looks == 0,
-          ("Nothing was tested: no session read again after a notification (%d registrations, %d"
-                  + " events).")
+          ("Too little was tested: no session read a znode again after its watch fired (watches"
+              + " set: %d, notifications: %d).")
               .formatted(registered, events));
       tally.add("registrations", registered);
       tally.add("events", events);
       tally.add("looksAfterEvents", looks);
       tally.add("sessions", watchers.keySet().stream().map(Place::owner).distinct().count());
       return tally.conclude(
-          Map.of(), "%s, and each of the %d events matches a watch.".formatted(summary, events));
+          Map.of(),
+          "%s, and each of the %d notifications matches a watch.".formatted(summary, events));
     }
 
     private void walk() {
@@ -198,7 +199,8 @@ public final class WatchChecker implements Checker {
       String session = Registration.session(event.session(), event.actor());
       List<Kind> kinds = Kind.of(String.valueOf(Events.fields(event).get("change")));
       if (kinds.isEmpty()) {
-        throw HistoryException.at(event, "not a known type of watch event: %s", event.value());
+        throw HistoryException.at(
+            event, "unknown change type in the watch event %s", event.value());
       }
       Entry before = watcher(new Place(session, kinds.getFirst(), key)).lastEvent;
       boolean asked = false;

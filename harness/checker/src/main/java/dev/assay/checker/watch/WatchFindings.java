@@ -30,7 +30,7 @@ final class WatchFindings {
         .then("Then %s.", did(next))
         .then("However, this state was no newer than the one the session saw before the event.")
         .known(event, "reads must show the change from here on")
-        .broken(next.operation(), "it still shows %s", state(next));
+        .broken(next.operation(), "this read still shows %s", state(next));
   }
 
   static Story missed(Registration earlier, Registration later) {
@@ -52,25 +52,26 @@ final class WatchFindings {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
-            "session %s was not notified that %s, although %s showed it a later change",
+            "session %s was not notified that %s, although the response to %s reflected a later"
+                + " change",
             session(earlier),
             change(earlier),
             answered)
         .then("Then %s was changed by %s.", earlier.key(), missing.change())
         .then(
             shown.equals(answered)
-                ? "Then session %s saw, in %s, that this operation had taken effect."
-                : "Then session %s saw, in %s, that %s, had taken effect.",
+                ? "Then session %s received the response to %s."
+                : "Then session %s received the response to %s, which showed the effect of %s.",
             session(earlier),
             answered,
             shown)
         .then(
-            "However, %s began after the change of %s had completed, and no event had reported"
-                + " that change: the watch missed it.",
+            "However, %s began after the change of %s had completed, so the watch event had to"
+                + " arrive before that response. It did not.",
             shown, earlier.key())
         .showing(shown)
-        .known(missing.change(), "the event is due")
-        .broken(answered, "it sees a later change, but no event arrived");
+        .known(missing.change(), "the watch event is now due")
+        .broken(answered, "the session sees a later change, but no watch event has arrived");
   }
 
   /**
@@ -102,11 +103,14 @@ final class WatchFindings {
   }
 
   static Story twice(String session, Entry event, @Nullable Entry before) {
-    String fresh = before == null ? "" : "new ";
+    String flaw =
+        before == null
+            ? "had set no watch for that change"
+            : "had set no new watch since the previous notification";
     Story story =
         Story.of(
-            "session %s was notified at %s that %s, but had no %swatch for that change",
-            session, event.moment(), change(event), fresh);
+            "session %s was notified at %s that %s, but %s",
+            session, event.moment(), change(event), flaw);
     if (before != null) {
       story
           .then(TELL, "An", session, before.moment(), change(before))
@@ -114,7 +118,7 @@ final class WatchFindings {
     }
     return story
         .then(TELL, before == null ? "An" : "Then an", session, event.moment(), change(event))
-        .then("However, the session had set no %swatch for this change.", fresh)
+        .then("However, the session %s.", flaw)
         .broken(event, "no watch matches this event");
   }
 
@@ -126,7 +130,8 @@ final class WatchFindings {
   private static Story waits(Story story, Registration registration) {
     return story
         .then("%s.", did(registration))
-        .known(registration.operation(), "sees %s, waits for a change", state(registration));
+        .known(
+            registration.operation(), "the session sees %s and sets a watch", state(registration));
   }
 
   private static String did(Registration registration) {

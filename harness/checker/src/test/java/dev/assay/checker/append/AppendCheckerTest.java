@@ -179,7 +179,8 @@ class AppendCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Process 1 appended element 1; the append was acknowledged at 1.0 ms.",
-            "However, element 2, which was appended later, came before element 1.");
+            "However, a read showed element 2, which was appended later, and no element 1 before"
+                + " it.");
   }
 
   @Test

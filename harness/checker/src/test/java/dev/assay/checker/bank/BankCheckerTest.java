@@ -74,8 +74,8 @@ class BankCheckerTest {
     assertThat(guarantee.reason()).isEqualTo("The accounts total 195 instead of 200.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 opened the accounts a, b atomically, from 0.0 ms to 1.0 ms,"
-                + " with 100 each.",
+            "Process 1 on n1 opened the accounts a, b atomically, from 0.0 ms to 1.0 ms, with a"
+                + " balance of 100 each.",
             "A transfer either moves money between accounts or has no effect.",
             "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, showed"
                 + " {\"a\":95,\"b\":100}: the total was 195 instead of 200.");
@@ -197,6 +197,6 @@ class BankCheckerTest {
     assertThat(judge("1 - invoke deposit - 4").reason())
         .contains("index 0: unknown operation deposit; a bank supports open");
     assertThat(judge("1 - invoke open - {'accounts':[]}\n" + read("{'a':1}")).reason())
-        .contains("index 0: an open needs a non-empty list in the field accounts");
+        .contains("index 0: an open operation needs a non-empty list in accounts");
   }
 }

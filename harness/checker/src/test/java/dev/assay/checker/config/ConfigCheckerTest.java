@@ -137,6 +137,6 @@ class ConfigCheckerTest {
     assertThat(judge(END).verdict()).isEqualTo(Verdict.INVALID);
     assertThat(judge("1 a invoke write k 10").reason()).contains("No change");
     assertThat(judge(WRITES + "1 a invoke write k 10").reason()).contains("needs a unique value");
-    assertThat(judge(WRITES + "1 a invoke read k").reason()).contains("write and observe");
+    assertThat(judge(WRITES + "1 a invoke read k").reason()).contains("write or observe");
   }
 }

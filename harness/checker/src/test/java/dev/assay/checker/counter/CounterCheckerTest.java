@@ -120,7 +120,7 @@ class CounterCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "The counter of c started at 0.",
-            "Then 2 increments began and were acknowledged, the last one from 2.0 ms to 3.0"
+            "Then 2 increments began and were acknowledged; the last one ran from 2.0 ms to 3.0"
                 + " ms.",
             "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
                 + " later, showed 1 instead of at least 2.");

@@ -78,8 +78,8 @@ class EphemeralCheckerTest {
         expect("vanished", table.formatted("0xa", "own", "'b'", "0xa", "own", "'b'"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Znode a is missing from the list by process 2 on n2 from 12.0 ms to 13.0 ms,"
-                + " although its session 0xa was still alive afterwards.");
+            "Znode a is missing from the listing by process 2 on n2 (from 12.0 ms to 13.0 ms),"
+                + " although the owning session 0xa was still alive afterwards.");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
             "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
@@ -121,7 +121,7 @@ class EphemeralCheckerTest {
         @3002 2/n2 0xb ok     list    - ['a']
         """;
     Guarantee guarantee = expect("survives", table.formatted("expired"));
-    assertThat(guarantee.reason()).contains("a server had reported its session as expired");
+    assertThat(guarantee.reason()).contains("a server had reported the owning session as expired");
     assertThat(guarantee.evidence()).hasSize(5);
     expectValid(table.formatted("disconnected"));
     expectValid(table.formatted("given-up"));
@@ -179,7 +179,7 @@ class EphemeralCheckerTest {
         """;
     Guarantee guarantee = expect("survives", table.formatted("ok", "", "0xc", "ok", ""));
     assertThat(guarantee.reason())
-        .contains("Znode a is in the list", "its session had been closed");
+        .contains("Znode a still appears in the listing", "the owning session had been closed");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("survives", table.formatted("info", "", "-", "ok", ""));
     expectValid(table.formatted("ok", "", "0xc", "info", ""));
@@ -231,11 +231,12 @@ class EphemeralCheckerTest {
         .containsExactly(
             "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
                 + " at 11.0 ms.",
-            "Then the session's client stopped at 15000.0 ms, and the system served from"
+            "The session's client had stopped by 15000.0 ms, and the cluster was serving from"
                 + " 16000.0 ms on.",
-            "Then the session had 7000 ms to expire (twice its timeout + 3 s).",
-            "However, the list by process 3 from 23001.0 ms to 30000.0 ms still showed"
-                + " znode a.");
+            "After the later of these two times, the session had 7000 ms to expire (twice its"
+                + " timeout + 3 s).",
+            "However, the listing by process 3 (from 23001.0 ms to 30000.0 ms) still showed znode"
+                + " a.");
     expectValid(finalPhase(acknowledged, 23_000));
     expect("survives", finalPhase("@11 1 0xa info own - 'a'", 23_001));
     expect("survives", finalPhase("@11 1 0xb fail own - 'a'", 23_001));
@@ -277,8 +278,8 @@ class EphemeralCheckerTest {
     Guarantee guarantee = expect("expired-early", table.formatted(2_399));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa expired 1399 ms after an acknowledged request, but its timeout is 2000"
-                + " ms.");
+            "Session 0xa expired only 1399 ms after it sent a successful request, but its timeout"
+                + " is 2000 ms.");
     assertThat(guarantee.evidence()).hasSize(3);
     expectValid(table.formatted(2_400));
     expectValid(table.formatted(2_399).replace("own     - 'a'", "touch   -"));
@@ -303,8 +304,8 @@ class EphemeralCheckerTest {
             """);
     assertThat(nobodyLives.reason())
         .isEqualTo(
-            "Nothing was tested: no client listed the znodes while a session that owned"
-                + " a znode was known to be alive (1 znodes, 1 lists).");
+            "Too little was tested: no client listed znodes while a session that owned a znode was"
+                + " known to be alive (znodes: 1, listings: 1).");
     Guarantee nobodyEnds =
         judge(
             """
@@ -329,8 +330,8 @@ class EphemeralCheckerTest {
   @Test
   void refusesWhatItDoesNotKnow() {
     assertThat(judge("1 0xa invoke add - 'a'").reason())
-        .contains("index 0: the operations on znodes are");
-    assertThat(judge("1 0xa invoke own -").reason()).contains("index 0: own has no id");
+        .contains("index 0: unknown operation add; the operations on znodes are");
+    assertThat(judge("1 0xa invoke own -").reason()).contains("index 0: own needs an id");
     assertThat(judge("1 0xa invoke own - 'a'\n2 0xb invoke own - 'a'").reason())
         .contains("index 1: the id a was used before");
     assertThat(judge("1 0xa invoke list -\n1 0xa ok list - 'a'").reason())

@@ -82,8 +82,8 @@ class MembershipCheckerTest {
     Guarantee guarantee = judge(GOOD + QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[1]"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Member 1 is in the list by process 8 from 13.0 ms to 14.0 ms, although the"
-                + " member had been removed.");
+            "Member 1 still appears in the listing by process 8 (from 13.0 ms to 14.0 ms), although"
+                + " the member had been removed.");
     assertThat(guarantee.story().getFirst())
         .startsWith("Session e (process 8) asked to join as member 1");
   }
@@ -123,7 +123,8 @@ class MembershipCheckerTest {
   @Test
   void whatGroupsDoNotKnowIsUnknown() {
     assertThat(judge(GOOD + "1 a invoke own g 9").reason())
-        .contains("the operations on members are die, join, leave, members, quit, not own");
+        .contains(
+            "unknown operation own; the operations on members are die, join, leave, members, quit");
   }
 
   /** The same history in other words. */

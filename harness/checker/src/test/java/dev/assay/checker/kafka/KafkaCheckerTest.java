@@ -126,9 +126,9 @@ class KafkaCheckerTest {
       value = {
         "0 ok poll [[:poll {}]] | No successful poll returned a message",
         "0 ok read 1 | a log supports send, poll",
-        "0 ok txn [[:append 1 2]] | a step must be",
-        "0 ok txn [[]] | a step must be",
-        "0 ok poll [[:poll [1 2]]] | a step must be",
+        "0 ok txn [[:append 1 2]] | a micro-operation must be",
+        "0 ok txn [[]] | a micro-operation must be",
+        "0 ok poll [[:poll [1 2]]] | a micro-operation must be",
         "0 ok poll [[:poll {1 2}]] | a list of messages",
         "0 ok poll [[:poll {1 [[:a 2]]}]] | expected [offset message]",
         "0 ok assign 1 | is not a list",

@@ -112,8 +112,8 @@ class QueueCheckerTest {
     Guarantee lost = expect("lost", table + "3 - invoke enqueue - 3\n3 - ok enqueue - 3\n");
     assertThat(lost.story())
         .contains(
-            "No dequeue returned the element. The dequeues of unknown outcome (1 in all)"
-                + " are too few to explain every missing element.");
+            "No dequeue returned the element. The dequeues of unknown outcome (1 in all) are too"
+                + " few to have taken every missing element.");
   }
 
   @Test
@@ -149,7 +149,8 @@ class QueueCheckerTest {
             3/n3 - invoke dequeue q
             3/n3 - ok dequeue q null
             """);
-    assertThat(guarantee.reason()).isEqualTo("The element 1 of q was acknowledged and is lost.");
+    assertThat(guarantee.reason())
+        .isEqualTo("The element 1 of q is lost, although its enqueue was acknowledged.");
     assertThat(guarantee.story())
         .containsExactly(
             "Process 1 on n1 enqueued the element 1 of q, from 0.0 ms to 1.0 ms; the"

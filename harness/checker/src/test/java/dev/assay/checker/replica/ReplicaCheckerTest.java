@@ -86,15 +86,15 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "diverged");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Two servers disagree on the mtime of /a, last changed at zxid 7: one shows"
-                + " 120, the other 1.");
+            "Two servers disagree on the mtime of /a (last changed at zxid 7): one shows 120, the"
+                + " other 1.");
     assertThat(guarantee.story())
         .containsExactly(
-            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, last"
-                + " changed at zxid 7, with mtime 120.",
-            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the"
-                + " same znode, also last changed at zxid 7, with mtime 1, although the same"
-                + " zxid must mean the same state.");
+            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a (last changed at zxid"
+                + " 7) with mtime 120.",
+            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the same znode"
+                + " (last changed at zxid 7) with mtime 1, although the same zxid must mean the"
+                + " same state.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
 
@@ -243,7 +243,7 @@ class ReplicaCheckerTest {
     String run = "nemesis - event run - {'nodes':['n1','n2','n3']}";
     Guarantee guarantee = judge(run, inspected(1, A), inspected(2, A));
     expect(guarantee, Verdict.UNKNOWN, "");
-    assertThat(guarantee.reason()).isEqualTo("Servers not inspected: n3.");
+    assertThat(guarantee.reason()).isEqualTo("The whole tree was never read on n3.");
     expect(judge(inspected(1), inspected(2)), Verdict.UNKNOWN, "");
     expect(judge(run, inspected(1, A), inspected(2)), Verdict.INVALID, "missing");
   }
@@ -255,7 +255,8 @@ class ReplicaCheckerTest {
 
   @Test
   void whatIsNoTreeIsUnknownWithItsIndex() {
-    assertThat(judge(inspected(1, "'data':'x'")).reason()).contains("index 1: a znode has no path");
+    assertThat(judge(inspected(1, "'data':'x'")).reason())
+        .contains("index 1: a znode in the result has no path");
     assertThat(judge(inspected(1, A.replace("5", "'5'"))).reason())
         .contains("index 1: czxid of /a of inspect is not a number");
     assertThat(judge("1 - invoke read -").reason())

@@ -147,7 +147,9 @@ class SessionOrderCheckerTest {
             3 0xc ok     burst - [['r','x',3,'ok',1]]
             """);
     assertThat(guarantee.story())
-        .anyMatch(each -> each.startsWith("That write took effect, because session 0xc"));
+        .anyMatch(
+            each ->
+                each.startsWith("That write is known to have taken effect, because session 0xc"));
   }
 
   @Test
@@ -328,7 +330,7 @@ class SessionOrderCheckerTest {
         List.of("[['r','x',1,'ok']]", "[['r','x',1,'yes',2]]", "[['r','x',1,'ok','2']]")) {
       assertThat(judge(invocation + "1 0xa ok burst - " + value).reason()).contains("index 1");
     }
-    assertThat(judge("1 0xa invoke read x").reason()).contains("sessions support init and burst");
+    assertThat(judge("1 0xa invoke read x").reason()).contains("expected init or burst, not read");
   }
 
   @Test

@@ -169,8 +169,8 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("twice", table + "1 0xa event watch x {'change':'data-changed'}");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 10.0 ms that the data of x changed, but had no"
-                + " new watch for that change.");
+            "Session 0xa was notified at 10.0 ms that the data of x changed, but had set no new"
+                + " watch since the previous notification.");
     assertThat(guarantee.story()).hasSize(3);
   }
 
@@ -178,7 +178,7 @@ class WatchCheckerTest {
   void anEventThatNobodyEverAskedForIsOneTooMany() {
     Guarantee guarantee = expect("twice", "1 0xa event watch x {'change':'created'}");
     assertThat(guarantee.story()).hasSize(2);
-    assertThat(guarantee.reason()).contains("x was created, but had no watch for that change.");
+    assertThat(guarantee.reason()).contains("x was created, but had set no watch for that change.");
   }
 
   @Test
@@ -378,7 +378,9 @@ class WatchCheckerTest {
             """);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .contains("no session read again after a notification (1 registrations, 1 events)");
+        .contains(
+            "no session read a znode again after its watch fired (watches set: 1, notifications:"
+                + " 1)");
   }
 
   @Test
@@ -387,10 +389,10 @@ class WatchCheckerTest {
         .contains("index 0: unknown operation lock; expected write");
     assertThat(judge("1 0xa invoke observe -").reason()).contains("index 0: observe has no key");
     assertThat(judge("1 0xa event watch x {'change':'moved'}").reason())
-        .contains("not a known type of watch event");
+        .contains("unknown change type in the watch event");
     String invocation = "1 0xa invoke observe x\n";
     assertThat(judge(invocation + "1 0xa ok observe x {'value':5}").reason())
-        .contains("index 1: the value of observe has no version");
+        .contains("index 1: the result of observe has no version");
   }
 
   @Test

@@ -137,8 +137,8 @@ class WatchOrderTest {
     Guarantee guarantee = expect("missed", changed + own);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was not notified that x was written, although the write by"
-                + " process 1 on n1, from 11.0 ms to 12.0 ms, showed it a later change.");
+            "Session 0xa was not notified that x was written, although the response to the write by"
+                + " process 1 on n1, from 11.0 ms to 12.0 ms, reflected a later change.");
     assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(6);
     expect("missed", changed + CONNECTED + own);
@@ -162,8 +162,8 @@ class WatchOrderTest {
     expectValid(watched + X_WRITTEN + own + looked);
     assertThat(judge(GOOD + watched).reason())
         .isEqualTo(
-            "Notifications arrived in the order of the changes, and each of the 1 events matches a"
-                + " watch.");
+            "Notifications arrived in the order of the changes, and each of the 1 notifications"
+                + " matches a watch.");
     expectValid(watched + X_WRITTEN + Y_WRITTEN + own + TOLD_OF_X + TOLD_OF_Y);
     expect("ordered", watched + X_WRITTEN + Y_WRITTEN + own + TOLD_OF_Y + TOLD_OF_X);
     String failed = "1/n1 0xa invoke observe x\n1/n1 0xa fail observe x\n";
