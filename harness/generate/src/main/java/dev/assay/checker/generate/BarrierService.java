@@ -133,11 +133,11 @@ final class BarrierService extends Store.Randomized implements Service {
     return List.of(
         Plant.of(
             "entered-early",
-            "a client passes the barrier before all have begun to enter",
+            "a client passes the barrier before all clients have begun to enter",
             this::entered),
         Plant.of(
             "left-early",
-            "a client gets out of the barrier before all have asked to leave",
+            "a client gets out of the barrier before all clients have asked to leave",
             this::left));
   }
 

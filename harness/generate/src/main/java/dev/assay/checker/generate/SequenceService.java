@@ -80,7 +80,7 @@ final class SequenceService extends Service.OfSeveral {
     return List.of(
         Plant.of(
             "duplicated",
-            "a number is issued twice",
+            "a sequence number is issued twice",
             script -> {
               String key = any();
               says(script, key, given(script, key));
@@ -88,7 +88,7 @@ final class SequenceService extends Service.OfSeveral {
         new Plant(
             "given-again",
             "duplicated",
-            "a number is issued again after it was dropped",
+            "a sequence number is issued again after it was dropped",
             script -> {
               String key = any();
               long number = given(script, key);
@@ -97,7 +97,7 @@ final class SequenceService extends Service.OfSeveral {
             }),
         Plant.of(
             "out-of-order",
-            "a number is lower than one issued earlier",
+            "a sequence number is lower than one issued earlier",
             script -> {
               String key = any();
               long skipped = number(key);

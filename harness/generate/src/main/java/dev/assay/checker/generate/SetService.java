@@ -23,7 +23,8 @@ final class SetService extends SetStore implements Service {
   @Override
   public List<Plant> plants() {
     return List.of(
-        Plant.of("lost", "an acknowledged element is on no node at the end", this::lost),
+        Plant.of(
+            "lost", "an acknowledged element is missing from every node's final read", this::lost),
         Plant.of("stale", "an element is missing from a read and then reappears", this::comesBack),
         Plant.of("phantom", "a read shows an element that no client added", this::phantom),
         Plant.of("resurrected", "a read shows an element whose add failed", this::resurrected),

@@ -37,7 +37,8 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
     }
     String known = String.join(", ", plants().keySet());
     throw new IllegalArgumentException(
-        "%s has no violation %s; expected one of: %s".formatted(word(), name, known));
+        "the generator for %s has no violation named %s; expected one of: %s"
+            .formatted(word(), name, known));
   }
 
   /** Whether {@link HistorySettings#values} applies. */

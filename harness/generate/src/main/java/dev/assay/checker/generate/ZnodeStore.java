@@ -132,7 +132,7 @@ final class ZnodeStore extends Store.Randomized {
           existing(
               "lost-write",
               "lost-write",
-              "an acknowledged set is never seen",
+              "an acknowledged set operation is never seen",
               (script, path) -> {
                 set(script, path, 1);
                 script.did("get", Map.of("path", path));
@@ -145,7 +145,7 @@ final class ZnodeStore extends Store.Randomized {
           existing(
               "wrong-version",
               "phantom-value",
-              "a set returns a version other than the next one",
+              "a set operation does not return the previous version plus one",
               (script, path) -> set(script, path, 2)),
           existing(
               "created-twice",

@@ -63,7 +63,7 @@ public final class EdnReader {
   public @Nullable Object nextElement() throws IOException {
     Object value = nextOrClosing();
     if (value == null) {
-      throw in.broken("the text ends inside a sequence");
+      throw in.broken("the text ends before a list or vector is closed");
     }
     return value instanceof Closing ? null : value;
   }
@@ -139,7 +139,7 @@ public final class EdnReader {
     }
     String tag = in.token();
     if (tag.isEmpty()) {
-      throw in.broken("a # without a tag (comments begin with ;)");
+      throw in.broken("a # is not followed by a tag (EDN comments begin with ;)");
     }
     return tag.startsWith("'") // A var: #'name.space/name.
         ? new Edn.Symbol(tag.substring(1))
@@ -167,7 +167,7 @@ public final class EdnReader {
   private void deeper() {
     depth++;
     if (depth > DEEPEST) {
-      throw in.broken("nested more than %d deep".formatted(DEEPEST));
+      throw in.broken("values are nested more than %d deep".formatted(DEEPEST));
     }
   }
 
@@ -203,7 +203,7 @@ public final class EdnReader {
   private Map<Object, Object> map(String namespace) throws IOException {
     List<Object> elements = elements('}');
     if (elements.size() % 2 != 0) {
-      throw in.broken("a map with a key and no value");
+      throw in.broken("a map has a key without a value");
     }
     Map<Object, Object> map = new LinkedHashMap<>();
     for (int at = 0; at < elements.size(); at += 2) {

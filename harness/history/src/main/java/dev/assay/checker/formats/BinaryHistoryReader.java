@@ -82,7 +82,8 @@ final class BinaryHistoryReader implements EntrySource {
       throw new HistoryException("a chunk header has a wrong checksum");
     }
     if (length < 0 || stored < 0 || stored > length || length > BinaryForm.LONGEST_CHUNK) {
-      throw new HistoryException("invalid chunk size %d, stored as %d".formatted(length, stored));
+      throw new HistoryException(
+          "invalid chunk size: %d bytes uncompressed, %d bytes stored".formatted(length, stored));
     }
     byte[] bytes = read(stored);
     if (bytes.length < stored) {
@@ -119,7 +120,7 @@ final class BinaryHistoryReader implements EntrySource {
       int inflated = inflater.inflate(content);
       if (inflated != length) {
         throw new HistoryException(
-            "a chunk has %d bytes instead of %d".formatted(inflated, length));
+            "a chunk decompresses to %d bytes instead of %d".formatted(inflated, length));
       }
       return content;
     } catch (DataFormatException e) {

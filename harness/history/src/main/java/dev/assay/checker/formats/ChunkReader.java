@@ -77,7 +77,7 @@ final class ChunkReader {
       case 0 -> {
         long number = column(Column.ACTOR).number();
         if (number < 0 || number > Integer.MAX_VALUE) {
-          throw new HistoryException("the process %d is out of range".formatted(number));
+          throw new HistoryException("the process number %d is out of range".formatted(number));
         }
         yield new Actor.Client((int) number);
       }
@@ -119,7 +119,8 @@ final class ChunkReader {
 
   private Object value(BinaryInput in, int depth) {
     if (depth > BinaryForm.DEEPEST) {
-      throw new HistoryException("nested more than %d deep".formatted(BinaryForm.DEEPEST));
+      throw new HistoryException(
+          "values are nested more than %d deep".formatted(BinaryForm.DEEPEST));
     }
     int kind = in.octet();
     return switch (kind) {

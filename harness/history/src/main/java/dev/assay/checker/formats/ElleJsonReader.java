@@ -49,7 +49,8 @@ final class ElleJsonReader implements EntrySource {
   @Override
   public List<String> notices() {
     return guessed
-        ? List.of("read as elle-cli's JSON, since the file does not start like Assay's format")
+        ? List.of(
+            "the file is read as elle-cli's JSON, since it does not start like Assay's format")
         : List.of();
   }
 

@@ -101,7 +101,7 @@ public final class HistoryFiles {
   private static EntrySource source(InputStream plain, HistoryFormat format, boolean guessed)
       throws IOException {
     return switch (format) {
-      case AUTO -> throw new IllegalArgumentException("the format was not guessed");
+      case AUTO -> throw new IllegalArgumentException("the format auto must be resolved first");
       case JSONL -> new HistoryReader(plain);
       case EDN, KV_EDN -> new EdnHistoryReader(plain);
       case JEPSEN_LOG -> new JepsenLogReader(TextInput.characters(plain));
@@ -134,7 +134,7 @@ public final class HistoryFiles {
     Matcher quoted = OTHER_QUOTES.matcher(bare);
     if (quoted.lookingAt()) {
       throw new HistoryException(
-          "the keys are quoted with %s; JSON needs \", as Python's json.dumps writes it"
+          "the field names are quoted with %s, but JSON needs \"; in Python, use json.dumps"
               .formatted(quoted.group(1)));
     }
     if (bare.startsWith("{")) {

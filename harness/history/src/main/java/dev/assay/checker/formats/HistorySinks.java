@@ -31,7 +31,8 @@ public final class HistorySinks {
       case ELLE_JSON -> new JsonHistoryWriter(out, true, independent);
       case BINARY -> new BinaryHistoryWriter(out);
       case AUTO, JEPSEN_LOG, KV_EDN ->
-          throw new IllegalArgumentException(format.word() + " can be read but not written");
+          throw new IllegalArgumentException(
+              "the format " + format.word() + " can be read but not written");
     };
   }
 }

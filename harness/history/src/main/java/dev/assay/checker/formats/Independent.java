@@ -77,7 +77,7 @@ public final class Independent {
       keyless.set(Math.max(at, partners[at]));
     }
     left.forEach((f, count) ->
-        notices.add("%s operations without a key are ignored: %d".formatted(f, count)));
+        notices.add("%s operations without a key are ignored (%d in all)".formatted(f, count)));
     return keyless;
   }
 

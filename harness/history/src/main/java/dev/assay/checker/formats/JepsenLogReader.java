@@ -57,7 +57,7 @@ final class JepsenLogReader implements EntrySource {
       line++;
       if (text.length() > longestLine) {
         throw new HistoryException(
-            "line %d is longer than %d characters".formatted(line, longestLine));
+            "line %d is longer than the limit of %d characters".formatted(line, longestLine));
       }
       if (text.isBlank()) {
         continue;

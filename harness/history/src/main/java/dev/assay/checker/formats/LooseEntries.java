@@ -158,7 +158,7 @@ final class LooseEntries {
     }
     if (asked != null && !asked.equals(named)) {
       throw new HistoryException(
-          "a completion of %s follows an invocation of %s".formatted(named, asked));
+          "this line completes %s, but the open invocation is of %s".formatted(named, asked));
     }
     return named;
   }
@@ -251,7 +251,7 @@ final class LooseEntries {
   private static Actor actor(Object process) {
     if (process instanceof Long number) {
       if (number < 0 || number > Integer.MAX_VALUE) {
-        throw new HistoryException("the process %d is out of range".formatted(number));
+        throw new HistoryException("the process number %d is out of range".formatted(number));
       }
       return new Actor.Client(number.intValue());
     }

@@ -12,11 +12,11 @@ import java.util.Map;
  */
 public enum Meaning {
   /** A failed compare-and-set gives its reason, and a read of nil means no value. */
-  ASSAY("assay", "as Assay writes it"),
+  ASSAY("assay", "Assay's conventions"),
   /** Jepsen, Knossos and Elle: failed operations are ignored, and nil means unknown. */
-  JEPSEN("jepsen", "as Jepsen's checkers read it"),
+  JEPSEN("jepsen", "Jepsen's conventions"),
   /** Porcupine's logs: a failed compare-and-set means a value mismatch. */
-  PORCUPINE("porcupine", "as porcupine reads it");
+  PORCUPINE("porcupine", "porcupine's conventions");
 
   private static final String FIELD = "meaning";
 

@@ -80,7 +80,7 @@ public record RecordedHistory(History history, Meaning meaning) {
       numbers.put(name, new Actor.Client(next++));
     }
     notices.add(
-        "named clients are reported by number: "
+        "processes that have names are reported by number: "
             + numbers.entrySet().stream()
                 .limit(MOST_NAMED)
                 .map(each -> "%s is process %s".formatted(each.getKey(), each.getValue()))
@@ -110,8 +110,8 @@ public record RecordedHistory(History history, Meaning meaning) {
       return entries;
     }
     notices.add(
-        "the file has only completions: real-time order is not checked, and each operation is"
-            + " reported as its own process, numbered by its position in the file");
+        "the file has only completions and no invocations, so real-time order is not checked; each"
+            + " operation is reported as its own process, numbered by its position in the file");
     List<Entry> invoked = new ArrayList<>();
     for (EntryType type : List.of(EntryType.INVOKE, EntryType.OK)) {
       for (Entry entry : done) {
@@ -162,7 +162,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     if (!whose.isEmpty()) {
       List<String> named = whose.stream().distinct().sorted().limit(MOST_NAMED).toList();
       notices.add(
-          "lines that are not client operations are not checked: %d (from %s)"
+          "lines that are not client operations are not checked (%d in all, from %s)"
               .formatted(whose.size(), String.join(", ", named)));
     }
   }

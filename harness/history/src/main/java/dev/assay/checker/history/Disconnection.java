@@ -41,7 +41,7 @@ public record Disconnection(Entry event, long heardNanos) {
   }
 
   public String reason() {
-    return "The SSH connection to %s was lost (%s), so only the first %d ms were checked."
+    return "The SSH connection to %s was lost (%s), so only the run's first %d ms were checked."
         .formatted(
             event.actor(), Events.fields(event).get("detail"), Math.max(0, heardNanos) / 1_000_000);
   }

@@ -187,7 +187,7 @@ public final class EntryJson {
     }
     throw process == null
         ? missing("process")
-        : new HistoryException("process is neither a number nor a name: " + process);
+        : new HistoryException("the field process is neither a number nor a name: " + process);
   }
 
   private static @Nullable Hint hint(@Nullable Object hint) {
@@ -198,7 +198,7 @@ public final class EntryJson {
           required("value", map.get("value")));
     }
     if (hint != null) {
-      throw new HistoryException("hint is not an object: " + hint);
+      throw new HistoryException("the field hint is not an object: " + hint);
     }
     return null;
   }

@@ -148,7 +148,7 @@ public final class HistoryReader implements EntrySource {
       int searched = end - start;
       if (searched > longestLineBytes) {
         throw new HistoryException(
-            "line %d is longer than %d bytes".formatted(lines + 1, longestLineBytes));
+            "line %d is longer than the limit of %d bytes".formatted(lines + 1, longestLineBytes));
       }
       if (!fill()) {
         return -1;

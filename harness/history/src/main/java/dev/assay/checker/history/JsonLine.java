@@ -21,7 +21,7 @@ public final class JsonLine {
 
   JsonLine value(@Nullable Object value) {
     switch (value) {
-      case null -> throw new IllegalArgumentException("write null inside a value as Nil.NIL");
+      case null -> throw new IllegalArgumentException("a value cannot contain null; use Nil.NIL");
       case String text -> quote(text);
       case Long number -> out.append(number.longValue());
       case Boolean truth -> out.append(truth.booleanValue());

@@ -32,7 +32,7 @@ final class Pairing {
 
   void accept(Entry entry) {
     if (entry.index() <= lastIndex) {
-      broken(entry, "out of order after index %d; indexes must increase".formatted(lastIndex));
+      broken(entry, "this entry follows index %d, but indexes must increase".formatted(lastIndex));
     }
     lastIndex = entry.index();
     if (entry.type() == EntryType.INVOKE) {

@@ -50,7 +50,7 @@ class ElleJsonTest {
   void aGuessIsTold() throws IOException {
     assertThat(Reading.history(FIRST, HistoryFormat.AUTO).notices())
         .containsExactly(
-            "read as elle-cli's JSON, since the file does not start like Assay's format");
+            "the file is read as elle-cli's JSON, since it does not start like Assay's format");
     assertThat(Reading.history(FIRST, HistoryFormat.ELLE_JSON).notices()).isEmpty();
   }
 

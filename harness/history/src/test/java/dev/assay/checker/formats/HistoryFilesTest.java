@@ -99,7 +99,7 @@ class HistoryFilesTest {
     assertThat(history.notices())
         .containsExactly(
             "1 lines without an operation were skipped",
-            "lines that are not client operations are not checked: 1 (from nemesis)");
+            "lines that are not client operations are not checked (1 in all, from nemesis)");
     assertThat(history.entries())
         .extracting(Entry::type)
         .containsExactly(

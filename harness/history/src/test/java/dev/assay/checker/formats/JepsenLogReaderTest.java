@@ -32,6 +32,6 @@ class JepsenLogReaderTest {
     reader.next();
     assertThatThrownBy(reader::next)
         .isInstanceOf(HistoryException.class)
-        .hasMessage("line 2 is longer than 20 characters");
+        .hasMessage("line 2 is longer than the limit of 20 characters");
   }
 }

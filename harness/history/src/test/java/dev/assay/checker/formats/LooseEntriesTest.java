@@ -71,7 +71,7 @@ class LooseEntriesTest {
         "{:process 1 :type :invoke :f :w}{:process 2 :type :invoke} | the field :f is missing",
         "{:process 1 :type :ok} | the field :f is missing",
         "{:process 1 :type :invoke}{:process 2 :type :invoke :f :w} | this line has an :f",
-        "{:process -1 :type :invoke :f :w} | the process -1 is out of range",
+        "{:process -1 :type :invoke :f :w} | the process number -1 is out of range",
         "{:process 1 :f :w} | the field :type is missing",
         "{:process 1 :type :event :f :w} | exists only in Assay's format",
         "{:f :w :type :invoke :value 1}{:f :w :type :invoke :value 1}"

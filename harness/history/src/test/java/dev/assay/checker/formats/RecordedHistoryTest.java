@@ -52,8 +52,9 @@ class RecordedHistoryTest {
         .containsExactly("0", "1", "2");
     assertThat(history.notices())
         .containsExactly(
-            "named clients are reported by number: setup is process 1, b is process 2",
-            "lines that are not client operations are not checked: 2 (from logger, nemesis)");
+            "processes that have names are reported by number: setup is process 1, b is process 2",
+            "lines that are not client operations are not checked (2 in all, from logger,"
+                + " nemesis)");
   }
 
   @Test
@@ -83,8 +84,8 @@ class RecordedHistoryTest {
         "{:process 9, :type :ok, :f :read} | this completion has no open invocation",
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :invoke, :f :read} | while"
             + " another",
-        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | a completion"
-            + " of w follows an invocation of read",
+        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | this line completes"
+            + " w, but the open invocation is of read",
       })
   void whatContradictsItselfIsNamedWithItsLine(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(WRITTEN + "; a comment\n\n" + text))
@@ -242,7 +243,7 @@ class RecordedHistoryTest {
   void otherQuotesThanThoseOfJsonAreNamed(String quote) {
     for (String text : List.of(JSON, LINES)) {
       assertThatThrownBy(() -> Reading.entries(text.replace("\"", quote)))
-          .hasMessageContaining("the keys are quoted with " + quote);
+          .hasMessageContaining("the field names are quoted with " + quote);
     }
   }
 
@@ -302,6 +303,6 @@ class RecordedHistoryTest {
     assertThat(history.entries().getLast().value()).isEqualTo(List.of(1L, 2L));
     assertThat(history.entries()).extracting(Entry::value).contains(Nil.NIL);
     assertThat(history.notices())
-        .containsExactly("refresh operations without a key are ignored: 1");
+        .containsExactly("refresh operations without a key are ignored (1 in all)");
   }
 }

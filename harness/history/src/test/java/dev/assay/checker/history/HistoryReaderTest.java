@@ -75,6 +75,6 @@ class HistoryReaderTest {
     HistoryReader reader = new HistoryReader(bytes(longLine + "\n"), 200_000);
     assertThatThrownBy(reader::next)
         .isInstanceOf(HistoryException.class)
-        .hasMessage("line 1 is longer than 200000 bytes");
+        .hasMessage("line 1 is longer than the limit of 200000 bytes");
   }
 }

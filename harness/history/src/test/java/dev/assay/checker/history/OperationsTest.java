@@ -80,6 +80,7 @@ class OperationsTest {
         .line(EntryType.INVOKE, 1, "read", 3);
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("used before");
     List<Entry> backwards = entries.reversed();
-    assertThatThrownBy(() -> Operations.pair(backwards)).hasMessageContaining("out of order after");
+    assertThatThrownBy(() -> Operations.pair(backwards))
+        .hasMessageContaining("this entry follows index");
   }
 }
