@@ -56,13 +56,15 @@ public final class ExercisedChecker implements Checker {
     String reason =
         askedFor.isEmpty()
             ? "Every kind of operation succeeded; no fault was requested."
-            : "Every kind of operation succeeded, and %s of %s %s proven."
+            : "Every kind of operation succeeded, and %s of %s %s proven to take effect."
                 .formatted(
                     count(proven, "fault", "faults"),
                     count(kinds, "kind", "kinds"),
                     proven == 1 ? "was" : "were");
     reason +=
-        missedLeader(history) ? " No partition cut off the leader; add partition-leader." : "";
+        missedLeader(history)
+            ? " No partition cut off the leader; add the fault partition-leader."
+            : "";
     return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
   }
 
@@ -118,9 +120,9 @@ public final class ExercisedChecker implements Checker {
     Map<String, Object> details = new TreeMap<>(Map.of("gaps", List.copyOf(gaps)));
     missed.ifPresent(cause -> details.put(MissedTraffic.DETAIL, cause));
     int more = gaps.size() - 1;
-    String reason =
-        missed.orElseGet(
-            () -> Words.sentence(gaps.getFirst() + (more == 0 ? "" : ", and " + more + " more")));
+    String others =
+        more == 0 ? "" : " (and " + count(more, "more gap", "more gaps") + " in testing)";
+    String reason = missed.orElseGet(() -> Words.sentence(gaps.getFirst() + others));
     List<String> story = gaps.stream().map(Words::sentence).toList();
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, story, List.of(), details);
   }
@@ -141,7 +143,7 @@ public final class ExercisedChecker implements Checker {
     }
     Events.texts(Events.run(history), "kinds").stream()
         .filter(kind -> !kinds.containsKey(kind))
-        .forEach(kind -> gaps.add("no client invoked %s".formatted(kind)));
+        .forEach(kind -> gaps.add("no client invoked the operation %s".formatted(kind)));
     kinds.forEach((kind, counts) -> {
       if (counts[1] == 0) {
         gaps.add(

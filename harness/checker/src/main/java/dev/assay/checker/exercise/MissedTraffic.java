@@ -26,17 +26,18 @@ public final class MissedTraffic {
     Map<?, ?> fields = Events.fields(entry);
     if (fields.get(Events.BYPASS) instanceof String path) {
       return Optional.of(
-          "Link faults cannot be proven: %s, bypassing Assay's proxy.%s".formatted(path, WAY_OUT));
+          "Link faults cannot be proven to take effect: %s, bypassing Assay's proxy.%s"
+              .formatted(path, WAY_OUT));
     }
     if (!Events.IDLE_ALL.equals(fields.get(Events.IDLE))) {
       return Optional.empty();
     }
     return Optional.of(
         entry.f().equals(FaultKind.ISOLATE_CLIENTS.word())
-            ? "Clients cannot be cut off: none has sent a byte through Assay's proxy. Make the"
+            ? "Clients cannot be cut off: no client has sent a byte through Assay's proxy. Make the"
                 + " clients use only the address that Assay gives them."
-            : "Partitions cannot be proven: no link between nodes has carried a byte, so the nodes"
-                + " communicate in another way or not at all."
+            : "Partitions cannot be proven to take effect: no link that Assay can cut has carried a"
+                + " byte, so the nodes communicate in another way or not at all."
                 + WAY_OUT);
   }
 }

@@ -59,8 +59,8 @@ public final class ProgressChecker implements Checker {
         ? found
         : Guarantee.unknown(
             NAME,
-            ("Failover was not tested: no majority was seen to serve while a proven"
-                    + " fault had removed %s.")
+            ("Failover was not tested: there was no period in which a fault had provably removed %s"
+                    + " and the remaining majority served clients.")
                 .formatted(String.join(" or ", coverage.untested())));
   }
 
@@ -77,10 +77,13 @@ public final class ProgressChecker implements Checker {
     }
     if (failover == 0) {
       return Guarantee.valid(
-          NAME, "Not tested: the system declares no failover.", Map.of("failoverMillis", 0L));
+          NAME,
+          "Not tested: the system does not guarantee failover.",
+          Map.of("failoverMillis", 0L));
     }
     return failover < 0
-        ? Guarantee.valid(NAME, "Not tested: the history declares no failover time.", Map.of())
+        ? Guarantee.valid(
+            NAME, "Not tested: the history does not state how long a failover may take.", Map.of())
         : MajorityProgress.judge(history, faults, failover);
   }
 
@@ -139,13 +142,13 @@ public final class ProgressChecker implements Checker {
       if (judged == 0) {
         return Guarantee.unknown(
             NAME,
-            ("Progress cannot be checked during any of the %d faults that left only a"
-                    + " healthy majority: %s.")
+            ("Progress cannot be checked during any core fault, which leaves only a healthy"
+                    + " majority running (%d started): %s.")
                 .formatted(cores.size(), why));
       }
       return Guarantee.valid(
           NAME,
-          "The remaining majority served within %d ms (%d of %d such faults were checked)."
+          "With a minority dead, the majority served within %d ms (%d of %d core faults checked)."
               .formatted(slowest, judged, cores.size()),
           Map.of("millis", slowest, "judged", judged, "faults", (long) cores.size()));
     }
@@ -156,7 +159,7 @@ public final class ProgressChecker implements Checker {
       if (proven == null || core.deadlineMillis < 0 || proven.time() < 0) {
         return new Said.Nothing(
             proven == null
-                ? "the fault was never proven"
+                ? "the fault was never proven to take effect"
                 : "the history gives no deadline for serving");
       }
       long deadline = proven.time() + core.deadlineMillis * NANOS_PER_MILLI;
@@ -188,7 +191,7 @@ public final class ProgressChecker implements Checker {
         long deadline) {
       Entry ending = core.ending;
       if (ending != null && ending.time() < deadline) {
-        return "the fault lasted only %d ms of the %d ms allowed"
+        return "the fault lasted only %d ms, but the majority has %d ms to serve"
             .formatted((ending.time() - proven.time()) / NANOS_PER_MILLI, core.deadlineMillis);
       }
       if (last.time() < deadline) {
@@ -202,17 +205,19 @@ public final class ProgressChecker implements Checker {
       long half = (proven.time() + deadline) / 2;
       return asked.stream().anyMatch(operation -> operation.invoke().time() <= half)
           ? ""
-          : "no client sent the majority a request early enough";
+          : "no client sent the majority a request in the first half of the time allowed";
     }
 
     private static Guarantee stuck(RecordedFault core, Entry proven, List<OperationRecord> asked) {
       String dead = String.join(", ", core.nodes.stream().sorted().toList());
       OperationRecord first = asked.getFirst();
       return Story.of(
-              "With %s dead and all else healed, none of %d operations on the other nodes succeeded"
-                  + " within %d ms",
+              "With %s dead and all other faults healed, none of %d operations on the other nodes"
+                  + " succeeded within %d ms",
               dead, asked.size(), core.deadlineMillis)
-          .then("A fault left %s dead and all else healed, as proven at %s.", dead, proven.moment())
+          .then(
+              "A fault left %s dead and the rest healthy, as a probe showed at %s.",
+              dead, proven.moment())
           .then(
               "Then %s invoked %s at %s, and %d more %s followed on live nodes.",
               Words.who(first),
@@ -271,8 +276,8 @@ public final class ProgressChecker implements Checker {
       Map<String, Object> details = new TreeMap<>(valid.details());
       details.put("uncheckedMillis", millis);
       String unchecked =
-          ("a minority was removed for %d ms, but the majority was not known to be healthy: one"
-                  + " of its nodes had not answered since an earlier fault.")
+          ("a minority was removed for %d ms, but a node of the majority may still have been"
+                  + " recovering from an earlier fault (it had not answered a client since).")
               .formatted(millis);
       return Guarantee.valid(
           NAME,
@@ -308,7 +313,7 @@ public final class ProgressChecker implements Checker {
               .map(window -> window.getValue() / NANOS_PER_MILLI)
               .toList();
       String answered =
-          "With a minority removed, the majority served within %d ms (%s; %d ms declared)."
+          "With a minority removed, the majority served within %d ms (tested %s; limit: %d ms)."
               .formatted(slowest / NANOS_PER_MILLI, times(served.size()), declared);
       if (others.isEmpty()) {
         return answered;
@@ -316,12 +321,12 @@ public final class ProgressChecker implements Checker {
       long longest = Collections.max(others);
       String why =
           longest <= declared
-              ? ("too briefly: the fault ended, another fault began or the harness stalled"
-                      + " within %d ms, before the majority had answered")
+              ? ("Assay could observe the majority for at most %d ms, too briefly to expect an"
+                      + " answer")
                   .formatted(longest)
               : "the majority's clients sent requests too rarely or too late for a verdict";
       return served.isEmpty()
-          ? "Not tested: a minority was removed %s, but %s (%d ms declared)."
+          ? "Not tested: a minority was removed %s, but %s (failover limit: %d ms)."
               .formatted(times(others.size()), why, declared)
           : "%s Not checked: a minority was also removed %s, but %s."
               .formatted(answered, times(others.size()), why);

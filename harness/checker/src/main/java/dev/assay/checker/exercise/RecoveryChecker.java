@@ -56,7 +56,7 @@ public final class RecoveryChecker implements Checker {
         Guarantee.valid(
             NAME,
             "The system served again %d ms after everything was healed%s."
-                .formatted(slowest, Events.ours(history) ? "" : ", as seen by its clients only"),
+                .formatted(slowest, Events.ours(history) ? "" : ", judging only by its responses"),
             Map.of("millis", slowest)));
   }
 
@@ -94,14 +94,15 @@ public final class RecoveryChecker implements Checker {
       Entry last = failed.getLast();
       return Guarantee.unknown(
           NAME,
-          "%s But the harness itself failed at a step of the fault %s: %s."
+          ("%s The system may not be to blame, because the harness itself failed while it injected"
+                  + " or healed the fault %s: %s.")
               .formatted(invalid.reason(), last.f(), Events.fields(last).get("proof")));
     }
     return left.isEmpty()
         ? invalid
         : Guarantee.unknown(
             NAME,
-            "%s But the fault %s was not proven healed."
+            "%s The system may not be to blame, because the fault %s was not proven healed."
                 .formatted(invalid.reason(), String.join(", ", left)));
   }
 
@@ -191,8 +192,8 @@ public final class RecoveryChecker implements Checker {
     long took = millis(serving);
     long declared = deadlineMillis(healed);
     return Story.of(
-            "The system served again only %d ms after everything was healed; the"
-                + " declared limit is %d ms",
+            "The system took %d ms to serve again after everything was healed; the declared limit"
+                + " is %d ms",
             took, declared)
         .then("Everything was healed at %d ms.", atMillis(healed))
         .then("Then the system had %d ms to serve again.", declared)

@@ -20,9 +20,9 @@ record ClaimedConsistency(Function<Consistency, Checker> checker) implements Che
   public List<Guarantee> check(List<Entry> history, Limits limits) {
     Object named = Events.run(history).get(Events.CONSISTENCY);
     String claimed = named == null ? Consistency.STRICT_SERIALIZABLE.word() : named.toString();
+    String unknown = "The history names an unknown consistency model: " + claimed + ".";
     return Consistency.of(claimed)
         .map(model -> checker.apply(model).check(history, limits))
-        .orElseGet(
-            () -> List.of(Guarantee.unknown(claimed, "There is no such consistency model.")));
+        .orElseGet(() -> List.of(Guarantee.unknown(claimed, unknown)));
   }
 }

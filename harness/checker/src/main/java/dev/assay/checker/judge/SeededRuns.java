@@ -55,7 +55,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
           && run.get("found") instanceof Boolean found) {
         return new Run(bug, level.intValue(), seed, began, operations, faults, found);
       }
-      throw new HistoryException("not a run with a seeded bug: " + json);
+      throw new HistoryException("malformed record of a run with a seeded bug: " + json);
     }
   }
 
@@ -87,7 +87,8 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
       about.forEach((name, value) -> said.put(String.valueOf(name), value));
       return new SeededRuns(said, runs.stream().map(Run::of).toList());
     }
-    throw new HistoryException("no runs with seeded bugs");
+    throw new HistoryException(
+        "expected the results of assay bugs worth: the fields about and runs");
   }
 
   /** The JSON form, with one run per line. */

@@ -19,7 +19,6 @@ import java.util.Set;
  * @param bugs how many bugs were seeded
  */
 public record Worth(long density, OptionalInt found, int bugs) {
-  private static final String HOW = "given the right workload and faults for each";
   private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
 
   /** The number of successful operations that overlapped a fault. */
@@ -51,15 +50,18 @@ public record Worth(long density, OptionalInt found, int bugs) {
     return "%,d operation%s succeeded under faults".formatted(density, density == 1 ? "" : "s");
   }
 
-  /** The measured detection rate in one sentence; it holds for the reference server only. */
+  /** The measured detection rate in words; it holds for the reference server only. */
   public String text() {
     String operations = operations();
     if (found.isEmpty()) {
-      return "Thin run: %s, fewer than is usual in the lightest measured runs."
+      return ("Thin run: %s, fewer than is usual in the lightest runs that Assay was calibrated"
+              + " with, so a bug is easily missed.")
           .formatted(operations);
     }
-    return "%suns with this load find %d of the %d seeded bugs that real nodes can show, %s (%s)."
-        .formatted(thin() ? "Thin run: r" : "R", found.getAsInt(), bugs, HOW, operations);
+    return ("%s%s. By Assay's measurements, that is enough to find %d of the %d seeded bugs"
+            + " (deliberate bugs in the reference server that can occur outside the simulator),"
+            + " given the right workload and faults for each bug.")
+        .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs);
   }
 
   /** The form stored in {@code verdict.json}. */

@@ -104,7 +104,7 @@ final class DeadEnds<S, C> {
     String left =
         kept.size() == places.size()
             ? ""
-            : " (%d of %d configurations: those on the longest paths)"
+            : " (showing %d of %d configurations: those on the longest paths)"
                 .formatted(kept.size(), places.size());
     return new FailureGraph(title + left, nodes, edges);
   }

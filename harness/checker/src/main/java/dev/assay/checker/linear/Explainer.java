@@ -99,7 +99,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         story(key, shown, loose, shape, ends),
         Judging.entries(small),
         details,
-        ends.graph("Not %s: %s".formatted(guarantee, OrderChecker.keyName(key.key()))),
+        ends.graph("Not " + guarantee + (key.key() == null ? "" : ": key " + key.key())),
         ends.known());
   }
 
@@ -138,11 +138,11 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   private String reason(
       OrderChecker.KeyHistory key, List<NamedOperation<C>> shown, String anomaly, int invalidKeys) {
     NamedOperation<C> last = shown.getLast();
-    return "Not %s (%s) on %s: no valid order allows %s%s."
+    return "Not %s (%s)%s: no valid order allows %s%s."
         .formatted(
             guarantee,
             anomaly,
-            OrderChecker.keyName(key.key()),
+            Words.on(key.key()),
             last.sentence(),
             invalidKeys == 1 ? "" : "; %d keys are affected".formatted(invalidKeys));
   }
@@ -160,11 +160,12 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     int left = Math.max(0, shown.size() - LONGEST_STORY);
     for (int at = 0; at < shown.size(); at++) {
       if (left > 0 && at == LONGEST_STORY / 2) {
-        story.add("(Then there were %d more operations.)".formatted(left));
+        story.add("(%d more operations are omitted here.)".formatted(left));
         at += left;
       }
       NamedOperation<C> each = shown.get(at);
-      String on = at == 0 ? " (all on %s)".formatted(OrderChecker.keyName(key.key())) : "";
+      String on =
+          at == 0 && key.key() != null ? " (all operations are on key " + key.key() + ")" : "";
       story.add(
           "%s %s be %s%s."
               .formatted(at == 0 ? "Let" : "Then let", each.name(), each.sentence(), on));
@@ -300,8 +301,8 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
             && shrunk.stream().filter(each -> wanted.equals(produced(each.call()))).count() <= 1) {
           return new Shape(
               "double-cas",
-              ("However, both %s and %s claim to have replaced the value %s, which was written only"
-                      + " once.")
+              ("However, both %s and %s claim to have changed the state from %s, but that state"
+                      + " arose only once.")
                   .formatted(other.name(), last.name(), model.describeState(wanted)));
         }
       }
@@ -331,9 +332,12 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         NamedOperation<C> last, S wanted, NamedOperation<C> newer, S seen, boolean changed) {
       boolean lost = changed && !seenAfter(newer, seen, last);
       String event =
-          changed ? "been acknowledged at" : "seen the newer " + model.describeState(seen) + " by";
+          changed
+              ? "been acknowledged at"
+              : "seen the newer state " + model.describeState(seen) + " and completed at";
       String however =
-          "However, %s had %s %s, before %s began at %s, and no client wrote %s again after that%s."
+          ("However, %s had %s %s, before %s began at %s, and no later operation changed the state"
+                  + " back to %s%s.")
               .formatted(
                   newer.name(),
                   event,
@@ -341,7 +345,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
                   last.name(),
                   Words.begin(last.operation()),
                   model.describeState(wanted),
-                  lost ? "; no client saw " + newer.name() + " afterwards" : "");
+                  lost ? ". No client saw the effect of " + newer.name() + " afterwards" : "");
       boolean reads = reads(last.call());
       String stale =
           order == Order.SESSION && reads

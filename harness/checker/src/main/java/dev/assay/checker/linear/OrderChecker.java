@@ -12,6 +12,7 @@ import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -154,7 +155,8 @@ public final class OrderChecker<S, C> implements Checker {
                   left.addFirst(new Turn(() -> new KeyHistory(prefix + part, own), 1)));
         }
         case Decision.Paused _ -> left.add(new Turn(turn.key(), turn.growth() * GROWTH));
-        case Decision.GaveUp stop -> tally.gaveUp.add(keyName(key.key()) + ": " + stop.why());
+        case Decision.GaveUp stop ->
+            tally.gaveUp.add("Not decided" + Words.on(key.key()) + ": " + stop.why());
         case Decision.NoOrder none -> {
           tally.invalid++;
           tally.first = tally.first == null ? new Invalid(key, none) : tally.first;
@@ -179,7 +181,7 @@ public final class OrderChecker<S, C> implements Checker {
         return decision;
       }
     }
-    throw new IllegalStateException("the last one always decides");
+    throw new IllegalStateException("no decider reached a decision, not even the search");
   }
 
   /**
@@ -236,11 +238,9 @@ public final class OrderChecker<S, C> implements Checker {
       return withOtherKeys(explain(tally.first, tally.invalid, limits), tally);
     }
     if (!tally.gaveUp.isEmpty()) {
-      return Guarantee.unknown(
-          name,
-          "%s (%d of %d keys are undecided)."
-              .formatted(
-                  tally.gaveUp.getFirst(), tally.gaveUp.size(), tally.keys + tally.gaveUp.size()));
+      long all = tally.keys + tally.gaveUp.size();
+      String share = " (%d of %d keys are undecided)".formatted(tally.gaveUp.size(), all);
+      return Guarantee.unknown(name, tally.gaveUp.getFirst() + (all == 1 ? "" : share) + ".");
     }
     if (tally.placed == 0) {
       return Guarantee.unknown(name, NOTHING_SAID);
@@ -284,7 +284,7 @@ public final class OrderChecker<S, C> implements Checker {
     Budget budget = Budget.start(new Limits(millis, limits.memoryBytes()));
     return switch (first.why()) {
       case Decision.Impossible _ when !limits.explains() -> {
-        String reason = "Not " + name + " on " + keyName(first.key().key()) + ".";
+        String reason = "Not " + name + Words.on(first.key().key()) + ".";
         yield Guarantee.invalid(name, "non-" + name, reason, List.of(), List.of());
       }
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
@@ -292,10 +292,6 @@ public final class OrderChecker<S, C> implements Checker {
       case Decision.Contradicted(Finding reason) ->
           Judging.invalid(name, "non-" + name, "Not " + name, reason);
     };
-  }
-
-  static String keyName(@Nullable String key) {
-    return key == null ? "the object" : "key " + key;
   }
 
   /** Looks for a view without a legal order; null if none was found in time. */

@@ -55,7 +55,7 @@ final class Search {
       case SearchResult.GaveUp stop when stop.why().equals(PAUSED) -> new Decision.Paused();
       case SearchResult.GaveUp(String why, int most, long configurations) ->
           new Decision.GaveUp(
-              "%s after %d configurations; the best attempt ordered %d of %d operations"
+              "%s after %d configurations; the longest valid order found has %d of %d operations"
                   .formatted(why, configurations, most, problem.mandatory()));
     };
   }
@@ -124,7 +124,7 @@ final class Search {
     }
     int length = position.writeTo(row);
     if (length < 0) {
-      stopped = "too many operations are concurrent";
+      stopped = "the limit on concurrent operations was reached";
       return Arrival.STOPPED;
     }
     return seen.add(row, length) ? Arrival.NEW : Arrival.KNOWN;
@@ -222,7 +222,7 @@ final class Search {
         used = 0;
       }
       if (chunks.size() > Integer.MAX_VALUE >>> CHUNK_BITS) {
-        throw new IllegalStateException("more than 16 GiB of configurations");
+        throw new IllegalStateException("the search holds more than 16 GiB of configurations");
       }
       int at = ((chunks.size() - 1) << CHUNK_BITS) + used;
       long[] chunk = chunks.getLast();

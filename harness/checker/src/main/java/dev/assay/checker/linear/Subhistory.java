@@ -80,7 +80,7 @@ final class Subhistory<S, C> {
         Model<S, C> model, Order order, List<OperationRecord> all, int[] witness) {
       String fault = fault(model, order, all, witness);
       if (!fault.isEmpty()) {
-        throw new IllegalStateException("the witness is wrong " + fault);
+        throw new IllegalStateException("the order that the checker found is wrong " + fault);
       }
     }
 

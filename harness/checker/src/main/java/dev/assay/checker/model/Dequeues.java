@@ -88,8 +88,8 @@ public final class Dequeues {
     if (!drain.ok()) {
       throw HistoryException.at(
           drain.invoke(),
-          "this model needs the elements that a drain removed, but the outcome of this"
-              + " drain is unknown; try --model total-queue");
+          "this model needs to know which elements a drain removed, but the outcome of this drain"
+              + " is unknown; try --model total-queue");
     }
     if (!(completion.value() instanceof List<?> elements)) {
       throw HistoryException.at(

@@ -39,7 +39,8 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
     return switch (entry.value()) {
       case String text -> text;
       case Nil _ -> "";
-      case null, default -> throw HistoryException.at(entry, "not a string: %s", entry.value());
+      case null, default ->
+          throw HistoryException.at(entry, "the value is not a string: %s", entry.value());
     };
   }
 

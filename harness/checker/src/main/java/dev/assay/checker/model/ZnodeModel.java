@@ -200,10 +200,13 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
     String what =
         switch (call.f()) {
           case "get" ->
-              "get of %s as %s, version %d"
+              "get of %s (returned %s, version %d)"
                   .formatted(call.path(), EntryJson.valueText(call.data()), call.version());
-          case "children" -> "children of %s as %s".formatted(call.path(), call.children());
-          case "exists" -> "exists of %s, version %d".formatted(call.path(), call.version());
+          case "children" -> "listing of %s (children: %s)".formatted(call.path(), call.children());
+          case "exists" ->
+              "exists of %s (found %s)"
+                  .formatted(
+                      call.path(), call.version() < 0 ? "no node" : "version " + call.version());
           case "create" ->
               "create of %s with %s".formatted(call.path(), EntryJson.valueText(call.data()));
           case "set" ->
@@ -216,7 +219,7 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
         };
     return call.error().isEmpty()
         ? what
-        : "%s of %s (%s)".formatted(call.f(), call.path(), call.error());
+        : "%s of %s (error %s)".formatted(call.f(), call.path(), call.error());
   }
 
   @Override

@@ -68,7 +68,9 @@ public final class Remarks {
     }
     return parts.isEmpty()
         ? Optional.empty()
-        : Optional.of("%s, %s".formatted(meaning.whose(), String.join("; ", parts)));
+        : Optional.of(
+            "that %s; the defaults follow %s"
+                .formatted(String.join(", and that ", parts), meaning.whose()));
   }
 
   private static Optional<String> assumedOfCollection(
@@ -76,15 +78,15 @@ public final class Remarks {
     if (model.endsWith("queue") && history.stream().anyMatch(Dequeues::isEmptyPoll)) {
       return Optional.of(
           settings.emptyPolls()
-              ? "that the queue was empty if a dequeue failed with the error empty or"
-                  + " exhausted (--failed-ops drop ignores it)"
+              ? "that the queue was empty if a dequeue failed with the error empty or exhausted"
+                  + " (--failed-ops drop ignores such dequeues)"
               : "that a failed dequeue is ignored (--failed-ops)");
     }
     boolean set = model.startsWith("set");
     if ((set || model.endsWith("counter")) && history.stream().anyMatch(Remarks::isNilRead)) {
       return Optional.of(
           settings.nilIsEmpty()
-              ? "that a read of nil found %s (--nil unknown ignores it)"
+              ? "that a read of nil found %s (--nil unknown ignores such reads)"
                   .formatted(set ? "the empty set" : "0")
               : "that a read of nil is ignored (--nil)");
     }

@@ -39,7 +39,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
   private long possible;
 
   RegisterStream(String key) {
-    this.story = new RegisterStory(Words.of(key));
+    this.story = new RegisterStory(Words.on(key));
     Block beginning = new Block(-1, null, -1);
     Stage absent = new Stage(Nil.NIL, -1, beginning);
     absent.firstEnd = -1;
@@ -294,14 +294,14 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     }
   }
 
-  /** Explains the violations of a register; {@code of} names it, as {@link Words#of} does. */
-  record RegisterStory(String of) {
+  /** Explains the violations of a register; {@code on} names it, as {@link Words#on} does. */
+  record RegisterStory(String on) {
 
     /** A value was seen that was never written or is already forgotten. */
     Violation unknown(OperationRecord operation, Object value) {
       return Story.of(
-              "%s saw %s%s, which was already overwritten or not yet written",
-              operation, text(value), of)
+              "%s saw %s%s, but that value was already overwritten or not yet written",
+              operation, text(value), on)
           .then("%s saw the value %s.", operation, text(value))
           .then(
               "However, by %s that value had been overwritten, or no client had tried to write it.",
@@ -314,8 +314,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
-              "%s shows that %s%s replaced %s, but the register cannot have held %4$s then",
-              operation, text(change.value), of, expected)
+              "%s shows that %s replaced %4$s%3$s, but the register cannot have held %4$s then",
+              operation, text(change.value), on, expected)
           .then("%s showed that the register held %s.", operation, text(change.value))
           .then(
               "Only a compare-and-set from %s, begun at line %d, could write that value.",
@@ -330,7 +330,9 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** Two compare-and-sets replaced a value that was written only once. */
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
       String value = text(stage.value);
-      return Story.of("two compare-and-sets replaced the value %s%s, written only once", value, of)
+      return Story.of(
+              "two compare-and-sets replaced the value %s%s, although it was written only once",
+              value, on)
           .then("A compare-and-set replaced %s, and its effect was observed.", value)
           .then(
               "However, %s showed that another compare-and-set had replaced %s with %s, although"
@@ -343,7 +345,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** A value was seen after another one had replaced it. */
     Violation replaced(OperationRecord operation, Stage stage, Stage later) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, which had already been replaced", operation, value, of)
+      return Story.of("%s saw %s%s, but that value had been replaced", operation, value, on)
           .then(
               "Compare-and-sets changed the value from %s to %s, and a client had seen the"
                   + " new value by line %d.",
@@ -366,7 +368,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       }
       if (last != null && own != null) {
         story.then(
-            "However, %s, which began at %s, showed that other value, and %s, had already ended.",
+            "However, %s showed that other value. It began at %s, when %s had already established"
+                + " the first value (or the start of its compare-and-set chain).",
             last, Words.begin(last), own);
       } else {
         story.then(
@@ -387,7 +390,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
 
     private Story contradicted(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, which another value had already replaced", operation, value, of)
+      return Story.of("%s saw %s%s, but that value had already been replaced", operation, value, on)
           .then("%s read or wrote the value %s.", operation, value)
           .showing(operation);
     }
@@ -397,7 +400,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       String value = text(stage.value);
       return Story.of(
               "a compare-and-set from %s%s was refused although the register held that value",
-              value, of)
+              value, on)
           .then(
               "By line %2$d, the value was %1$s and a compare-and-set from %1$s had been refused.",
               value, stage.heldUntil + 1)
@@ -410,7 +413,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
 
     /** The value of a failed write was seen. */
     Violation failed(OperationRecord operation, Object value) {
-      return Story.of("%s failed, but its value %s%s was seen", operation, text(value), of)
+      return Story.of("%s failed, but its value %s was seen%s", operation, text(value), on)
           .then("A client saw the value %s.", text(value))
           .then("However, %s, the only operation that could write that value, failed.", operation)
           .showing(operation)

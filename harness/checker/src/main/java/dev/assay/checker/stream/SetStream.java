@@ -283,8 +283,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
 
   private Violation turned(OperationRecord read, Object late, Object early) {
     return Story.of(
-            "%s shows %s but not %s, although the missing element was in the set before"
-                + " the other's add began",
+            "%s shows %s but not %s, although %3$s was in the set before the add of %2$s began",
             read, name(late), name(early))
         .then("The add of %s was acknowledged, or a read showed the element.", name(early))
         .then("Then the add of %s began.", name(late))

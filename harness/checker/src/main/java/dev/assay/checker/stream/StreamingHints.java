@@ -49,9 +49,9 @@ public final class StreamingHints<S, C>
   private void look(HintedStream<S, C> object) {
     if (object.stuckAt >= 0) {
       stop(
-          "The order that the server reported does not allow the operation at index %d"
-                  .formatted(object.stuckAt)
-              + ": only a search of the whole history can decide whether another order does.");
+          "The operation at index %d is not legal in the order that the server reported"
+              .formatted(object.stuckAt)
+              + ". Only a search of the whole history can decide whether a legal order exists.");
     }
   }
 
@@ -221,7 +221,7 @@ public final class StreamingHints<S, C>
     /** Commits an operation that the walk has taken. */
     private void settle(HintedItem<C> one) {
       if (one.end() < lastBegin || !second.step(one.call())) {
-        throw new IllegalStateException("the order is wrong at index " + one.start());
+        throw new IllegalStateException("the hinted order is illegal at index " + one.start());
       }
       lastBegin = Math.max(lastBegin, one.start());
       placed++;
@@ -264,7 +264,7 @@ public final class StreamingHints<S, C>
         if (!inTime(several, taken) || !walk.step(one.call())) {
           for (; taken > 0; taken--) {
             if (!walk.back()) {
-              throw new IllegalStateException("a step cannot be taken back");
+              throw new IllegalStateException("the model cannot undo a step");
             }
           }
           return false;

@@ -217,7 +217,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     @Nullable OperationRecord accept(Entry entry) {
       if (entry.index() <= lastIndex) {
         throw HistoryException.at(
-            entry, "out of order after index %d; indexes must increase", lastIndex);
+            entry, "this entry follows index %d, but indexes must increase", lastIndex);
       }
       lastIndex = entry.index();
       if (!(entry.actor() instanceof Actor.Client)) {

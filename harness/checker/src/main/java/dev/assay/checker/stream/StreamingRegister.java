@@ -53,7 +53,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
         ? null
         : "The value %s%s is written a second time at index %d: streaming needs unique values."
             .formatted(
-                EntryJson.valueText(made == null ? Nil.NIL : made), Words.of(key), invoke.index());
+                EntryJson.valueText(made == null ? Nil.NIL : made), Words.on(key), invoke.index());
   }
 
   /** The call that an invocation requests; null for a read. */
@@ -96,8 +96,9 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            ("Only the whole history shows whether some compare-and-sets were right to report a"
-                    + " mismatch (expected values affected: %d). Check it without streaming.")
+            ("The streaming check cannot decide whether some compare-and-sets were right to report"
+                    + " a mismatch (expected values affected: %d). Check the history without"
+                    + " streaming.")
                 .formatted(undecided));
   }
 }

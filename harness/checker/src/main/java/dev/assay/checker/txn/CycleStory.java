@@ -150,16 +150,18 @@ record CycleStory(TxnHistory history, boolean lists) {
       case DependencyGraph.RW -> readWrite(from, to);
       case DependencyGraph.WW_REALTIME ->
           new Reason(
-              "T%1$d's write existed before T%2$d's write was last observed",
+              "T%1$d's write existed before T%2$d's write to the same key was last observed, so"
+                  + " T%2$d's version is newer",
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.WW_FRACTURED ->
           new Reason(
-              "a transaction saw T%1$d's write to one key, but T%2$d's write to another"
-                  + " key that both wrote",
+              "a transaction saw T%1$d's write to one key, but read T%2$d's version of another key"
+                  + " that both wrote, so T%2$d's version is newer",
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.RW_REALTIME ->
           new Reason(
-              "the version that T%1$d read existed before T%2$d's write was last observed",
+              "the version that T%1$d read existed before T%2$d's write to the same key was last"
+                  + " observed, so T%2$d's version is newer",
               onlyKey(from, TxnHistory.READ, to));
       case DependencyGraph.PROCESS ->
           new Reason(

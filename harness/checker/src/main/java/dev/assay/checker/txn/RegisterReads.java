@@ -46,7 +46,10 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
           txn);
     } else if (writer != txn && !history.lastWriteOfKey(writer, history.writerOp[shown])) {
       anomalies.add(
-          AnomalyKind.G1B, what(op, shown) + ", which its writer later overwrote", writer, txn);
+          AnomalyKind.G1B,
+          what(op, shown) + ", which the writing transaction itself overwrote",
+          writer,
+          txn);
     }
   }
 
@@ -67,7 +70,8 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
       if (expected != shown) {
         anomalies.add(
             AnomalyKind.INTERNAL,
-            "a transaction read the register %s as %s after it had written or read %s"
+            ("a transaction read the register %s as %s, although it had last written or read %s"
+                    + " there")
                 .formatted(history.keyOf(op), history.value(shown), history.value(expected)),
             txn);
       }

@@ -23,8 +23,8 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       "No anomaly was found, but there are too many dependencies to check them all.";
 
   private static final String MANY_ORDERS =
-      "No anomaly common to all version orders was found, but there are too many possible orders to"
-          + " check them all.";
+      "The reads do not determine the order of each key's versions, and there are too many possible"
+          + " orders to check them all. No anomaly was found that occurs in every order.";
 
   static TxnAnalysis of(TxnHistory history, boolean lists, Consistency consistency, Meter meter) {
     Anomalies anomalies = new Anomalies();
@@ -46,7 +46,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         if (history.opKind[op] == TxnHistory.WRITE
             && history.outcome[txn] != TxnHistory.FAIL
             && history.writerOp[element] != op) {
-          return "The value %s is written to %s twice, so a read of it is ambiguous."
+          return "The value %s is written to key %s twice, so a read of it is ambiguous."
               .formatted(history.value(element), history.keyOf(op));
         }
       }
@@ -103,7 +103,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         return graph.complete ? search(data, part, graph) : unknown(TOO_MANY);
       }
       return components.cyclic
-          ? unknown("There is a dependency cycle that fits no anomaly class.")
+          ? unknown("A dependency cycle exists, but it matches no known anomaly.")
           : witness(data, components, part, graph);
     }
 
@@ -211,7 +211,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         case NONE -> {
           CycleStory story = new CycleStory(history, lists);
           trial.violation(story).ifPresent(each -> anomalies.addOneOfMany(each, trial.broken()));
-          yield unknown("There is a dependency cycle that fits no anomaly class.");
+          yield unknown("A dependency cycle exists, but it matches no known anomaly.");
         }
       };
     }

@@ -92,7 +92,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
   }
 
   private TxnAnalysis judge(TxnHistory history, Limits limits) {
-    Meter meter = Meter.start(limits, 3L * history.size(), "steps over transactions");
+    Meter meter = Meter.start(limits, 3L * history.size(), "analysis steps");
     return TxnAnalysis.of(history, lists, consistency, meter);
   }
 
@@ -135,7 +135,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return consistency
         .checkedFor()
         .map(covered ->
-            "No anomaly was found in the %d transactions; %s is checked only for %s."
+            "No anomaly was found in the %d transactions, but for %s Assay looks only for %s."
                 .formatted(transactions, name, covered))
         .orElse(
             "The %d transactions have no anomaly that %s prohibits.".formatted(transactions, name));
@@ -153,6 +153,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     List<Consistency> broken = analysis.anomalies().broken();
     List<String> notEven = words(Consistency.weakest(broken));
     String weakest = String.join(" or ", notEven);
+    String weaker = weakest.equals(consistency.word()) ? "" : "; not even " + weakest + " holds";
     List<String> story = new ArrayList<>(first.story());
     for (AnomalyKind kind : against) {
       for (Anomaly each : analysis.anomalies().of(kind)) {
@@ -162,7 +163,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       }
     }
     story.add(
-        "The weakest violated %s %s, so none of these holds: %s."
+        "The weakest violated %s %s, so none of these models holds: %s."
             .formatted(
                 notEven.size() == 1 ? "model is" : "models are",
                 String.join(" and ", notEven),
@@ -174,8 +175,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         consistency.word(),
         Verdict.INVALID,
         first.kind().word(),
-        "Not %s (%s): %s; not even %s holds."
-            .formatted(consistency.word(), first.kind().word(), first.sentence(), weakest),
+        "Not %s (%s): %s%s."
+            .formatted(consistency.word(), first.kind().word(), first.sentence(), weaker),
         story,
         evidence(first, operations),
         details,
@@ -270,7 +271,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         String why =
             right
                 ? "has no value"
-                : "is not allowed in a history of " + (lists ? "list-append" : "registers");
+                : "is not allowed in transactions on " + (lists ? "lists" : "registers");
         throw HistoryException.at(entry, "%s %s", word, why);
       }
       builder.write(key, builder.element(key, value));

@@ -53,7 +53,7 @@ public final class Findings {
             .knowing(worst.known());
       }
     }
-    throw new IllegalStateException("nothing was found");
+    throw new IllegalStateException("no violation of " + guarantee + " was found");
   }
 
   /** Invalid if there is a violation, else unknown if there is a doubt, else valid. */

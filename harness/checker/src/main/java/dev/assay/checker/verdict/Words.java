@@ -3,6 +3,7 @@ package dev.assay.checker.verdict;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Phrases that explanations use to describe operations. */
 public final class Words {
@@ -39,6 +40,11 @@ public final class Words {
   /** " of k" for the key k; empty for a history without keys. */
   public static String of(String key) {
     return key.isEmpty() ? "" : " of " + key;
+  }
+
+  /** " on key k" for the key k; empty for a history without keys. */
+  public static String on(@Nullable String key) {
+    return key == null || key.isEmpty() ? "" : " on key " + key;
   }
 
   /** Capitalizes a text and appends a period. */

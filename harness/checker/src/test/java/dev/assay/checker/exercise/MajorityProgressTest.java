@@ -95,7 +95,7 @@ class MajorityProgressTest {
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.details())
         .containsAllEntriesOf(Map.of("judged", 1L, "faults", 1L, "millis", 3_599L));
-    assertThat(guarantee.reason()).contains("served within 3599 ms (once; 5000 ms declared).");
+    assertThat(guarantee.reason()).contains("served within 3599 ms (tested once; limit: 5000 ms).");
   }
 
   @Test
@@ -104,9 +104,8 @@ class MajorityProgressTest {
     Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
     assertThat(guarantee.reason())
         .endsWith(
-            "Not checked: a minority was also removed once, but too briefly: the fault"
-                + " ended, another fault began or the harness stalled within 1000 ms, before the"
-                + " majority had answered.");
+            "Not checked: a minority was also removed once, but Assay could observe the majority"
+                + " for at most 1000 ms, too briefly to expect an answer.");
   }
 
   @Test
@@ -129,7 +128,7 @@ class MajorityProgressTest {
     String mute = asked("n2", 10_200, 17_900, "info");
     Guarantee none = judge(0, KILLED, mute);
     assertThat(none.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(none.reason()).startsWith("Not tested: the system declares no failover");
+    assertThat(none.reason()).startsWith("Not tested: the system does not guarantee failover");
     assertNothing(judge("null", KILLED, mute));
   }
 

@@ -37,7 +37,8 @@ class ProgressCheckerTest {
   private static void expectUnknown(String why, String... tables) {
     Guarantee guarantee = judge(tables);
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("Progress cannot be checked during any of the", why);
+    assertThat(guarantee.reason())
+        .contains("Progress cannot be checked during any core fault", why);
   }
 
   private static String read(int process, String node, long from, long to, String outcome) {
@@ -50,7 +51,8 @@ class ProgressCheckerTest {
     Guarantee guarantee =
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).contains("Not tested: the history declares no failover time");
+    assertThat(guarantee.reason())
+        .contains("Not tested: the history does not state how long a failover may take");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
   }
 
@@ -80,8 +82,8 @@ class ProgressCheckerTest {
     assertThat(guarantee.anomaly()).isEqualTo("no-progress");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "With n3 dead and all else healed, none of 2 operations on the other nodes succeeded"
-                + " within 5000 ms.");
+            "With n3 dead and all other faults healed, none of 2 operations on the other nodes"
+                + " succeeded within 5000 ms.");
     assertThat(guarantee.story()).hasSize(3);
     assertThat(guarantee.evidence()).hasSize(3);
   }
@@ -116,7 +118,7 @@ class ProgressCheckerTest {
   void aFaultThatWasShorterIsNotJudgedUnlessTheCoreServed() {
     String shorter = BACK.replace("@17000", "@15099");
     expectUnknown(
-        "the fault lasted only 4999 ms of the 5000 ms allowed",
+        "the fault lasted only 4999 ms, but the majority has 5000 ms to serve",
         RUN,
         DEAD,
         read(1, "n1", 10_200, 14_000, "info"),

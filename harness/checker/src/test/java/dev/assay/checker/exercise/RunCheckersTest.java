@@ -92,7 +92,7 @@ class RunCheckersTest {
             .run(List.of("read", "write"), List.of())
             .operation("read", 1L, EntryType.OK);
     assertThat(judge(new ExercisedChecker(), history).reason())
-        .isEqualTo("No client invoked write.");
+        .isEqualTo("No client invoked the operation write.");
     assertThat(judge(new ExercisedChecker(), new RunHistory()).verdict())
         .isEqualTo(Verdict.UNKNOWN);
   }
@@ -118,8 +118,9 @@ class RunCheckersTest {
             .operation("read", 1L, EntryType.OK);
     Guarantee guarantee = judge(new ExercisedChecker(), history);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).isEqualTo("No client invoked write, and 3 more.");
-    assertThat(guarantee.story()).hasSize(4).contains("No client invoked cas.");
+    assertThat(guarantee.reason())
+        .isEqualTo("No client invoked the operation write (and 3 more gaps in testing).");
+    assertThat(guarantee.story()).hasSize(4).contains("No client invoked the operation cas.");
     assertThat((List<?>) guarantee.details().get("gaps")).hasSize(4);
   }
 

@@ -255,7 +255,7 @@ class HistoryGeneratorTest {
     assertThatThrownBy(
             () -> HistoryGenerator.generate(GeneratedModel.SET, settings, List.of("G0"), _ -> {}))
         .hasMessage(
-            "set has no violation G0; expected one of: lost, stale, phantom, failed-add,"
-                + " duplicated, disagreeing");
+            "the generator for set has no violation named G0; expected one of: lost, stale,"
+                + " phantom, failed-add, duplicated, disagreeing");
   }
 }

@@ -59,11 +59,14 @@ final class WorthTest {
         "0 | Thin run: 0 operations succeeded under faults, fewer than is usual in the",
         "1 | Thin run: 1 operation succeeded under faults, fewer than is usual in the",
         "19 | Thin run: 19 operations succeeded under faults, fewer than is usual in the",
-        "20 | Thin run: runs with this load find 0 of the 3 seeded bugs that real nodes can show,",
-        "1999 | Thin run: runs with this load find 1 of the 3 seeded bugs that real nodes can"
-            + " show,",
-        "2000 | Runs with this load find 2 of the 3 seeded bugs that real nodes can show,",
-        "9000000 | Runs with this load find 2 of the 3 seeded bugs that real nodes can show,"
+        "20 | Thin run: 20 operations succeeded under faults. By Assay's measurements,"
+            + " that is enough to find 0 of the 3 seeded bugs",
+        "1999 | Thin run: 1,999 operations succeeded under faults. By Assay's measurements,"
+            + " that is enough to find 1 of the 3 seeded bugs",
+        "2000 | 2,000 operations succeeded under faults. By Assay's measurements,"
+            + " that is enough to find 2 of the 3 seeded bugs",
+        "9000000 | 9,000,000 operations succeeded under faults. By Assay's measurements,"
+            + " that is enough to find 2 of the 3 seeded bugs"
       })
   void aRunIsWorthWhatTheDensestLevelFindsThatItReaches(long density, String text) {
     Worth worth = MADE_UP.worth(density);

@@ -140,7 +140,7 @@ class StoryTest {
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
         .contains("wrote the value expected by c1 are not shown")
-        .contains("both c2 and c3 claim to have replaced the value 160");
+        .contains("both c2 and c3 claim to have changed the state from 160");
   }
 
   @Test
@@ -180,7 +180,7 @@ class StoryTest {
                 .did(3, "read", 1L));
     assertThat(guarantee.anomaly()).isEqualTo("non-monotonic-read");
     assertThat(guarantee.evidence()).hasSizeLessThanOrEqualTo(8);
-    assertThat(guarantee.story().toString()).contains("had seen the newer 2");
+    assertThat(guarantee.story().toString()).contains("had seen the newer state 2");
   }
 
   @Test

@@ -86,7 +86,7 @@ class TreeStoryTest {
         .contains("However, s2 had been acknowledged at")
         .contains("the state is \"data 11 of 3\", version 11, and g3")
         .doesNotContain("n5");
-    assertThat(guarantee.reason()).contains("get of /d/n3 as \"data 10 of 3\", version 10");
+    assertThat(guarantee.reason()).contains("get of /d/n3 (returned \"data 10 of 3\", version 10)");
   }
 
   @Test
@@ -107,7 +107,7 @@ class TreeStoryTest {
     children("/d", all);
     Guarantee guarantee = judge();
     assertThat(guarantee.evidence()).hasSizeLessThanOrEqualTo(6);
-    assertThat(guarantee.reason()).contains("children of /d");
+    assertThat(guarantee.reason()).contains("listing of /d (children:");
     assertThat(guarantee.story().toString()).contains("delete of /d/n3").doesNotContain("/d/n4");
   }
 
@@ -124,7 +124,7 @@ class TreeStoryTest {
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
         .contains("wrote the value expected by s1 are not shown")
-        .contains("claim to have replaced the value version 1")
+        .contains("claim to have changed the state from version 1")
         .doesNotContain("/b");
   }
 

@@ -237,8 +237,8 @@ class RecordedChecksTest {
     ModelSettings settings = settings(recorded.meaning(), Optional.empty());
     assertThat(Remarks.assumed("cas-register", entries, recorded.meaning(), settings))
         .hasValue(
-            "as Jepsen's checkers read it, a failed compare-and-set is ignored (--failed-ops); a"
-                + " read of nil is ignored (--nil)");
+            "that a failed compare-and-set is ignored (--failed-ops), and that a read of nil is"
+                + " ignored (--nil); the defaults follow Jepsen's conventions");
     assertThat(Remarks.assumed("queue", entries, recorded.meaning(), settings)).isEmpty();
     ModelSettings other =
         new ModelSettings(

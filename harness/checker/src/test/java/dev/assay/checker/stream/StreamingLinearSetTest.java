@@ -124,8 +124,7 @@ class StreamingLinearSetTest {
             .did(0, "add", 2L);
     isInvalid(
         lines.ok(3, "read", List.of(1L)).ok(2, "read", List.of(2L)),
-        "shows element 2 but not element 1, although the missing element was in the"
-            + " set before");
+        "shows element 2 but not element 1, although element 1 was in the set before");
   }
 
   @Test

@@ -55,7 +55,7 @@ class ConsistencyTest {
     assertThat(check(FRACTURED_READ, model).verdict()).isEqualTo(fracturedRead);
     assertThat(check(G_SINGLE, model).verdict()).isEqualTo(single);
     Txns serial = new Txns().alone(0, append("x", 1)).alone(0, read("x", 1L));
-    assertThat(check(serial, model).reason()).contains(model + " is checked only for ");
+    assertThat(check(serial, model).reason()).contains(model + " Assay looks only for ");
     assertThat(check(serial, "read-committed").reason()).doesNotContain("only");
   }
 
