@@ -274,7 +274,7 @@ public final class NodeClocks implements AutoCloseable {
       Evidence seen = read(action, true);
       return new Evidence(
           seen.proven(),
-          String.format(Locale.ROOT, "at %.3f times the normal rate, ", 1 + rate) + seen.proof(),
+          String.format(Locale.ROOT, "clock speed is %.3f times normal; ", 1 + rate) + seen.proof(),
           seen.details());
     }
 
@@ -302,8 +302,8 @@ public final class NodeClocks implements AutoCloseable {
         }
         boolean sees = wrong ? Deadline.in(LIMIT).poll(() -> sees(name)) : sees(name);
         boolean proven = reading.good(wrong) && (sees || !wrong);
-        String verb = sees ? "reads" : wrong ? "does not read" : "will read";
-        String seen = "the clock that %s %s is %s".formatted(name, verb, reading.words());
+        String use = sees ? "" : wrong ? " (which it does not use)" : " (for its next start)";
+        String seen = "the libfaketime clock of %s%s is %s".formatted(name, use, reading.words());
         parts.add(new Evidence(proven, seen, Map.of(name, reading.most())));
       }
       return Evidence.all(parts, ", ");
@@ -354,7 +354,7 @@ public final class NodeClocks implements AutoCloseable {
       String words() {
         return String.format(
             Locale.ROOT,
-            "%.0f to %.0f ms ahead of this machine's (target: %.0f)",
+            "%.0f to %.0f ms ahead of this machine's clock (intended: %.0f ms)",
             least,
             most,
             wanted);

@@ -44,12 +44,12 @@ public final class CommandChecks {
           new Check(
               PKILL,
               SSH + " pkill -0 -x NAME",
-              "the ssh user may not signal NAME",
+              "the ssh user is not permitted to send signals to NAME",
               "log in as another user, or give a --fault-command with sudo"),
           new Check(
               SYSTEMCTL,
               SSH + " systemctl is-active NAME",
-              "the systemd unit NAME is not active, so it would not restart this server",
+              "the systemd unit NAME is not active, so starting it would not restart this server",
               "give --fault-command kill.heal=COMMAND and stop.heal=COMMAND"),
           new Check(
               "docker (?:kill|stop) \\{node}",
@@ -66,12 +66,13 @@ public final class CommandChecks {
               SYSTEMCTL,
               SSH + " systemctl start NAME",
               "the heal command `systemctl start NAME` fails",
-              "permit it, or give --fault-command kill.heal=COMMAND and stop.heal=COMMAND"),
+              "let the ssh user run it, or give --fault-command kill.heal=COMMAND and"
+                  + " stop.heal=COMMAND"),
           new Check(
               "docker start \\{node}",
               "docker start {node}",
               "the heal command `docker start` fails",
-              "check your access to the engine"));
+              "check your access to the Docker daemon"));
 
   /** {@code NAME} in the other components stands for the first group of {@code applies}. */
   private record Check(String applies, String command, String problem, String remedy) {

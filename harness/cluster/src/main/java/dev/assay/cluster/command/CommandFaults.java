@@ -106,7 +106,7 @@ public final class CommandFaults implements FaultFamily {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
         return Evidence.unproven(
-            "not injected: %s before the fault, but must exit with 1 (no fault in effect)"
+            "not injected: before the fault, the proof command must exit with 1, but %s"
                 .formatted(before.text()));
       }
     }
@@ -136,7 +136,7 @@ public final class CommandFaults implements FaultFamily {
       }
       Evidence seen = await(node, NOT_IN_EFFECT, "", deadline);
       if (!seen.proven() && has(node, PROOF)) {
-        return failed(node, done + seen.proof() + "; if it needs longer, raise --fault-timeout");
+        return failed(node, done + seen.proof() + "; if healing is slow, raise --fault-timeout");
       }
       String refused = awaitEndpoint(node, deadline);
       if (!refused.isEmpty()) {
@@ -183,7 +183,8 @@ public final class CommandFaults implements FaultFamily {
   private Evidence await(Broken node, int expected, String idBefore, Deadline deadline)
       throws IOException, InterruptedException {
     if (!has(node, PROOF)) {
-      return Evidence.unproven("there is no command %s.proof".formatted(node.kind()));
+      return Evidence.unproven(
+          "no --fault-command %s.proof is given to verify the fault".formatted(node.kind()));
     }
     ShellCommand proof = run(node, PROOF, deadline);
     while (proof.status() != expected) {

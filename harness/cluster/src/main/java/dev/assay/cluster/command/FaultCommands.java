@@ -111,7 +111,8 @@ public record FaultCommands(Map<String, String> commands) {
               SSH.replace("NAME", ssh.substring("ssh:".length()));
           default ->
               throw new IllegalArgumentException(
-                  "--fault-set takes docker, kubectl or ssh:PROGRAM (as ps names it), not " + name);
+                  "--fault-set takes docker, kubectl or ssh:PROGRAM (the process name in ps), not "
+                      + name);
         };
     Map<String, String> commands = new TreeMap<>();
     lines.lines().map(line -> line.split("=", 2)).forEach(pair -> commands.put(pair[0], pair[1]));

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class DamageFaults implements FaultFamily {
   static final Set<ActionKind> KINDS = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
 
-  private static final String NOTHING = " has no file in which it is required to detect damage";
+  private static final String NOTHING = " has no file whose corruption the server must detect";
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
@@ -93,8 +93,8 @@ final class DamageFaults implements FaultFamily {
     seen.add(
         name
             + switch (tried) {
-              case ANSWERS -> " runs with the damage";
-              case DOES_NOT_ANSWER -> " does not run with the damage";
+              case ANSWERS -> " runs with the damaged file";
+              case DOES_NOT_ANSWER -> " does not respond after a restart with the damaged file";
               case HELD -> " is kept down by another fault and has not read the file";
             });
     return new Evidence(there && tried != NodeFaults.Tried.HELD, String.join(", ", seen), details);
@@ -116,7 +116,7 @@ final class DamageFaults implements FaultFamily {
             case SHOWN -> "the file of " + each.getKey() + " is restored";
             case REPLACED -> each.getKey() + " has replaced the damaged data itself";
             case CONTINUED ->
-                each.getKey() + " has written to the damaged file, so it cannot be restored";
+                each.getKey() + " has written to the damaged file, so the file cannot be restored";
           });
     }
     for (String name : action.nodes()) {

@@ -187,7 +187,7 @@ public final class NodeDisk implements AutoCloseable {
       putBack(mount);
     } catch (IOException | TimeoutException e) {
       LOG.warn(
-          "cannot move the data of {} back from its sibling folder {}: {}",
+          "cannot move the node's data back to {} from the sibling folder {}: {}",
           mount,
           BACKING,
           e.toString());

@@ -238,7 +238,7 @@ public final class NodeDisks implements AutoCloseable {
         seen.add(
             loss.bytes() + loss.names() == 0
                 ? "all data on the disk of " + name + " had been synced"
-                : "lost unsynced: %d bytes in %d files and %d directory changes on the disk of %s"
+                : "%d unsynced bytes in %d files and %d unsynced directory changes were lost on %s"
                     .formatted(loss.bytes(), loss.files(), loss.names(), name));
       }
       return new Evidence(
@@ -253,7 +253,7 @@ public final class NodeDisks implements AutoCloseable {
         disk(name).troubles().slowDown(action.id(), nanos);
         long now = disk(name).probe();
         String seen =
-            "a sync on the disk of %s took %s before the fault, and now takes %s"
+            "a test sync on the disk of %s took %s before the fault, and now takes %s"
                 .formatted(name, millis(usual), millis(now));
         boolean proven = now >= nanos && usual < nanos;
         parts.add(new Evidence(proven, seen, Map.of(name, now / NANOS_PER_MILLI)));
@@ -282,7 +282,7 @@ public final class NodeDisks implements AutoCloseable {
             said.isEmpty()
                 ? Evidence.unproven("the disk of " + name + " still accepts writes")
                 : new Evidence(
-                    true, "a write to the disk of " + name + " fails: " + said, Map.of()));
+                    true, "a test write to the disk of " + name + " fails: " + said, Map.of()));
       }
       return Evidence.all(parts, ", ");
     }
@@ -310,7 +310,7 @@ public final class NodeDisks implements AutoCloseable {
         throws IOException, InterruptedException {
       boolean holds = action.kind() == ActionKind.DISK_SLOW;
       if (!holds && action.kind() != ActionKind.DISK_ERROR) {
-        return Evidence.unproven(action.kind() + " cannot wait for a call");
+        return Evidence.unproven(action.kind() + " cannot be triggered by a disk call (at=)");
       }
       if (!holds) {
         excuse(action);
@@ -358,7 +358,7 @@ public final class NodeDisks implements AutoCloseable {
         try {
           long nanos = shortest(name);
           proven &= nanos < PROMPT_NANOS || disk(name).troubles().slow();
-          seen.add("a write and a sync on the disk of " + name + " take " + millis(nanos));
+          seen.add("a test write and sync on the disk of " + name + " take " + millis(nanos));
         } catch (IOException e) {
           boolean other = disk(name).troubles().refusing(Call.WRITE) != 0;
           proven &= other;

@@ -100,7 +100,7 @@ final class BorrowedContainers implements NodeContainers {
     }
     Arguments.refuse(
         places.stream().map(ContainerNetwork::getNetworkID).distinct().count() > 1,
-        "the containers are on different networks: put them on one");
+        "the containers are on different networks: put them on the same network");
     undo.push(() -> Parallel.each(users.ids(), this::start));
     stop();
     if (places.stream().allMatch(BorrowedContainers::fixed)) {

@@ -101,7 +101,7 @@ public record ComposeFile(List<String> compose, JsonNode project) {
       throw new IllegalArgumentException(
           "the services %s must list the same client port first in ports or expose, not %s;"
                   .formatted(nodeServices(), ports)
-              + " if only some are nodes, give those the label "
+              + " if only some services are nodes, give those the label "
               + NODE_LABEL);
     }
     return Integer.parseInt(ports.iterator().next());
@@ -117,8 +117,8 @@ public record ComposeFile(List<String> compose, JsonNode project) {
             if (each.path("external").asBoolean(false)) {
               throw new IllegalArgumentException(
                   name
-                      + " is external, and a run must not change shared resources: let the file"
-                      + " create it");
+                      + " is declared external, and a run must not change shared resources: let the"
+                      + " Compose file create it");
             }
             labels.forEach(((ObjectNode) each).withObjectProperty("labels")::put);
             ((ObjectNode) each).remove("name");

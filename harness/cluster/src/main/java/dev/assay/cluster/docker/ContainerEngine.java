@@ -30,7 +30,7 @@ public final class ContainerEngine implements AutoCloseable {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
 
   /** The likely reason why an engine lacks a feature. */
-  private static final String HINT = " (it runs without its own cgroups)";
+  private static final String HINT = " (it probably runs without its own cgroups)";
 
   private final DockerClient client;
 

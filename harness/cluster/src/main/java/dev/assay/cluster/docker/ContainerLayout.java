@@ -187,7 +187,7 @@ record ContainerLayout(
           }
         }
       }
-      throw new IOException("every address range is in use by another network");
+      throw new IOException("cannot create a Docker network: all address ranges are in use");
     }
 
     private static String create(

@@ -95,7 +95,7 @@ public final class ContainerReaper {
             () -> remover.remove(engine, item.id()),
             () -> all.of(engine).stream().noneMatch(each -> each.id().equals(item.id())),
             OTHERS_TIME);
-        done.add("removed " + kind + " " + item.name() + " of a dead run");
+        done.add("removed " + kind + " " + item.name() + " left by a dead run");
       }
     }
   }

@@ -57,7 +57,7 @@ public final class ImageBuilder {
     if (image.there()) {
       if (!exists(engine, image.name())) {
         throw new EnvironmentException(
-            "the Docker engine has no image %s: build it, or docker pull or load it"
+            "the Docker engine has no image %s: build it, or use docker pull or docker load"
                 .formatted(image.name()));
       }
       return image.name();

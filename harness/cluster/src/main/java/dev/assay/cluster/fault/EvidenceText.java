@@ -49,13 +49,13 @@ public final class EvidenceText {
   /** Describes the control probes over the links that were not cut. */
   public static String control(List<? extends Timed> control) {
     if (control.isEmpty()) {
-      return "; no control link is available";
+      return "; no uncut link was available for comparison";
     }
     List<Link> dead = control.stream().filter(r -> !r.arrived()).map(Timed::link).toList();
     return dead.isEmpty()
-        ? ", while %s took %s"
+        ? "; a test message on the uncut link %s took %s"
             .formatted(control.getFirst().words(), millis(control.getFirst().nanos()))
-        : ", but probes also failed from " + links(dead) + ", which are not cut";
+        : ", but test messages were also lost on uncut links (" + links(dead) + ")";
   }
 
   /** Describes the outcome for a server that should have exited. */
@@ -68,12 +68,12 @@ public final class EvidenceText {
         : "exited, and none of its processes remains";
   }
 
-  /** Formats the highest latency as {@code (at most 0.4 ms)}; empty if nothing arrived. */
+  /** Formats the highest latency as {@code (the slowest took 0.4 ms)}, or "" if none. */
   public static String slowest(Collection<? extends Timed> seen) {
     return seen.stream()
         .filter(Timed::arrived)
         .max(Comparator.comparingLong(Timed::nanos))
-        .map(slowest -> " (at most " + millis(slowest.nanos()) + ")")
+        .map(slowest -> " (the slowest took " + millis(slowest.nanos()) + ")")
         .orElse("");
   }
 
@@ -81,9 +81,9 @@ public final class EvidenceText {
   static String times(
       List<Link> links, List<LinkProbes.Result> before, List<LinkProbes.Result> after, String now) {
     if (links.isEmpty()) {
-      return "all these links are cut by another fault, so nothing was measured";
+      return "not measured: another fault has cut the same links";
     }
-    return "%s took at most %s before, and at least %s %s"
+    return "test messages on the links (%s) took at most %s before the fault, and at least %s %s"
         .formatted(
             links(links),
             millis(before.stream().mapToLong(LinkProbes.Result::nanos).max().orElse(-1)),
@@ -99,14 +99,17 @@ public final class EvidenceText {
     return matrix;
   }
 
-  /** Formats a latency in milliseconds; a negative one as "for ever". */
+  /** Formats a latency in milliseconds; a negative one means that nothing was measured. */
   public static String millis(long nanos) {
-    return nanos < 0 ? "forever" : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
+    return nanos < 0
+        ? "? ms (no measurement)"
+        : String.format(Locale.ROOT, "%.1f ms", nanos / NANOS_PER_MILLI);
   }
 
   /** Describes the probes over links whose cut was healed. */
   public static String reachable(Collection<Link> links, Collection<? extends Timed> seen) {
     boolean alive = seen.stream().allMatch(Timed::arrived);
-    return links(links) + (alive ? " is reachable again" : " is still unreachable") + slowest(seen);
+    String fate = alive ? "arrive again" : "are still lost";
+    return "test messages on the links (%s) %s%s".formatted(links(links), fate, slowest(seen));
   }
 }

@@ -53,7 +53,7 @@ public final class LinkFaults implements FaultFamily {
   /** The number of measurements, of which the shortest counts. */
   private static final int ROUNDS = 3;
 
-  private static final String STILL_CUT = "all these links are still cut by another fault";
+  private static final String STILL_CUT = "not measured: another fault still cuts the same links";
 
   private final LinkProxy proxy;
   private final LinkProbes trials;
@@ -145,9 +145,9 @@ public final class LinkFaults implements FaultFamily {
       boolean silent = dead.stream().noneMatch(LinkProbes.Result::arrived);
       boolean alive = control.stream().allMatch(LinkProbes.Result::arrived);
       String proof =
-          "%s from %s for %d ms (%d probe connections, %d server connections blocked)%s"
+          "%s on the cut links (%s) for %d ms, with %d test and %d server connections open%s"
               .formatted(
-                  silent && moved == 0 ? "no bytes passed" : "bytes passed (" + moved + ")",
+                  silent && moved == 0 ? "no bytes passed" : "data passed (" + moved + " bytes)",
                   EvidenceText.links(action.links()),
                   SILENCE.toMillis(),
                   dead.size(),
@@ -198,12 +198,11 @@ public final class LinkFaults implements FaultFamily {
     ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
     List<LinkProbes.Result> results =
         trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, LIMIT);
+    boolean fast = LinkProbes.below(results, bound);
+    String fate = (fast ? "no longer delayed" : "still delayed") + EvidenceText.slowest(results);
     String proof =
-        EvidenceText.links(open) + " is no longer delayed" + EvidenceText.slowest(results);
-    return new Evidence(
-        LinkProbes.below(results, bound),
-        open.isEmpty() ? STILL_CUT : proof,
-        EvidenceText.matrix(results));
+        "test messages on the links (%s) are %s".formatted(EvidenceText.links(open), fate);
+    return new Evidence(fast, open.isEmpty() ? STILL_CUT : proof, EvidenceText.matrix(results));
   }
 
   private synchronized Evidence reset(FaultAction action) throws IOException, InterruptedException {
@@ -218,7 +217,8 @@ public final class LinkFaults implements FaultFamily {
       boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
       return new Evidence(
           gone && !ends.isEmpty() && seen == probes.size(),
-          "%d connections from %s reset: %d of their sockets remain; %d of %d probes were reset"
+          ("%d connections on the links (%s) were reset, and %d of their sockets remain open; %d of"
+              + " Assay's %d test connections were reset")
               .formatted(
                   ends.size(),
                   EvidenceText.links(action.links()),
@@ -293,15 +293,16 @@ public final class LinkFaults implements FaultFamily {
       long stalls = seen.stream().filter(LinkProbes.Watch::late).count();
       boolean calm = LinkProbes.below(before, _ -> late);
       String proof =
-          "%s at %d %% loss: of %d probes, %d were over 200 ms late; %d connections reset%s; %s"
+          ("on the links (%s) with %d %% loss, Assay sent %d test messages: %d were over 200 ms"
+              + " late, and %d test connections were reset%s; before the fault, %s")
               .formatted(
                   EvidenceText.links(open),
                   loss.percent(),
                   seen.stream().mapToInt(LinkProbes.Watch::tokens).sum(),
                   stalls,
                   seen.stream().filter(LinkProbes.Watch::reset).count(),
-                  each ? "" : ", and some links lost nothing",
-                  "before the fault, all arrived in time" + EvidenceText.slowest(before));
+                  each ? "" : ", but some links lost nothing",
+                  (calm ? "none was late" : "some were late too") + EvidenceText.slowest(before));
       return new Evidence(each && calm, proof, details(proxy.lost(action.id())));
     }
 
@@ -319,11 +320,11 @@ public final class LinkFaults implements FaultFamily {
         calm = seen.stream().allMatch(watch -> !watch.lost() && watch.tokens() == CALM);
       } while (!calm && !deadline.passed());
       String proof =
-          "%s; the fault dropped %d segments and reset %d connections"
+          "%s; the fault dropped %d TCP segments and reset %d connections"
               .formatted(
                   sound.isEmpty()
-                      ? "all these links are still cut or lossy due to another fault"
-                      : "%s %s of %d probes"
+                      ? "not measured: another fault keeps the same links cut or lossy"
+                      : "the links (%s) %s of %d test messages"
                           .formatted(
                               EvidenceText.links(sound),
                               calm ? "lost none" : "still lost some",
@@ -372,7 +373,7 @@ public final class LinkFaults implements FaultFamily {
       List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
       long fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min().orElse(-1);
       String proof =
-          "%d bytes at %d bytes/s: %s"
+          "with %d bytes per message and a limit of %d bytes/s, %s"
               .formatted(
                   size(action), rate(action), EvidenceText.times(open, before, after, "now"));
       long delayed =
@@ -391,11 +392,11 @@ public final class LinkFaults implements FaultFamily {
       boolean fast = LinkProbes.below(results, bound);
       String proof =
           wide.isEmpty()
-              ? "all these links are still cut or throttled by another fault"
-              : "%s %s %d bytes%s"
+              ? "not measured: another fault still cuts or throttles the same links"
+              : "the links (%s) are %s for test messages of %d bytes%s"
                   .formatted(
                       EvidenceText.links(wide),
-                      fast ? "carries" : "is still slow for",
+                      fast ? "fast again" : "still slow",
                       size(action),
                       EvidenceText.slowest(results));
       return new Evidence(fast, proof, EvidenceText.matrix(results));

@@ -31,7 +31,8 @@ public final class LinkUse {
     }
     boolean peers = cut.stream().anyMatch(LinkUse::betweenNodes);
     if (all.stream().filter(link -> betweenNodes(link) == peers).anyMatch(used)) {
-      return with(probes, false, "these links never carried a byte", Events.IDLE, Events.IDLE_CUT);
+      return with(
+          probes, false, "the system never used the cut links", Events.IDLE, Events.IDLE_CUT);
     }
     String why =
         "no link %s ever carried a byte".formatted(peers ? "between nodes" : "of a client");
@@ -40,7 +41,7 @@ public final class LinkUse {
 
   private static Evidence with(
       Evidence probes, boolean proven, String why, String field, String value) {
-    return new Evidence(proven, why + "; probes: " + probes.proof(), probes.details())
+    return new Evidence(proven, why + "; Assay's own test: " + probes.proof(), probes.details())
         .with(field, value);
   }
 }

@@ -81,7 +81,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
     forget(name);
     return new Evidence(
         stopped.proven() || processes.node(name).running().isEmpty(),
-        "the members are %s; %s, and its data is deleted"
+        "the remaining members are %s; %s, and its data is deleted"
             .formatted(String.join(", ", left), stopped.proof()),
         stopped.details());
   }
@@ -113,7 +113,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
     List<String> now = askOthers(name, LIST_LIMIT, other -> complete(other, name));
     processes.node(name).endExcuse(action.id());
     String list =
-        now == null ? "not in any member list" : "the members are " + String.join(", ", now);
+        now == null ? "no member list has the node" : "the members are " + String.join(", ", now);
     return new Evidence(
         now != null && started.proven() && processes.node(name).running().isPresent(),
         started.proof().isEmpty() ? list : started.proof() + "; " + list,

@@ -356,7 +356,7 @@ public final class NodeFaults implements FaultFamily {
 
   private static String fate(FaultyNode node, Life life) {
     if (life.provoked().get()) {
-      return " and killed again";
+      return " and was killed again";
     }
     return endedAgain(node, life)
         ? " and exited during fault " + node.excuses()

@@ -132,7 +132,7 @@ public record NodeHealth(SystemUnderTest system) {
               .filter(line -> !line.isBlank())
               .toList();
       return lines.isEmpty()
-          ? "(it is empty)"
+          ? "(the log is empty)"
           : String.join(" | ", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
     } catch (IOException _) {
       return "(there is no log)";

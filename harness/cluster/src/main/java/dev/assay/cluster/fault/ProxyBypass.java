@@ -93,7 +93,7 @@ public final class ProxyBypass {
       }
       if (untraced(seen).contains(listener)) {
         return Optional.of(
-            "%s accepts short connections on TCP port %d, probably from another node"
+            "%s accepts short-lived connections on TCP port %d, probably from another node"
                 .formatted(seen.owner(listener), listener.local().getPort()));
       }
     }

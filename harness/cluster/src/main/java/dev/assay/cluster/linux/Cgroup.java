@@ -113,7 +113,8 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
       List<String> handed =
           List.of(Files.readString(ROOT.resolve("cgroup.subtree_control")).strip().split(" "));
       if (!handed.containsAll(List.of(CPU, MEMORY))) {
-        return "it needs cpu and memory in " + ROOT.resolve("cgroup.subtree_control");
+        return "it needs the controllers cpu and memory enabled in "
+            + ROOT.resolve("cgroup.subtree_control");
       }
     }
     return parents().stream().allMatch(Files::isWritable)

@@ -122,10 +122,10 @@ public final class NetworkFaults implements FaultFamily {
           boolean silent = !dead.isEmpty() && dead.stream().noneMatch(LinkProbe::arrived);
           boolean alive = control.stream().allMatch(LinkProbe::arrived);
           String proof =
-              ("%s from %s for %d ms (%d probe connections, %d packets dropped, %d of them sent by"
-                      + " the servers)%s")
+              ("%s on the cut links (%s) for %d ms, with %d test connections; the packet filter"
+                  + " dropped %d packets, %d of them sent by the servers%s")
                   .formatted(
-                      silent ? "nothing passed" : "could not confirm that nothing passed",
+                      silent ? "nothing passed" : "Assay could not confirm that nothing passed",
                       EvidenceText.links(links),
                       SILENCE.toMillis(),
                       dead.size(),
@@ -156,7 +156,7 @@ public final class NetworkFaults implements FaultFamily {
           boolean alive = seen.stream().allMatch(LinkProbe::arrived);
           String proof =
               seen.isEmpty()
-                  ? "rules removed; not probed: each link has a node down or another cut"
+                  ? "packet rules removed; no link was tested: each is still cut or has a node down"
                   : EvidenceText.reachable(seen.stream().map(LinkProbe::link).toList(), seen);
           Map<String, Object> details = EvidenceText.matrix(seen);
           details.put(OF_SERVERS, dropped);
@@ -185,7 +185,7 @@ public final class NetworkFaults implements FaultFamily {
     int gone = count - left(before, links);
     return new Evidence(
         gone > 0 && (gone == count || refused > 0),
-        "%d of %d sockets on the links from %s are closed; %d packets rejected"
+        "%d of %d sockets on the links (%s) are closed; the packet filter rejected %d packets"
             .formatted(gone, count, EvidenceText.links(links), refused),
         Map.of("resetEnds", (long) gone, "refused", refused));
   }
@@ -310,7 +310,8 @@ public final class NetworkFaults implements FaultFamily {
       boolean each = !seen.isEmpty() && seen.stream().allMatch(v -> v.arrived() > 0 && !v.whole());
       int arrived = seen.stream().mapToInt(DatagramLossProbe::arrived).sum();
       String proof =
-          "%s at %d %% loss: of %d datagrams, %d were lost (%d before); %d packets dropped"
+          ("on the links (%s) with %d %% loss, Assay sent %d test datagrams, and %d were lost (%d"
+              + " before the fault); the packet filter dropped %d packets")
               .formatted(
                   EvidenceText.links(seen.stream().map(DatagramLossProbe::link).toList()),
                   LinkFaults.percent(action),
@@ -339,7 +340,8 @@ public final class NetworkFaults implements FaultFamily {
       long held = network.held(action.links());
       boolean slow = !seen.isEmpty() && seen.stream().allMatch(probe -> probe.nanos() >= least);
       String proof =
-          "%s took at least %s%s (the fault's minimum is %s)%s; %d packets delayed"
+          ("test messages on the links (%s) took at least %s%s (expected: %s or more)%s; the fault"
+              + " delayed %d packets")
               .formatted(
                   EvidenceText.links(seen.stream().map(LinkProbe::link).toList()),
                   EvidenceText.millis(seen.stream().mapToLong(LinkProbe::nanos).min().orElse(-1)),
@@ -347,7 +349,8 @@ public final class NetworkFaults implements FaultFamily {
                   EvidenceText.millis(least),
                   before.probes().isEmpty()
                       ? ""
-                      : ", compared with the baseline" + EvidenceText.slowest(before.probes()),
+                      : ", compared with those before the fault"
+                          + EvidenceText.slowest(before.probes()),
                   held);
       Map<String, Object> details = EvidenceText.matrix(seen);
       details.put("held", held);
@@ -381,13 +384,13 @@ public final class NetworkFaults implements FaultFamily {
       seen.forEach(probe -> looked.add(probe.link()));
       String proof =
           looked.isEmpty()
-              ? "rules removed; not probed: each link has a node down or another fault"
-              : "%s %s%s%s"
+              ? "packet rules removed; no link was tested: each has a node down or another fault"
+              : "test messages on the links (%s) %s%s%s"
                   .formatted(
                       EvidenceText.links(looked),
-                      sound ? "is back to normal" : "is not back to normal",
+                      sound ? "arrive normally again" : "are still late or lost",
                       EvidenceText.slowest(seen),
-                      lossy ? ", probed with " + DatagramLossProbe.SENT + " datagrams each" : "");
+                      lossy ? " (" + DatagramLossProbe.SENT + " datagrams per link)" : "");
       Map<String, Object> details = lossy ? arrivals(volleys) : EvidenceText.matrix(seen);
       return new Evidence(sound, proof, details);
     }

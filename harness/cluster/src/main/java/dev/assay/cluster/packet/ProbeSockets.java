@@ -56,7 +56,7 @@ final class ProbeSockets {
         // Another program has this port.
       }
       if (tried == ports) {
-        throw new IOException("no free probe port at " + end.address());
+        throw new IOException("no port is free for Assay's test connections at " + end.address());
       }
     }
   }

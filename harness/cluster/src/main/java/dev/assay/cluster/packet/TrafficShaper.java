@@ -74,7 +74,7 @@ final class TrafficShaper implements AutoCloseable {
       }
       step();
     } catch (RuntimeException e) {
-      LOG.error("packets to process {} are no longer delayed", pid, e);
+      LOG.error("packet delaying failed for pid {}, so its packets now pass at once", pid, e);
     } finally {
       release();
     }
@@ -102,7 +102,7 @@ final class TrafficShaper implements AutoCloseable {
     lines.values().forEach(line -> line.release(packet -> decide(packet, true)));
     queue.close();
     if (dropped > 0) {
-      LOG.debug("{} packets to process {} were dropped: the queue was full", dropped, pid);
+      LOG.debug("{} packets for pid {} were dropped: the queue was full", dropped, pid);
     }
   }
 
@@ -112,7 +112,7 @@ final class TrafficShaper implements AutoCloseable {
     try {
       queue.decide(packet, passes);
     } catch (IOException e) {
-      LOG.debug("cannot send the verdict for {}: {}", packet, e.toString());
+      LOG.debug("cannot send the kernel the accept/drop decision for {}: {}", packet, e.toString());
     }
   }
 

@@ -195,7 +195,7 @@ final class NodeProcess implements FaultyNode {
       run.child(name(), state.get());
     }
     if (!own) {
-      throw new IOException(name() + " (pid " + pid + ") did not get its own session");
+      throw new IOException(name() + " (pid " + pid + ") did not get its own session (setsid)");
     }
   }
 

@@ -315,7 +315,9 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     public Held look(Life life) {
       List<ProcessState> threads = ProcessTable.threads(life.processes());
       return new Held(
-          threads.stream().filter(ProcessState::stopped).count(), threads.size(), "in state T");
+          threads.stream().filter(ProcessState::stopped).count(),
+          threads.size(),
+          "stopped (state T)");
     }
   }
 }

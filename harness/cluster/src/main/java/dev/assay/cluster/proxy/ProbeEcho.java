@@ -43,7 +43,7 @@ final class ProbeEcho implements AutoCloseable {
   }
 
   Receipt receipt(long token) {
-    return Arguments.found(expected.get(token), "unexpected probe token: " + token);
+    return Arguments.found(expected.get(token), "unexpected test message: " + token);
   }
 
   void forget(long token) {

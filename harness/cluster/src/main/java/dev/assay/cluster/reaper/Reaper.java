@@ -176,7 +176,7 @@ public final class Reaper {
     long pid = process.pid();
     var _ = Signal.KILL.to(pid);
     boolean gone = Deadline.in(LIMIT).poll(() -> !ProcessTable.lives(pid, process.startTicks()));
-    String what = "process " + pid + " (" + name + ") of the dead run of " + file;
+    String what = "process " + pid + " (" + name + ") of the dead run recorded in " + file;
     done.add(gone ? "killed " + what : what + " could not be killed");
     return gone;
   }

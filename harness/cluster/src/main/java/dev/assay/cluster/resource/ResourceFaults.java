@@ -162,7 +162,7 @@ public final class ResourceFaults implements FaultFamily {
               }
             });
     return felt.evidence((name, times) ->
-        "%s is limited to %d %% of one core, and was throttled in %d periods of 100 ms"
+        "%s is limited to %d %% of one core, and the kernel throttled it in %d periods of 100 ms"
             .formatted(name, percents.get(name), times));
   }
 
@@ -199,7 +199,7 @@ public final class ResourceFaults implements FaultFamily {
 
     @Override
     public String toString() {
-      return "%.1f MB (it used %.1f MB)".formatted(bytes / MEGABYTE, used / MEGABYTE);
+      return "%.1f MB (it used %.1f MB before)".formatted(bytes / MEGABYTE, used / MEGABYTE);
     }
   }
 

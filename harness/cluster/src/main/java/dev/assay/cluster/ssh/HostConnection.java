@@ -102,7 +102,7 @@ final class HostConnection {
     } catch (IOException e) {
       String why = ssh.failure(String.valueOf(e.getMessage()));
       ssh.close();
-      throw host().problem("the agent did not start: " + why);
+      throw host().problem("Assay's agent process did not start: " + why);
     }
     var _ = channel.closed().thenAccept(this::lost);
   }
@@ -170,7 +170,7 @@ final class HostConnection {
     for (int count = 0; !line.toString().endsWith(AgentMain.GREETING); count++) {
       int next = ssh.process().getInputStream().read();
       if (next < 0 || count > MOST_BANNER_BYTES) {
-        throw new IOException("it printed no greeting");
+        throw new IOException("it never reported that it was ready");
       }
       line.append((char) next).delete(0, Math.max(0, line.length() - AgentMain.GREETING.length()));
     }

@@ -61,7 +61,7 @@ record HostSurvey(
     String address = found.getOrDefault("address", "");
     String directory = found.getOrDefault("directory", "");
     if (!machine.equals("Linux " + arch)) {
-      throw host.problem("it runs " + machine + ", but the programs to copy need Linux " + arch);
+      throw host.problem("it runs " + machine + ", but Assay copies programs for Linux " + arch);
     }
     if (found.containsKey("missing")) {
       throw host.problem("the program " + found.get("missing") + " is missing: install it");
@@ -72,7 +72,9 @@ record HostSurvey(
               .formatted(address, host.name()));
     }
     if (!directory.matches("/[\\w./@+-]+")) {
-      throw host.problem("its directory may contain only letters, digits and ./@+-_: " + directory);
+      throw host.problem(
+          "the path of Assay's directory may contain only letters, digits and ./@+-_: "
+              + directory);
     }
     String port = found.getOrDefault("port", "");
     return new HostSurvey(

@@ -184,7 +184,7 @@ final class RpcChannel {
       while (!closed.isDone()) {
         int length = in.readInt();
         if (length < 0 || length > MOST_FRAME_BYTES) {
-          throw new IOException("invalid frame length: " + length);
+          throw new IOException("invalid RPC frame length: " + length);
         }
         byte[] frame = new byte[length];
         in.readFully(frame);
@@ -215,7 +215,7 @@ final class RpcChannel {
         out.flush();
       }
     } catch (IOException | InterruptedException e) {
-      LOG.debug("cannot write: {}", e.toString());
+      LOG.debug("cannot write to the SSH connection: {}", e.toString());
       close("it was closed");
     }
   }

@@ -60,6 +60,7 @@ final class ComposeFileTest {
     assertThatThrownBy(() -> host.privateCopy(Map.of()))
         .hasMessageStartingWith("web uses the host");
     ComposeFile file = of(PROJECT.replace("\"name\": \"precious\"", "\"external\": true"));
-    assertThatThrownBy(() -> file.privateCopy(Map.of())).hasMessageStartingWith("data is external");
+    assertThatThrownBy(() -> file.privateCopy(Map.of()))
+        .hasMessageStartingWith("data is declared external");
   }
 }

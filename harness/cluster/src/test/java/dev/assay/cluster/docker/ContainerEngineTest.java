@@ -106,7 +106,8 @@ final class ContainerEngineTest {
             .containsOnlyKeys(ActionKind.CPU, ActionKind.MEMORY, ActionKind.PAUSE)
             .containsEntry(
                 ActionKind.PAUSE,
-                "the container engine cannot freeze containers (it runs without its own cgroups)");
+                "the container engine cannot freeze containers (it probably runs without its own"
+                    + " cgroups)");
       }
     }
   }

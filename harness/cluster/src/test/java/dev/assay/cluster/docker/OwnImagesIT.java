@@ -178,6 +178,7 @@ final class OwnImagesIT {
     assertThatThrownBy(() -> open("assay-it-none:1"))
         .isInstanceOf(EnvironmentException.class)
         .hasMessage(
-            "the Docker engine has no image assay-it-none:1: build it, or docker pull or load it");
+            "the Docker engine has no image assay-it-none:1: build it, or use docker pull or docker"
+                + " load");
   }
 }

@@ -72,7 +72,8 @@ class EndpointTest {
           .contains("is unreachable (closed at once)");
       CompletableFuture<Evidence> next = new CompletableFuture<>();
       cluster.inject(kill, next::complete);
-      assertThat(next.get(1, TimeUnit.MINUTES).proof()).contains("an earlier heal failed");
+      assertThat(next.get(1, TimeUnit.MINUTES).proof())
+          .contains("an earlier fault could not be healed");
     }
     assertThat(left).extracting(StillBroken::node).containsExactly("n1");
   }

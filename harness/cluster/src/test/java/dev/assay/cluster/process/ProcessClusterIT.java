@@ -226,7 +226,8 @@ final class ProcessClusterIT {
     Evidence evidence = inject(cut);
     assertThat(evidence.proven()).as(evidence.proof()).isTrue();
     assertThat(evidence.proof())
-        .startsWith("no bytes passed from n1 to n2, n3; n2 to n1; n3 to n1 for 300 ms");
+        .startsWith(
+            "no bytes passed on the cut links (n1 to n2, n3; n2 to n1; n3 to n1) for 300 ms");
     assertThat(evidence.details()).containsEntry("n1->n2 peer", "nothing");
     assertThat(evidence.details().get("n2->n3 peer")).isInstanceOf(Double.class);
     Evidence healed = heal(cut);

@@ -76,6 +76,6 @@ final class RpcChannelTest {
         new RpcChannel(
             new ByteArrayInputStream(length), OutputStream.nullOutputStream(), RpcChannel.SILENCE);
     channel.start();
-    assertThat(channel.closed().join()).contains("invalid frame length: 2130706432");
+    assertThat(channel.closed().join()).contains("invalid RPC frame length: 2130706432");
   }
 }
