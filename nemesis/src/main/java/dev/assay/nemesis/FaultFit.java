@@ -81,7 +81,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     List<String> notes = new ArrayList<>();
     if (policy.paced()) {
       notes.add(
-          "faults last %s, %s apart, for %s"
+          "faults last %s, with pauses of %s, in a run of %s"
               .formatted(
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
     } else if (usual.duration().leastMillis() > DURATION.mostMillis() && !spec.faults().isEmpty()) {
@@ -92,8 +92,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     }
     if (!policy.keepsData() && !spec.faults().isEmpty()) {
       notes.add(
-          "limited: the system keeps no data across restarts, so a fault restarts a minority at"
-              + " most, and waits until all nodes serve");
+          "limited: the system keeps no data across restarts, so each fault restarts at most a"
+              + " minority of the nodes, and begins only when all nodes serve");
     }
     long flapping =
         run.plan().stream()
@@ -101,14 +101,14 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             .count();
     if (flapping > 0) {
       notes.add(
-          "flapping: %d of the %d planned faults (alternately healed and cut)"
+          "flapping: %d of the %d planned faults (their links are alternately healed and cut)"
               .formatted(flapping, run.plan().size()));
     }
     return notes;
   }
 
   private static String noRoom(FaultPolicy policy, RunSpec spec, int named) {
-    return "a run of %s is too short for %s of %s, %s apart: use --time-limit %s"
+    return "a run of %s is too short for %s lasting %s, with pauses of %s: use --time-limit %s"
         .formatted(
             TimeRange.text(spec.timeLimitMillis()),
             named > 1 ? named + " faults" : "a fault",

@@ -128,7 +128,7 @@ public final class FaultKinds {
       }
       // A reset is proven by the clients' connections too.
       if (!clients && (kind == FaultKind.ISOLATE_CLIENTS || kind == FaultKind.RESET)) {
-        return "the clients follow the leader, and faults do not affect their links";
+        return "the clients follow the leader over links that faults do not affect";
       }
       if (kind.cutsPeers() && !peers) {
         return "faults can affect only client links here, not links between nodes";
@@ -149,7 +149,8 @@ public final class FaultKinds {
       } else if (!word.equals(NONE)) {
         kinds.add(named(word, nodes, means).word());
       } else if (words.size() > 1) {
-        throw new IllegalArgumentException("none cannot be combined with other faults: " + words);
+        throw new IllegalArgumentException(
+            "--faults none cannot be combined with other faults: " + words);
       }
     }
     return List.copyOf(kinds);

@@ -273,7 +273,7 @@ public final class PlannedNemesis implements Nemesis {
   public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
     @Nullable Active ended = active.remove(fault.id());
     if (ended == null) {
-      done.accept(notApplied(fault, "end", "it was not active"));
+      done.accept(notApplied(fault, "end", "the fault was not active"));
       return;
     }
     ended.ending = true;
@@ -284,7 +284,7 @@ public final class PlannedNemesis implements Nemesis {
     }
     ended.answer(
         ended.action == null || ended.failed == null
-            ? notApplied(fault, "begin", "it ended before it took effect")
+            ? notApplied(fault, "begin", "the fault ended before it took effect")
             : report(fault, "begin", ended.action, ended.failed));
     finish(ended, done);
   }
@@ -298,7 +298,7 @@ public final class PlannedNemesis implements Nemesis {
     }
     if (action == null) {
       queue(ended.kind).release(fault.id());
-      done.accept(notApplied(fault, "end", "it never took effect"));
+      done.accept(notApplied(fault, "end", "the fault never took effect"));
     } else if (restarted != null) {
       queue(ended.kind).release(fault.id());
       done.accept(report(fault, "end", action, restarted));
@@ -340,7 +340,7 @@ public final class PlannedNemesis implements Nemesis {
       value.put(Parameters.FLAP_MILLIS, millis);
       value.put(
           "proof",
-          "%s; then flapping: alternately healed and cut, every %s ms"
+          "%s; then flapping: the links were alternately healed and cut, every %s ms"
               .formatted(evidence.proof(), millis));
     }
     value.put("nodes", action.nodes());

@@ -153,7 +153,9 @@ public final class Schedule {
       boolean inTurns,
       FaultPolicy policy) {
     if (timeLimit.isNegative() || timeLimit.isZero() || nodes.isEmpty()) {
-      throw new IllegalArgumentException("no plan for %s on nodes %s".formatted(timeLimit, nodes));
+      throw new IllegalArgumentException(
+          "a fault plan needs a positive time limit and nodes, not %s and %s"
+              .formatted(timeLimit, nodes));
     }
     List<FaultKind> known =
         new ArrayList<>(kinds.stream().map(FaultKind::named).distinct().toList());

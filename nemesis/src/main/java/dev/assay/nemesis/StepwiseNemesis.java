@@ -79,7 +79,7 @@ public final class StepwiseNemesis implements Nemesis {
   private void inject(PlannedFault fault, String obstacle, Consumer<Map<String, Object>> done) {
     PlannedNemesis own = nemeses.get(fault.id());
     if (own == null || !obstacle.isEmpty()) {
-      String why = own == null ? "it ended before it began" : obstacle;
+      String why = own == null ? "the fault ended before it could be injected" : obstacle;
       done.accept(PlannedNemesis.notApplied(fault, "begin", why));
     } else {
       own.begin(cast(fault), whenServing(fault, PlanStep.SERVE, done));
@@ -90,7 +90,7 @@ public final class StepwiseNemesis implements Nemesis {
   public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
     PlannedNemesis own = nemeses.remove(fault.id());
     if (own == null) {
-      done.accept(PlannedNemesis.notApplied(fault, "end", "it was not active"));
+      done.accept(PlannedNemesis.notApplied(fault, "end", "the fault was not active"));
     } else {
       own.end(fault, whenServing(fault, PlanStep.REJOIN, done));
     }

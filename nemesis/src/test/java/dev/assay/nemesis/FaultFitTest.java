@@ -98,11 +98,14 @@ class FaultFitTest {
     assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), List.of()), usual))
         .singleElement()
         .asString()
-        .endsWith("is too short for a fault of 66s-90s, 12s-24s apart: use --time-limit 289s");
+        .endsWith(
+            "is too short for a fault lasting 66s-90s, with pauses of 12s-24s: use --time-limit"
+                + " 289s");
     assertThatThrownBy(
             () -> fitted(new FaultFit(ASKED, true), usual, List.of("kill", "pause"), 3, 5, 1))
         .hasMessage(
-            "a run of 5s is too short for 2 faults of 2s-8s, 500ms apart: use --time-limit 18s");
+            "a run of 5s is too short for 2 faults lasting 2s-8s, with pauses of 500ms: use"
+                + " --time-limit 18s");
   }
 
   @ParameterizedTest

@@ -174,7 +174,8 @@ class ScheduleTest {
   @Test
   void noKindGivesAnEmptyPlanAndNonsenseIsRefused() {
     assertThat(draw(List.of(), HALF_A_MINUTE, 1)).isEmpty();
-    assertThatThrownBy(() -> draw(MIXED, Duration.ZERO, 1)).hasMessageContaining("no plan");
+    assertThatThrownBy(() -> draw(MIXED, Duration.ZERO, 1))
+        .hasMessageContaining("a fault plan needs");
     assertThatThrownBy(() -> draw(List.of("quake"), HALF_A_MINUTE, 1))
         .hasMessageContaining("unknown kind of fault: quake");
   }

@@ -88,7 +88,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   private static Object field(Operation operation, String name) {
     Object field = operation.value() instanceof Map<?, ?> map ? map.get(name) : null;
     if (field == null) {
-      throw new IllegalArgumentException("there is no %s: %s".formatted(name, operation));
+      throw new IllegalArgumentException(
+          "the field %s is missing in %s".formatted(name, operation));
     }
     return field;
   }

@@ -79,7 +79,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     if (value.get(field) instanceof String text) {
       return text;
     }
-    throw new IllegalArgumentException("there is no %s: %s".formatted(field, value));
+    throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, value));
   }
 
   private String path(String path) {

@@ -55,7 +55,7 @@ interface TreeWorkload extends Workload {
     if (operation.value() instanceof Map<?, ?> map && map.get(field) instanceof Long number) {
       return number;
     }
-    throw new IllegalArgumentException("there is no %s: %s".formatted(field, operation));
+    throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, operation));
   }
 
   /** A generator whose state follows the entries of clients. */

@@ -58,7 +58,8 @@ public final class Workloads {
   /** Throws {@link IllegalArgumentException} unless the reference server can run it. */
   public static String simulated(String name) {
     if (transactional().contains(name)) {
-      throw new IllegalArgumentException("the reference server has no transactions for " + name);
+      throw new IllegalArgumentException(
+          "the reference server lacks the transactions for the workload " + name);
     }
     return named(name).name();
   }
@@ -85,7 +86,8 @@ public final class Workloads {
    */
   public static Workload named(String name, String scope) {
     if (!scope.matches("[A-Za-z0-9-]{1,100}")) {
-      throw new IllegalArgumentException("a scope must be letters, digits and dashes: " + scope);
+      throw new IllegalArgumentException(
+          "a run's data prefix (scope) must be letters, digits and dashes: " + scope);
     }
     return create(kind(name), new NodePaths(scope));
   }

@@ -153,7 +153,7 @@ class BankOperationsTest {
     assertThatThrownBy(() -> outcome(new Operation("open", null, OPEN.value())))
         .hasMessageContaining("a bank needs a key");
     assertThatThrownBy(() -> outcome(new Operation("open", "b", null)))
-        .hasMessageContaining("there is no balance");
+        .hasMessageContaining("the field balance is missing");
     assertThatThrownBy(() -> outcome(new Operation("rob", "b", null))).hasMessageContaining("rob");
   }
 }

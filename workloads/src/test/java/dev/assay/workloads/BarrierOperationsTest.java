@@ -83,6 +83,6 @@ class BarrierOperationsTest {
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", null, null)))
         .hasMessageContaining("a round needs a key");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", "b", null)))
-        .hasMessageContaining("there is no party");
+        .hasMessageContaining("the field party is missing");
   }
 }

@@ -112,7 +112,7 @@ class ElectionOperationsTest {
     assertThatThrownBy(() -> outcome(new Operation("campaign", null, Map.of("candidate", 1L))))
         .hasMessageContaining("an election needs a key");
     assertThatThrownBy(() -> outcome(new Operation("lead", "e0", null), DONE))
-        .hasMessageContaining("there is no candidate");
+        .hasMessageContaining("the field candidate is missing");
     assertThatThrownBy(() -> outcome(new Operation("vote", "e0", null)))
         .hasMessageContaining("vote");
   }

@@ -144,7 +144,7 @@ class LockOperationsTest {
     assertThatThrownBy(() -> plain(new Operation("acquire", null, Map.of("item", 1L))))
         .hasMessageContaining("a lock needs a key");
     assertThatThrownBy(() -> plain(new Operation("acquire", "l0", null)))
-        .hasMessageContaining("there is no item");
+        .hasMessageContaining("the field item is missing");
     assertThatThrownBy(() -> plain(new Operation("steal", "l0", Map.of("item", 1L))))
         .hasMessageContaining("steal");
   }

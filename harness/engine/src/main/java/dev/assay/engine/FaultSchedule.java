@@ -154,7 +154,7 @@ public final class FaultSchedule {
     boolean atCall = all.containsKey(PlanStep.AT);
     require(
         !atCall || step.kind().matches("disk-slow|disk-error"),
-        "at= needs disk-slow or disk-error");
+        "at= works only with the faults disk-slow and disk-error");
     require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
     require(
         !all.containsKey(PlanStep.WHEN) || all.containsKey(PlanStep.ROLES), "when= needs roles=");
@@ -229,6 +229,6 @@ public final class FaultSchedule {
         "no node has the role " + role + " during startup: name the nodes n1, n2, ...");
     UsageException.refuse(
         !role.equals("leader") && role.charAt(1) - '0' > (named ? nodes : nodes - 1),
-        "the schedule names %s, but there are only %d nodes".formatted(role, nodes));
+        "the schedule names the node %s, but there are only %d nodes".formatted(role, nodes));
   }
 }

@@ -137,8 +137,9 @@ public final class FollowedCheck {
       OpenState state = checker.openState();
       String line =
           "%4d s: %d lines, %d operations".formatted(reportedMillis / 1000, entries, operations)
-              + "; in memory: %d open, %d values,".formatted(state.open(), state.values())
-              + " %d with unknown outcome".formatted(state.adrift());
+              + "; in memory: %d open operations, %d values,"
+                  .formatted(state.open(), state.values())
+              + " %d operations with unknown outcome".formatted(state.adrift());
       source.progress().accept(line);
     }
   }

@@ -303,7 +303,7 @@ public record RunRequest(
     }
     String subject = "the system " + name;
     if (brought != null || !name.equals(DEFAULTS.system())) {
-      refuse(!seeded.isEmpty(), subject + " has no seeded bugs: " + seeded);
+      refuse(!seeded.isEmpty(), subject + " has no seeded bugs: omit --bug " + seeded);
       boolean runs =
           brought == null || brought instanceof DescribedSystem || where.runs(brought, settings);
       refuse(!runs, subject + " runs only as local processes: use --cluster process");

@@ -99,8 +99,8 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
         !hosts(own.hosts()).isEmpty()
             && !(own.endpoints().isEmpty()
                 && (own.compose() + own.server() + own.plugin()).isEmpty()),
-        "--hosts runs a built-in system or a description: omit --endpoints, --compose, --server and"
-            + " --plugin");
+        "--hosts runs a built-in system or a description file: omit --endpoints, --compose,"
+            + " --server and --plugin");
   }
 
   /** Parses hosts, and rejects duplicates. */

@@ -37,7 +37,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     steps = List.copyOf(steps);
     Arguments.refuse(
         periodMillis <= 0 || steps.isEmpty(),
-        "a scripted fault schedule needs a period and faults");
+        "a scripted fault schedule needs a positive period and at least one fault");
   }
 
   /** The distinct kinds of its faults. */

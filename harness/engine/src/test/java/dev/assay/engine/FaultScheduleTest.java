@@ -39,7 +39,7 @@ class FaultScheduleTest {
           kill -1 1 | whole milliseconds
           kill 1 1 role=f1 | roles
           kill 1 1 roles=boss | is not a valid value for roles
-          kill 1 1 at=write:x | at= needs disk-slow
+          kill 1 1 at=write:x | at= works only with the faults disk-slow
           kill 1 1 when=role:leader | when= needs roles=
           kill 1 1 waitMillis=30000 | at most 20000
           kill 1 1 withNext=true+true | takes one value

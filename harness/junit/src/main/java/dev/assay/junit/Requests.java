@@ -106,7 +106,7 @@ record Requests(
     }
     if (!test.system().isEmpty() || !test.file().isEmpty()) {
       String other = test.file().isEmpty() ? "system" : "file";
-      throw new UsageException("give either server or " + other);
+      throw new UsageException("@AssayTest takes either server or " + other);
     }
     OwnServer server = made(test.server());
     return new ChosenRun.Brought(UsageException.unlessGiven(() -> new OwnSystem(server)), again);

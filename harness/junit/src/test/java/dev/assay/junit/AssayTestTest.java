@@ -188,8 +188,8 @@ final class AssayTestTest {
     assertWrong("nodes", "--nodes must be between 1 and 9, not 12");
     assertWrong("settings", "a setting must be key=value, not latencyMicros");
     assertWrong("simulatedServer", "http-registers runs only as local processes");
-    assertWrong("twoSystems", "give either server or system");
-    assertWrong("notServed", "it supports register, register-local");
+    assertWrong("twoSystems", "@AssayTest takes either server or system");
+    assertWrong("notServed", "supported workloads: register, register-local");
     assertWrong("unmade", "Unmade needs an accessible constructor without parameters");
     assertWrong("noDistribution", "set ASSAY_HOME (or -Dassay.home) to an unpacked release");
   }

@@ -99,7 +99,7 @@ public abstract class InstalledSystem implements SystemUnderTest {
   @Override
   public final Map<String, String> unsupportedWorkloads() {
     Map<String, String> unsupported = WorkloadCalls.unsupported(operations);
-    unsupported.put("register-local", "it guarantees no order for plain reads");
+    unsupported.put("register-local", "the system guarantees no order for plain reads");
     return unsupported;
   }
 

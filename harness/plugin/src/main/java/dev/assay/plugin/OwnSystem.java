@@ -255,7 +255,7 @@ public final class OwnSystem implements SystemUnderTest {
     Map<String, String> unsupported = WorkloadCalls.unsupported(server.operations());
     for (String workload : WorkloadCheckers.names()) {
       if (!declared.contains(workload)) {
-        unsupported.putIfAbsent(workload, "it does not declare that guarantee");
+        unsupported.putIfAbsent(workload, "the system does not declare this workload");
       }
     }
     return unsupported;

@@ -48,7 +48,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final String READY = "assay-ready";
 
   private static final String FLUSH =
-      "it must write a line for each operation, and flush its output after it";
+      "it must write a line for each operation, and flush its output after each line";
 
   /** Buffered output arrives within this time after the program's input is closed. */
   private static final long FLUSH_MILLIS = 500;
@@ -188,7 +188,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     Open awaited = open;
     if (awaited == null || completion.id() != awaited.id()) {
       throw new IllegalArgumentException(
-          "a completion of the operation " + completion.id() + ", which is not open");
+          "a completion of the operation " + completion.id() + ", which is not pending");
     }
     open = null;
     answered = true;

@@ -56,11 +56,11 @@ interface WorkloadCalls {
     for (String workload : WorkloadCheckers.names()) {
       List<String> needed = NEEDS.get(workload);
       if (needed == null) {
-        unsupported.put(workload, "it needs a ZooKeeper-style tree of znodes");
+        unsupported.put(workload, "the workload needs a ZooKeeper-style tree of znodes");
       } else if (!operations.containsAll(needed)) {
         List<String> missing = needed.stream().filter(f -> !operations.contains(f)).toList();
         unsupported.put(
-            workload, "its client does not declare the operations " + String.join(", ", missing));
+            workload, "the client does not declare the operations " + String.join(", ", missing));
       }
     }
     return unsupported;

@@ -190,7 +190,7 @@ class OwnCallsTest {
   void workloadsThatThreeMethodsCannotServeAreNamedWithTheReason() {
     OwnSystem system = new OwnSystem(new Fake());
     assertThat(system.unsupportedWorkloads())
-        .containsEntry("register", "it does not declare that guarantee")
+        .containsEntry("register", "the system does not declare this workload")
         .containsKeys("set", "lock", "watch")
         .doesNotContainKey("register-local");
     assertThat(OwnSystem.ofClient("cat").unsupportedWorkloads())

@@ -81,7 +81,7 @@ class ProgramClientTest {
       textBlock =
           """
           rubbish                               | a line that is not JSON: rubbish
-          {"id":99,"type":"ok","value":1}       | the operation 99, which is not open
+          {"id":99,"type":"ok","value":1}       | the operation 99, which is not pending
           {"id":$id,"type":"done"}              | a line that is not a completion
           {"id":"$id","type":"ok","value":1}    | a line that is not a completion
           {"id":$id,"type":"ok","value":{}}     | a line that is not a completion
@@ -140,7 +140,7 @@ class ProgramClientTest {
     assertThat(ProgramClient.operations(words)).containsExactly("dequeue", "enqueue");
     assertThat(OwnSystem.ofClient(script).unsupportedWorkloads())
         .doesNotContainKey("queue")
-        .containsEntry("set", "its client does not declare the operations elements, add");
+        .containsEntry("set", "the client does not declare the operations elements, add");
     try (ProgramClient client = ProgramClient.start("127.0.0.1:0", words)) {
       assertThat(client.call("enqueue", "q", 5L)).isEqualTo("5");
     }

@@ -117,7 +117,8 @@ public final class ContainerTrial {
   /** Injects faults while clients run, and checks the history. */
   public Outcome run() throws IOException, InterruptedException {
     if (system != null && server != null) {
-      throw new IllegalArgumentException("give either server or system");
+      throw new IllegalArgumentException(
+          "a ContainerTrial takes either server or system, not both");
     }
     UserSystem own =
         new UserSystem(server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));

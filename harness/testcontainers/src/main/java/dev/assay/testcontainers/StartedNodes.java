@@ -26,7 +26,7 @@ final class StartedNodes implements AutoCloseable {
             .toList();
     if (ports.size() != 1 || ports.contains(0)) {
       throw new IllegalArgumentException(
-          "all nodes must expose the same client port first: see withExposedPorts");
+          "all nodes must list the same client port first in withExposedPorts");
     }
     Startables.deepStart(idle).orTimeout(LIMIT_MINUTES, TimeUnit.MINUTES).join();
     return new UsersContainers(

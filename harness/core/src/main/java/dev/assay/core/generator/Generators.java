@@ -416,7 +416,8 @@ public final class Generators {
         }
         switch (answer) {
           case Next.Exhausted _ ->
-              throw new IllegalStateException("the fresh key " + keyed.key() + " has no operation");
+              throw new IllegalStateException(
+                  "the generator of the new key " + keyed.key() + " has no operation");
           case Next.Pending(long keyRetryAt, Generator after) -> {
             current.set(index, new Keyed(keyed.key(), after));
             retryAt = Math.min(retryAt, keyRetryAt);

@@ -225,7 +225,8 @@ public final class RunSpecJson {
     if (value instanceof List<?> list) {
       list.forEach(RunSpecJson::requirePlain);
     } else if (value == null || value instanceof Map) {
-      throw new IllegalArgumentException("a parameter of a fault is not a plain value: " + value);
+      throw new IllegalArgumentException(
+          "a fault parameter must not be null or an object: " + value);
     }
   }
 }

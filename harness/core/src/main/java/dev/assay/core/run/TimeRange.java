@@ -16,7 +16,7 @@ public record TimeRange(long leastMillis, long mostMillis) {
             || leastMillis > mostMillis
             || mostMillis > LONGEST_MILLIS)) {
       throw new IllegalArgumentException(
-          "fault times must be between 100ms and 24h, with the shorter time first");
+          "a fault duration or interval must be between 100ms and 24h, shorter time first");
     }
   }
 

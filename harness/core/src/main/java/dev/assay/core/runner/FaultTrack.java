@@ -297,7 +297,7 @@ final class FaultTrack {
     Map<String, Object> value = value(fault, phase);
     value.put("applied", false);
     value.put("proven", false);
-    value.put("proof", "nothing was proven: " + error);
+    value.put("proof", "the fault's effect was not verified: " + error);
     return value;
   }
 

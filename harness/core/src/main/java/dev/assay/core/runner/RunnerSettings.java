@@ -36,7 +36,7 @@ public record RunnerSettings(
         || recoveryNanos <= 0
         || finalNanos <= 0
         || interruptNanos <= 0) {
-      throw new IllegalArgumentException("all durations must be positive");
+      throw new IllegalArgumentException("all time limits of a run must be positive");
     }
   }
 

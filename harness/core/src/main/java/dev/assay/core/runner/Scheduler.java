@@ -182,7 +182,7 @@ final class Scheduler {
     Slot slot = slots.get(number);
     if (slot.process != emit.process() || !slot.free(now)) {
       throw new IllegalStateException(
-          "the generator chose process %d, which is not among the free ones %s, for %s"
+          "the generator chose process %d, which is not free (free: %s), for the operation %s"
               .formatted(emit.process(), context(now).free(), emit.operation()));
     }
     OpenOperation operation =

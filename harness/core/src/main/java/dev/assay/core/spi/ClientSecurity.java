@@ -72,7 +72,7 @@ public final class ClientSecurity {
     options.forEach((key, value) -> {
       refuse(
           key.equals("password") || key.equals("token"),
-          key + ": the secret would be stored in the run's files, so give password-file=FILE");
+          key + " would store the secret in the run's files: give password-file=FILE instead");
       Arguments.refuse(!KEYS.contains(key), KnownNames.unknown("key of --connect", key, KEYS));
       refuse(value.isBlank(), key + " is empty");
       refuse(key.equals(TLS) && !value.equals("true"), "tls can only be true");

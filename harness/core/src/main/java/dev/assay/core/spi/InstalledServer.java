@@ -135,6 +135,6 @@ public record InstalledServer(String name, String from) {
 
   /** Throws {@link IllegalArgumentException} if an image is named. */
   public static void requireNoImage(Map<String, String> settings) {
-    Arguments.refuse(settings.containsKey(IMAGE), "--set image is only for containers");
+    Arguments.refuse(settings.containsKey(IMAGE), "--set image needs --cluster docker");
   }
 }

@@ -189,7 +189,7 @@ public interface SystemUnderTest {
 
   /** The fault actions that this system supports on no cluster, each with the reason. */
   default Map<String, String> unsupportedActions() {
-    String files = "Assay does not know in which files " + name() + " must detect damage";
+    String files = "Assay does not know which files " + name() + " checks for corruption";
     return Map.of(
         ActionKind.BIT_FLIP.word(),
         files,

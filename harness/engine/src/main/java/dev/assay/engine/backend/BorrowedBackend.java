@@ -15,7 +15,7 @@ import java.io.IOException;
 /** Containers that a user's test has started. */
 final class BorrowedBackend extends RealBackend {
   BorrowedBackend() {
-    super("testcontainers", "this run used the containers of a test: run that test");
+    super("testcontainers", "this run used a test's own containers: rerun that test instead");
   }
 
   @Override

@@ -62,7 +62,7 @@ final class NamespaceBackend extends RealBackend {
       throws IOException, InterruptedException {
     UsageException.refuse(
         recording.chosen().brought() != null,
-        "a server class cannot run with --cluster namespace: use a description file");
+        "a server defined in Java cannot run with --cluster namespace: use a description file");
     EnvironmentException.refuse(!unavailable().isEmpty(), unavailable());
     SandboxedRecorder.record(recording);
     return _ -> {};

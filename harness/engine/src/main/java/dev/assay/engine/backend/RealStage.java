@@ -139,7 +139,7 @@ final class RealStage implements Stage {
   }
 
   private void stopEarly(Guarantee guarantee) {
-    listener.tell("a guarantee is violated, so the clients stop: " + guarantee.reason());
+    listener.tell("stopping the clients, because a guarantee is violated: " + guarantee.reason());
     violated.complete(guarantee);
   }
 
@@ -183,7 +183,8 @@ final class RealStage implements Stage {
       }
       throw new IllegalStateException("the run failed: " + failed.getCause(), failed.getCause());
     } catch (TimeoutException hung) {
-      throw new IllegalStateException("the run did not finish; its history can be checked", hung);
+      throw new IllegalStateException(
+          "the run hung; assay check can still check its history", hung);
     }
   }
 

@@ -152,6 +152,7 @@ final class SandboxedRecorder {
     if (interruption.asked()) {
       throw new InterruptedRunException();
     }
-    throw new IllegalStateException("the recorder died; see " + recording.files().log());
+    throw new IllegalStateException(
+        "the process that records the run died; see " + recording.files().log());
   }
 }

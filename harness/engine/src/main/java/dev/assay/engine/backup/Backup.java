@@ -46,7 +46,7 @@ public final class Backup {
       LogBytes.check(new ReadOnlyDisk(copy));
     } catch (CorruptionException | IllegalArgumentException damaged) {
       String what = "the data in " + data + " is damaged: " + damaged.getMessage();
-      throw new NoInputException(what + "; back up another server", damaged);
+      throw new NoInputException(what + "; back up another server instead", damaged);
     }
     Files.writeString(copy.resolve(MANIFEST), NodeFiles.in(copy).manifest());
   }
@@ -69,7 +69,7 @@ public final class Backup {
             throw new NoInputException(
                 "the files in "
                     + backup
-                    + " differ from its manifest, so the backup is damaged: use another backup",
+                    + " differ from the manifest, so the backup is damaged: use another backup",
                 null);
           }
         };

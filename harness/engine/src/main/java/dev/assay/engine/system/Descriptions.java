@@ -62,12 +62,12 @@ public final class Descriptions {
     boolean namespace = Set.of(Backends.NAMESPACE.name(), Backends.HOSTS.name()).contains(cluster);
     UsageException.refuse(
         !namespace && !cluster.equals(Backends.DOCKER.name()),
-        "the nodes of a description use fixed ports, so each needs its own address: use --cluster"
-            + " namespace or docker");
+        "the nodes of a description file use fixed ports, so each needs its own IP address: use"
+            + " --cluster namespace or docker");
     UsageException.refuse(
         namespace ? !description.hasCommand() : !description.hasImage(),
         namespace
-            ? "the description has no command: add one, or use --cluster docker"
-            : "--cluster docker needs image or programs in the description");
+            ? "the description file has no command: add one, or use --cluster docker"
+            : "--cluster docker needs the key image or programs in the description file");
   }
 }

@@ -117,7 +117,7 @@ public final class Systems {
     served.removeAll(unsupported.keySet());
     refuse(
         why != null,
-        "the system %s does not support the workload %s: %s; it supports %s"
+        "the system %s does not support the workload %s: %s; supported workloads: %s"
             .formatted(system.name(), workload, why, String.join(", ", served)));
   }
 
@@ -134,7 +134,7 @@ public final class Systems {
     }
     if (system == null || system.consistency().isEmpty()) {
       Workloads.transactional()
-          .forEach(name -> unserved.put(name, "its client has no transactions with reads"));
+          .forEach(name -> unserved.put(name, "the client has no transactions with reads"));
     }
     return unserved;
   }

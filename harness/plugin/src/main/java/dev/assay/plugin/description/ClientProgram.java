@@ -67,7 +67,8 @@ record ClientProgram(
           trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
-            "the client program, started without a server, wrote no greeting and " + end.outcome());
+            "in a test start without a server, the client program wrote no greeting and "
+                + end.outcome());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -78,7 +78,7 @@ public final class Description {
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
     top.require(command.isPresent() || image.isPresent(), "command or image is missing");
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), known));
-    top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs an image");
+    top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
     environment = templates(top.get("environment"), "[A-Za-z_]\\w*", "a variable's name", known);
     files = templates(top.get("files"), RELATIVE_PATH, "a path inside the node's folder", known);

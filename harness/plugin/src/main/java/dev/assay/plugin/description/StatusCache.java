@@ -23,7 +23,7 @@ final class StatusCache {
   private long changes;
 
   private static final class Probes {
-    NodeStatus last = new NodeStatus(false, "", -1, "its first status probe has not finished");
+    NodeStatus last = new NodeStatus(false, "", -1, "its first status check has not finished");
     @Nullable Thread running;
     long began;
     long due;
@@ -63,7 +63,7 @@ final class StatusCache {
       long millis = (clock.getAsLong() - probes.began) / 1_000_000;
       boolean overdue = millis * 1_000_000 > SECOND / 2 + 3 * probes.fastest;
       return probes.running != null && overdue && probes.last.serves()
-          ? new NodeStatus(false, "", -1, "its status probe has run for " + millis + " ms")
+          ? new NodeStatus(false, "", -1, "its status check has been running for " + millis + " ms")
           : probes.last;
     }
   }
@@ -78,7 +78,7 @@ final class StatusCache {
   }
 
   private void run(Probes probes, int life, Supplier<NodeStatus> probe) {
-    NodeStatus answer = new NodeStatus(false, "", -1, "its status probe failed");
+    NodeStatus answer = new NodeStatus(false, "", -1, "its status check failed");
     try {
       answer = probe.get();
     } finally {

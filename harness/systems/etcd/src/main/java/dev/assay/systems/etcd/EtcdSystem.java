@@ -82,7 +82,7 @@ public final class EtcdSystem implements SystemUnderTest {
     unsupported.remove(ActionKind.MEMBERSHIP.word());
     for (ActionKind clock :
         List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)) {
-      unsupported.put(clock.word(), "etcd is written in Go, whose clock reads bypass libfaketime");
+      unsupported.put(clock.word(), "etcd is written in Go, which bypasses libfaketime");
     }
     return unsupported;
   }
@@ -139,8 +139,10 @@ public final class EtcdSystem implements SystemUnderTest {
   @Override
   public Map<String, String> unsupportedWorkloads() {
     return Map.of(
-        "replicas", "it compares ZooKeeper's znode metadata, which etcd does not keep in full",
-        "access", "it needs ZooKeeper's per-znode ACLs, which etcd does not have");
+        "replicas",
+        "the workload compares ZooKeeper's znode metadata, which etcd does not keep in full",
+        "access",
+        "the workload needs ZooKeeper's per-znode ACLs, which etcd does not have");
   }
 
   @Override
@@ -321,7 +323,7 @@ public final class EtcdSystem implements SystemUnderTest {
 
     private static final String KNOWN =
         "etcd 3.4.20 to 3.4.41, 3.5.0 to 3.5.27 and 3.6.0 to 3.6.8 may answer a linearizable read"
-            + " with stale data when a leader is paused (issue 20418)";
+            + " with stale data when a leader is paused (etcd issue 20418)";
 
     private StaleReads() {}
 

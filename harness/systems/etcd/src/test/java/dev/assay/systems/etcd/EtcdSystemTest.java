@@ -98,7 +98,7 @@ final class EtcdSystemTest {
         .noneMatch(word -> word.contains("image"));
     assertThatThrownBy(() -> etcd.command(plan(settings)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("for containers");
+        .hasMessageContaining("needs --cluster docker");
   }
 
   @Test

@@ -33,22 +33,23 @@ public final class NatsSystem extends InstalledSystem {
   private static final String SYNC_INTERVAL = JETSTREAM + "sync_interval";
 
   private static final String UNSYNCED =
-      "JetStream acknowledges a write before it is on disk, and by default syncs every minute (from"
-          + " 2.10, every two), so a power loss can lose acknowledged writes or the whole stream."
-          + " From 2.10 on, use --set jetstream.sync_interval=always.";
+      "JetStream acknowledges a write before it is on disk, and by default syncs every minute"
+          + " (every two minutes from version 2.10 on). A power loss can therefore lose"
+          + " acknowledged writes or the whole stream. From 2.10 on, use --set"
+          + " jetstream.sync_interval=always.";
 
   private static final String SAME_REVISION =
-      "Up to 2.9.20, a cluster checks the expected revision only before it replicates a write, so"
-          + " several updates of one revision can all succeed, even without faults (nats-server"
-          + " issue 4320).";
+      "Up to version 2.9.20, a cluster checks the expected revision only before it replicates a"
+          + " write, so several updates of one revision can all succeed, even without faults"
+          + " (nats-server issue 4320).";
 
   private static final Pattern UP_TO_2_9_20 =
       Pattern.compile("(?<![\\d.])2\\.([0-8]\\.\\d+|9\\.(1?\\d|20))\\b");
 
   private static final String DIVERGED =
-      "Before 2.10.23 a replaced leader can keep and apply log entries that no majority stored, so"
-          + " that its replica has other messages at the same sequence numbers and lacks"
-          + " acknowledged ones (nats-server pull requests 5506 and 5957).";
+      "Before version 2.10.23, a deposed leader can keep and apply log entries that no majority"
+          + " stored. Its replica then has different messages at the same sequence numbers, and"
+          + " lacks acknowledged messages (nats-server pull requests 5506 and 5957).";
 
   private static final Pattern UP_TO_2_10_22 =
       Pattern.compile("(?<![\\d.])2\\.(\\d\\.\\d+|10\\.(1?\\d|2[0-2]))\\b");
@@ -90,11 +91,11 @@ public final class NatsSystem extends InstalledSystem {
   @Override
   public Map<String, String> unsupportedActions() {
     Map<String, String> unsupported =
-        withoutClocks("NATS is written in Go, whose clock reads bypass libfaketime");
+        withoutClocks("NATS is written in Go, which bypasses libfaketime");
     if (!syncsAlways) {
       unsupported.put(
           ActionKind.DISK_ERROR.word(),
-          "the fault may wait for a sync, and JetStream rarely syncs without --set "
+          "the fault may target a sync, and JetStream rarely syncs without --set "
               + SYNC_INTERVAL
               + "=always");
     }

@@ -90,7 +90,7 @@ final class StreamCalls {
     while (true) {
       MessageInfo next = stream.getNextMessage(STREAM, queue.sequence + 1, subject);
       if (next.getSeq() <= queue.sequence || next.getSeq() > mark) {
-        throw new IOException("the acknowledged message " + mark + " is misplaced");
+        throw new IOException("the acknowledged message " + mark + " is misplaced in the stream");
       }
       queue.sequence = next.getSeq();
       if (queue.sequence == mark) {

@@ -48,10 +48,10 @@ public final class RedisSystem extends InstalledSystem {
   private static final String FAILOVER =
       "WAIT confirms that replicas have received a write, not that the next master is one of them."
           + " A Sentinel may promote another replica, and the old master accepts writes until it is"
-          + " demoted; those are then discarded.";
+          + " demoted; those writes are then discarded.";
 
   private static final String RESTART =
-      "A master that restarts without its unsynced writes removes them from its replicas too.";
+      "If a master loses unsynced writes in a restart, its replicas discard those writes too.";
 
   /** The nodes by the hosts that they announce. */
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
@@ -151,7 +151,7 @@ public final class RedisSystem extends InstalledSystem {
     String wait = Objects.requireNonNullElse(settings.remove(WAIT), Integer.toString(majority - 1));
     if (!wait.matches("[0-8]") || Integer.parseInt(wait) > plan.peers().size()) {
       throw new IllegalArgumentException(
-          "--set wait must be from 0 to the number of replicas, not " + wait);
+          "--set wait must be between 0 and the number of replicas, not " + wait);
     }
     awaited = Integer.parseInt(wait);
     plan.hosts().forEach((node, announced) -> nodes.put(announced, node));

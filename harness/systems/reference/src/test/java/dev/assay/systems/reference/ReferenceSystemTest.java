@@ -60,7 +60,7 @@ final class ReferenceSystemTest {
   void aHeapThatIsNoSizeIsRefusedBeforeANodeStarts() {
     assertThatThrownBy(() -> new ReferenceSystem().configured(Map.of("heap", "much")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("as in heap=1g");
+        .hasMessageContaining("heap must be a size such as 1g");
   }
 
   @Test

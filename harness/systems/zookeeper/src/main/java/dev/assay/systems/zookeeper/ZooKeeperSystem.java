@@ -109,8 +109,9 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   @Override
   public String knownCause(Violation violation) {
     if (violation.of("linearizable") && violation.mayBeReadFromOldLeader()) {
-      return "ZooKeeper's sync is not a quorum operation (ZOOKEEPER-1675): a replaced leader that"
-          + " has not noticed answers from its own data, so sync + read may be stale.";
+      return "ZooKeeper's sync is not a quorum operation (ZOOKEEPER-1675): a leader that does not"
+          + " yet know that it was deposed answers from its own data, so a read after a sync may be"
+          + " stale.";
     }
     if (!violation.of("survives", "recovers")) {
       return "";
@@ -119,17 +120,18 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     if (violation.after("power-loss")) {
       causes.add(
           "ZooKeeper does not sync the snapshot that it writes when it begins to serve, so after a"
-              + " power loss it may not start: No snapshot found, but there are log entries (see"
-              + " ZOOKEEPER-3056).");
+              + " power loss it may fail to start with \"No snapshot found, but there are log"
+              + " entries\" (see ZOOKEEPER-3056).");
     }
     if (violation.after("disk-readonly")) {
       causes.add(
-          "A node that could not write an epoch to a read-only disk may not start: The current"
-              + " epoch is older than the last zxid.");
+          "A node that could not write an epoch to a read-only disk may fail to start with \"The"
+              + " current epoch is older than the last zxid\".");
     }
     if (violation.after("disk-error", "disk-full", "disk-readonly")) {
       causes.add(
-          "A failed write may leave a gap in the log: Committed proposal cached out of order.");
+          "A failed write may leave a gap in the log, which ZooKeeper reports as \"Committed"
+              + " proposal cached out of order\".");
     }
     return String.join(" ", causes);
   }

@@ -15,7 +15,7 @@ public final class ServerJvm {
   public static List<String> options(Map<String, String> settings) {
     String heap = settings.getOrDefault(HEAP, "");
     if (!heap.matches("|[1-9][0-9]{0,5}[mMgG]")) {
-      throw new IllegalArgumentException("heap needs a size, as in heap=1g, not " + heap);
+      throw new IllegalArgumentException("the setting heap must be a size such as 1g, not " + heap);
     }
     if (heap.isEmpty()) {
       return JvmFlags.of("small", "quick", "collector", "node", "unsafe");

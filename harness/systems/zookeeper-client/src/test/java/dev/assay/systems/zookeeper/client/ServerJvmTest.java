@@ -21,6 +21,6 @@ class ServerJvmTest {
   void whatIsNoSizeIsRefused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ServerJvm.options(Map.of("heap", "1g -Dx=y")))
-        .withMessageContaining("as in heap=1g");
+        .withMessageContaining("heap must be a size such as 1g");
   }
 }
