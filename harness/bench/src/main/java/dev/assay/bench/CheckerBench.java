@@ -62,7 +62,7 @@ public record CheckerBench(
   public CheckerBench {
     if (scale < 1 || rounds < 1) {
       throw new UsageException(
-          "rounds (%d) and scale (%d) must be at least 1".formatted(rounds, scale));
+          "--rounds (%d) and --scale (%d) must be at least 1".formatted(rounds, scale));
     }
     if (recorded != null) {
       var _ = files(recorded.resolve("etcd-logs"));
@@ -147,11 +147,11 @@ public record CheckerBench(
     try (var listed = Files.list(folder)) {
       List<Path> files = listed.filter(Files::isRegularFile).sorted().toList();
       if (files.isEmpty()) {
-        throw new NoInputException("no recorded histories: no files in " + folder, null);
+        throw new NoInputException("--histories: there are no history files in " + folder, null);
       }
       return files;
     } catch (IOException unreadable) {
-      throw new NoInputException("no recorded histories: cannot read " + folder, unreadable);
+      throw new NoInputException("--histories: cannot read the folder " + folder, unreadable);
     }
   }
 

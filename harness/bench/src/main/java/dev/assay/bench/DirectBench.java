@@ -189,7 +189,7 @@ final class DirectBench implements AutoCloseable {
         open.add(Load.send(session, create));
         while (open.size() > (i == znodes - 1 ? 0 : OPEN_CREATES - 1)) {
           if (!(Load.await(open.remove(), Load.PATIENCE_MILLIS) instanceof Reply.Done)) {
-            throw new IOException("not all znodes up to " + path + " were created: lower --znodes");
+            throw new IOException("a create at or before " + path + " failed: lower --znodes");
           }
         }
       }

@@ -67,14 +67,14 @@ final class Load implements AutoCloseable {
   /** Waits until each session has its znode, then works for {@code millis}. */
   Measured measure(Work work, int inFlight, long millis) throws IOException, InterruptedException {
     for (Lane lane : lanes) {
-      until(lane::prepare, "no session could prepare " + lane.path);
+      until(lane::prepare, "a session could not create its znode " + lane.path);
     }
     Round round =
         new Round(
             work, new Stopwatch(), millis * 1_000_000, new CountDownLatch(lanes.size() * inFlight));
     lanes.forEach(lane -> lane.begin(inFlight, round));
     if (!round.open().await(millis + 2 * SESSION_MILLIS, TimeUnit.MILLISECONDS)) {
-      throw new IOException("requests timed out");
+      throw new IOException("the benchmark's requests timed out");
     }
     double seconds = round.watch().seconds();
     long[] all = lanes.stream().flatMapToLong(lane -> Arrays.stream(lane.kept())).toArray();

@@ -44,7 +44,8 @@ public record ServerBench(
 
   public ServerBench {
     if (nodes < 1 || sessions < 1 || inFlight < 1 || millis < 1 || znodes < 1) {
-      throw new UsageException("all sizes must be positive");
+      throw new UsageException(
+          "--nodes, --sessions, --in-flight, --seconds and --znodes must be at least 1");
     }
   }
 
@@ -56,7 +57,7 @@ public record ServerBench(
       List<String> parts, int rounds, @Nullable Integer ensembles, Figure.Listener listener)
       throws IOException, InterruptedException {
     if (rounds < 1 || peer.equals(OWN)) {
-      throw new UsageException("--rounds must be at least 1, and the peer must be another system");
+      throw new UsageException("--rounds must be at least 1, and --peer must not be 'reference'");
     }
     var _ = Systems.named(peer);
     var known = peer.equals("zookeeper") ? List.of(PROXY, DIRECT, "large") : List.of(PROXY);

@@ -28,7 +28,8 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
   public SimulatorBench {
     if (runs < 1 || rounds < 1 || warmUp < 0) {
       throw new IllegalArgumentException(
-          "rounds and runs must be at least 1, but are %d and %d".formatted(rounds, runs));
+          "--rounds (%d) and --runs (%d) must be at least 1, and --warm-up at least 0"
+              .formatted(rounds, runs));
     }
   }
 
@@ -78,7 +79,7 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
     }
     if (number > 0) {
       listener.report(
-          "%d runs, %d with enough acknowledged operations: %.1f of those per CPU second",
+          "%d runs; %d had at least 3,000 acknowledged operations (%.1f such runs per CPU second)",
           all.seeds(), counted, counted / cpu);
     }
     return List.of(

@@ -77,7 +77,7 @@ public final class WholeCheckBench {
       int code = process.waitFor();
       if (code != 0) {
         throw new EnvironmentException(
-            "assay %s exited with %d; a larger --scale needs less memory and disk: %s"
+            "assay %s exited with %d (if memory or disk ran out, raise --scale); its output: %s"
                 .formatted(arguments, code, Files.readString(log).strip().replace('\n', ' ')));
       }
     } finally {
@@ -91,7 +91,7 @@ public final class WholeCheckBench {
         .filter(Files::isRegularFile)
         .findFirst()
         .orElseThrow(
-            () -> new EnvironmentException("no launcher in " + home + ": run this as assay bench"));
+            () -> new EnvironmentException("no 'assay' script in " + home + ": use 'assay bench'"));
   }
 
   /** The CPU time of all child processes that have ended. */

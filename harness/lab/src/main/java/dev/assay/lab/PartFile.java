@@ -146,12 +146,13 @@ public final class PartFile {
 
   private static String conflict(Part one, Part other) {
     if (one.whole().equals(other.whole())) {
-      return one.index() == other.index() ? "are the same part: pass only one" : "";
+      return one.index() == other.index() ? "hold the same part: pass only one of them" : "";
     }
     return one.whole().command().equals(other.whole().command())
             && one.whole().parts() == other.whole().parts()
-        ? "planned different work: use one Assay version, on machines that support the same faults"
-        : "are parts of different commands: give each command its own --out";
+        ? "come from the same command but planned different runs: run all parts with the same Assay"
+            + " version, on machines that support the same faults"
+        : "hold parts of different commands: give each command its own --out";
   }
 
   private static Part read(Path file) {
@@ -161,12 +162,12 @@ public final class PartFile {
       }
       JsonNode tree = JSON.readTree(Files.readAllBytes(file));
       if (tree.path("format").asInt(0) != Part.FORMAT) {
-        throw new IOException("not a part file in format " + Part.FORMAT);
+        throw new IOException("this Assay version reads only part files of format " + Part.FORMAT);
       }
       return JSON.treeToValue(tree, Part.class);
     } catch (JacksonException damaged) {
       throw new NoInputException(
-          "cannot read " + file + ": the file is corrupt; rerun that part", damaged);
+          "cannot read " + file + ": the file is corrupt; rerun the part that wrote it", damaged);
     } catch (IOException unreadable) {
       throw NoInputException.of(file, unreadable);
     }

@@ -100,7 +100,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
           new Part.Case(
               "seeds " + first + " to " + (first + done - 1),
               failed == 0 ? Status.VALID : Status.INVALID,
-              failed + " failed, " + unknown + " with a verdict of unknown.",
+              "Failed seeds: " + failed + ". Seeds with the verdict unknown: " + unknown + ".",
               failures.isEmpty() ? "" : failures.getFirst().again(),
               ""));
       part.write(done, cases, exitCode);

@@ -19,7 +19,7 @@ public record Shard(int index, int parts) {
   public Shard {
     if (index < 1 || index > parts || parts > Part.MOST) {
       throw new IllegalArgumentException(
-          "there is no part %d of %d: parts are numbered from 1, and the limit is %d"
+          "there is no part %d of %d: parts are numbered from 1, and there can be at most %d"
               .formatted(index, parts, Part.MOST));
     }
   }
@@ -34,7 +34,7 @@ public record Shard(int index, int parts) {
     if (text.equals("auto")) {
       if (kubernetes) {
         throw new IllegalArgumentException(
-            "Kubernetes does not provide the number of parts: use auto/N");
+            "Kubernetes does not provide the number of parts: use auto/N for N parts");
       }
       return slurm
           ? ofArray(environment)
@@ -42,7 +42,7 @@ public record Shard(int index, int parts) {
     }
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
-      throw new IllegalArgumentException("'" + text + "' is not I/N, auto or auto/N");
+      throw new IllegalArgumentException("'" + text + "' is not I/N (part I of N), auto or auto/N");
     }
     int parts = Integer.parseInt(form.group(2));
     if (!form.group(1).equals("auto")) {
@@ -60,8 +60,8 @@ public record Shard(int index, int parts) {
     int count = number(environment, SLURM + "COUNT");
     if (first > 1 || number(environment, SLURM + "MAX") - first + 1 != count) {
       throw new IllegalArgumentException(
-          "this Slurm array covers only some of the parts, so their total number is"
-              + " unknown: use auto/N");
+          "this Slurm array covers only some of the parts, so their total number is unknown: use"
+              + " auto/N for N parts");
     }
     return new Shard(number(environment, SLURM + "ID") - first + 1, count);
   }
@@ -70,7 +70,8 @@ public record Shard(int index, int parts) {
     String text = environment.getOrDefault(name, "");
     if (!text.matches("\\d{1,9}")) {
       throw new IllegalArgumentException(
-          "not a parallel GitLab, Slurm or Kubernetes job (%s is not a number): use I/N"
+          ("auto needs a parallel GitLab, Slurm or Kubernetes job, but the environment variable %s"
+                  + " is not set to a number: use I/N for part I of N")
               .formatted(name));
     }
     return Integer.parseInt(text);
@@ -80,7 +81,7 @@ public record Shard(int index, int parts) {
   public static void requireSeed(@Nullable Shard shard, @Nullable Long seed) {
     UsageException.refuse(
         shard != null && seed == null,
-        "--shard needs the same --seed for all parts, such as the pipeline number");
+        "--shard needs --seed: give all parts the same seed, such as the CI pipeline's number");
   }
 
   /** How many of {@code size} items belong to this part. */

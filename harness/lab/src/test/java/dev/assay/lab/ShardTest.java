@@ -64,7 +64,7 @@ class ShardTest {
     assertThatThrownBy(() -> Shard.of("9/8", Map.of())).hasMessageContaining("no part 9 of 8");
     assertThatThrownBy(() -> Shard.of("3", Map.of())).hasMessageContaining("is not I/N");
     assertThatThrownBy(() -> Shard.of("auto", Map.of()))
-        .hasMessageContaining("not a parallel GitLab");
+        .hasMessageContaining("auto needs a parallel GitLab");
     assertThatThrownBy(() -> Shard.of("auto", array(3, 1, 5, 3))).hasMessageContaining("auto/N");
     assertThatThrownBy(() -> Shard.of("auto", Map.of("JOB_COMPLETION_INDEX", "2")))
         .hasMessageContaining("auto/N");

@@ -83,7 +83,7 @@ public final class ExploreFiles {
     Head earlier = parse(file, lines.isEmpty() ? "" : lines.getFirst(), Head.class);
     UsageException.refuse(
         !head.equals(earlier),
-        "--resume needs the options of the search in %s: %s --seed %d"
+        "--resume needs the same options as the original search in %s, which was: %s --seed %d"
             .formatted(folder, earlier.command(), earlier.seed()));
     lines.stream().skip(1).forEach(line -> each.accept(parse(file, line, Outcome.class)));
     ResultFiles.write(file, String.join("\n", lines) + "\n");

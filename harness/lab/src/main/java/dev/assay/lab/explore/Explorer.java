@@ -137,8 +137,8 @@ public final class Explorer {
     if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
       String hint =
           target.watchesDisks()
-              ? "; explore puts the server's data on FUSE: if the server cannot run there,"
-                  + " use --faults mixed"
+              ? "; explore puts the server's data on a FUSE file system: if the server cannot run"
+                  + " on FUSE, pass --faults mixed, which leaves out the disk faults"
               : "";
       throw new UncheckedIOException(new NotStartedException(outcome.reason() + hint));
     }

@@ -49,8 +49,8 @@ public record Target(
     UsageException.refuse(
         backend.simulated()
             || (!backend.notSelectable().isEmpty() && place.own().hosts().isEmpty()),
-        "explore starts and kills real nodes: use --cluster process, namespace or docker, or"
-            + " --hosts");
+        "explore must start and kill real nodes itself: use --cluster process, namespace or docker,"
+            + " or use --hosts");
     SystemUnderTest system = Systems.of(new ChosenRun(place, faults));
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
     if (workloads.isEmpty()) {
@@ -101,14 +101,14 @@ public record Target(
     }
     if (!watchesDisks()) {
       return List.of(
-          "Disk calls cannot be observed (no FUSE, or --faults excludes disk-slow): the crash"
-              + " points are log lines and role changes.");
+          "Disk calls cannot be observed, because FUSE is unavailable or --faults excludes"
+              + " disk-slow. Nodes are crashed at log lines and role changes instead.");
     }
     return can(FaultKind.BIT_FLIP)
         ? List.of()
         : List.of(
-            "File corruption is not tested: the system declares no files in which it detects"
-                + " corruption, or --faults excludes bit-flip.");
+            "File corruption is not tested: either the system does not claim to detect corruption"
+                + " in any file, or --faults excludes bit-flip.");
   }
 
   /** The first of these workloads that is available, or else any. */

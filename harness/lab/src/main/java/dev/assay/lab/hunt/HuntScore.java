@@ -158,11 +158,11 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
     run.add(String.join(" or ", sizes) + " nodes");
     run.add("%d clients, %.0f operations per second".formatted(scene.clients(), scene.rate()));
     String calm = TimeRange.text(Math.max(1, scene.calmMillis()));
-    run.add(TimeRange.text(scene.faultMillis()) + " of faults and " + calm + " without");
+    run.add(TimeRange.text(scene.faultMillis()) + " with faults, then " + calm + " without");
     scene.settings().forEach((key, value) -> run.add(key + "=" + value));
     facts.put("Workload", scene.workload());
     facts.put("Faults", scene.faults().isEmpty() ? "none" : String.join(", ", scene.faults()));
     facts.put("Run", run.toString());
-    facts.put("Budget", target.seeds() + " seeds per base seed");
+    facts.put("Budget", target.seeds() + " runs per base seed");
   }
 }

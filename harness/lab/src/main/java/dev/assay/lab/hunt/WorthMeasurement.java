@@ -53,7 +53,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
             .map(Hunt.class::cast)
             .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
             .toList();
-    UsageException.refuse(hunts.isEmpty(), "not detectable on a process cluster: " + names);
+    UsageException.refuse(hunts.isEmpty(), "bugs not detectable with --cluster process: " + names);
     return hunts;
   }
 
@@ -114,8 +114,8 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
       String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
       UsageException.refuse(
           !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
-          ("%s was measured at other load levels, so single results cannot be added:"
-                  + " omit the bug names to measure all bugs again")
+          ("the results in %s were measured at different load levels, so results for individual"
+                  + " bugs cannot be added to them: omit the bug names to measure all bugs again")
               .formatted(file));
       return stored;
     } catch (IOException | HistoryException broken) {

@@ -71,7 +71,8 @@ public record Releases(Path folder, String maven) {
   void fetch(List<String> releases) throws IOException, InterruptedException {
     if (!maven.contains("/") && !Program.isThere(maven)) {
       throw new EnvironmentException(
-          "Maven is missing: install it, or put the jars of ZooKeeper %s into %s"
+          ("Maven is needed to download ZooKeeper but was not found: install Maven, or put the jars"
+                  + " of ZooKeeper %s into %s")
               .formatted(releases.getFirst(), jars(releases.getFirst())));
     }
     OutputException.unlessWritten(folder, () -> Files.createDirectories(folder));

@@ -103,7 +103,7 @@ public final class ResultsServer implements AutoCloseable {
         answer = answer(exchange);
       } catch (IOException | RuntimeException failed) {
         LOG.warn("cannot answer {}", exchange.getRequestURI(), failed);
-        answer = Answer.refusal(500, "Internal error; see the server's log.");
+        answer = Answer.refusal(500, "Internal error; see the output of assay serve.");
       }
       answer.send(exchange);
     } catch (IOException gone) {
@@ -118,7 +118,7 @@ public final class ResultsServer implements AutoCloseable {
     }
     String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
     if (!Set.of("127.0.0.1:" + port(), "localhost:" + port()).contains(host)) {
-      return Answer.refusal(421, "Unknown host name; use 127.0.0.1 or localhost.");
+      return Answer.refusal(421, "The URL's host name must be 127.0.0.1 or localhost.");
     }
     return switch (Objects.toString(exchange.getRequestURI().getPath(), "")) {
       case "/", "/index.html" -> Answer.page(ResultsPage.served(look(), root), true);

@@ -146,7 +146,7 @@ public final class ShrinkRuns {
     }
     if (run.healFailed()) {
       throw new EnvironmentException(
-          "a fault could not be healed, so no more runs are started; see " + run.files().report());
+          "shrinking stopped, because a fault could not be healed; see " + run.files().report());
     }
     List<String> found =
         violations(run.judgement()).stream().map(RunFindings::classOf).sorted().toList();

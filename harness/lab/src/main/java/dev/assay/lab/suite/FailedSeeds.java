@@ -61,7 +61,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
       failed.add(MAPPER.readTree(RunSpecJson.toText(description)));
     }
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("about", "invalid runs; the next suite repeats them first");
+    json.put("about", "runs that were invalid; the next suite repeats them first");
     json.put(FAILED, failed);
     ResultFiles.writeJson(file, json);
   }

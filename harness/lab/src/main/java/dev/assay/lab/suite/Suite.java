@@ -63,7 +63,8 @@ public final class Suite {
       failed = FailedSeeds.read(memory);
     } catch (IOException | IllegalArgumentException unreadable) {
       throw new NoInputException(
-          "cannot read %s: %s; repair or delete it".formatted(memory, unreadable.getMessage()),
+          "cannot read %s: %s; repair or delete that file"
+              .formatted(memory, unreadable.getMessage()),
           unreadable);
     }
     planned = shard == null ? failed.first(request, all) : shard.dealt(all);
@@ -111,7 +112,7 @@ public final class Suite {
   /** A broken run does not end the suite, unless nothing can be written. */
   private SuiteRun attempt(ChosenRun run, RunListener listener) throws InterruptedException {
     if (!unhealed.isEmpty()) {
-      return SuiteRun.notRun(run, "A fault of an earlier run could not be healed.");
+      return SuiteRun.notRun(run, "Skipped, because an earlier run's fault could not be healed.");
     }
     try {
       JudgedRun judged = run.run(results(), listener);

@@ -83,7 +83,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
         + String.join(", ", parts)
         + (missing.isEmpty()
             ? "; every requested fault kind was proven"
-            : "; never proven: " + String.join(", ", missing))
+            : "; fault kinds never proven: " + String.join(", ", missing))
         + faults();
   }
 

@@ -66,7 +66,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   private static Waiver waiver(int line, String text, Collection<String> workloads) {
     String[] fields = text.split("\\|", FIELDS);
     if (fields.length < FIELDS) {
-      throw wrong(line, "%d of %d fields; %s".formatted(fields.length, FIELDS, FORM));
+      throw wrong(line, "only %d of %d fields; %s".formatted(fields.length, FIELDS, FORM));
     }
     for (int i = 0; i < FIELDS; i++) {
       fields[i] = fields[i].strip();
