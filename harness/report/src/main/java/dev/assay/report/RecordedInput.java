@@ -57,7 +57,7 @@ public final class RecordedInput {
         judgement.guarantees().stream().map(told -> moved(told, moved)).toList();
     Map<String, String> said = new TreeMap<>(remarks);
     if (!timed) {
-      said.put(TIMES, "not recorded; each history line counts as one millisecond");
+      said.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
     } else if (first > 0) {
       said.put(TIMES, "relative to " + Wording.at(first) + " on the recorder's clock");
     }

@@ -25,7 +25,7 @@ final class RecordedInputTest {
         .contains(
             "recorded.edn, checked as list-append", "“strict-serializable” is violated (G2-item)")
         .contains("class=\"config\"", "T1 of process 0 from line 1 to 3", ">rw on ")
-        .contains("not recorded; each history line counts as one millisecond")
+        .contains("not recorded; the lines of the history are shown 1 ms apart")
         .contains("Assumed", "as &lt;img&gt; takes it")
         .doesNotContain("<img>", "Faults proven", "No fault was requested", "junit.xml", ">Seed<");
   }
@@ -36,7 +36,7 @@ final class RecordedInputTest {
     assertThat(page)
         .contains(">state 2<", ">✕ w1, w2<", "r3 (read of 1) is not possible in this state")
         .contains("Recorded over")
-        .doesNotContain("counts as one millisecond");
+        .doesNotContain("shown 1 ms apart");
   }
 
   @Test

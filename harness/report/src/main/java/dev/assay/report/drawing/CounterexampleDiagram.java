@@ -128,14 +128,15 @@ public final class CounterexampleDiagram {
 
   private String explanation() {
     String left =
-        leftOut == 0 ? "" : " Showing the last " + SHOWN + " of " + (SHOWN + leftOut) + ".";
+        leftOut == 0 ? "" : " Showing the last %d of %d bars.".formatted(SHOWN, SHOWN + leftOut);
     boolean events = operations.stream().anyMatch(CounterexampleDiagram::event);
-    return "Each bar runs from an operation's invocation to its completion. An open end means that"
-        + " it is unknown whether and when the operation took effect."
+    return "Each bar runs from an operation's invocation to its completion. An open-ended bar is an"
+        + " operation that may have taken effect at any time after its invocation, or never."
         + (notes.values().stream().allMatch(List::isEmpty)
             ? ""
-            : " The text below a bar is the state known at that point; ✕ marks the contradiction.")
-        + (events ? " A diamond marks an event." : "")
+            : " The text below a bar is what is known about the system's state at that operation; ✕"
+                + " marks the contradiction.")
+        + (events ? " A diamond marks an event, which has no duration." : "")
         + (around.isEmpty() ? "" : " The bottom rows show faults and leader changes.")
         + " Invocations and completions are in their exact order, but long intervals are shortened."
         + left;

@@ -59,13 +59,13 @@ public final class GraphDiagram {
     String shown = Wording.shortened(graph.title(), 200) + ". ";
     return layout.ring
         ? shown
-            + "Each arrow points from a transaction to one that must follow it. ww: the second"
-            + " overwrote the first one's write. wr: the second read that write. rw: the second"
-            + " overwrote a value that the first had read."
+            + "Each arrow points from a transaction A to a transaction B that must follow A. ww: B"
+            + " overwrote a value that A wrote. wr: B read a value that A wrote. rw: B overwrote a"
+            + " value that A read."
         : shown
-            + "Each box shows one candidate order of the operations so far, and the"
-            + " resulting state. An arrow adds the next operation. A box with ✕ is a dead"
-            + " end: no remaining operation can follow.";
+            + "Each box shows one candidate order of the operations so far, and the resulting"
+            + " state. An arrow adds the next operation. A box with ✕ is a dead end: no remaining"
+            + " operation is possible in its state.";
   }
 
   private static void box(Html html, Box box) {

@@ -106,10 +106,11 @@ public record Section(String id, String title, Consumer<Html> content) {
   record LogsSection(PageModel picture) {
     void write(Html html) {
       html.note(
-          "Each excerpt has the log's rarest lines from the time of the violation, and"
-              + " the lines nearest to the violation's start and end. Times are by each"
-              + " node's own clock. If a log's timestamps are not recognized, the excerpt"
-              + " has the rarest lines of the whole log.");
+          "Each excerpt shows the most unusual lines that the node logged around the violation"
+              + " (those whose text occurs least often in the logs), and the lines logged closest"
+              + " to the violation's start and end. Times come from each node's own clock. If Assay"
+              + " cannot parse a log's timestamps, the excerpt shows the most unusual lines of the"
+              + " whole log.");
       for (LogExcerpt excerpt : picture.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
@@ -151,13 +152,13 @@ public record Section(String id, String title, Consumer<Html> content) {
       optional(html, "Plugin", spec.own().plugin());
       html.fact("Workload", spec.workload());
       html.fact("Clients", Integer.toString(spec.concurrency()));
-      String rate = spec.rate() > 0 ? spec.rate() + " operations per second" : "closed loop";
+      String rate = spec.rate() > 0 ? spec.rate() + " operations per second" : "unlimited";
       html.fact("Rate", rate);
       String limit = Wording.lasting(spec.timeLimitMillis() * 1_000_000);
       html.fact("Time limit", limit);
       String faults = spec.faults().isEmpty() ? "none" : String.join(", ", spec.faults());
       FaultPolicy policy = spec.faultPolicy();
-      String pace = "; each for %s, %s apart".formatted(policy.duration(), policy.interval());
+      String pace = "; duration %s, interval %s".formatted(policy.duration(), policy.interval());
       html.fact("Faults", faults + (policy.paced() ? pace : ""));
       html.fact("Seed", Long.toString(spec.seed()));
       optional(html, "Seeded bug", spec.bug());
@@ -315,7 +316,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       }
       return fault.begin().completion() == null
           ? "The history ends before the nemesis reported a result."
-          : "The nemesis reported no proof.";
+          : "The nemesis reported no evidence that the fault took effect.";
     }
 
     private static String healing(FaultEpisode fault) {
@@ -368,7 +369,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("details").leaf("summary", "Latency and throughput over time, as a table");
       html.open("div", "class", "scroll").open("table", "class", "tally");
       String width = Wording.lasting(bins.widthNanos());
-      html.leaf("caption", "Each row covers " + width + "; operations count at completion");
+      html.leaf("caption", "Operations that completed in each interval of " + width);
       html.headings("from", "ok", "fail", "unknown", "p50", "p95", "p99", "max");
       for (int i = 0; i < bins.bins().size(); i++) {
         Bin bin = bins.bins().get(i);
@@ -406,8 +407,8 @@ public record Section(String id, String title, Consumer<Html> content) {
               .findFirst()
               .orElseThrow();
       Set<NodeMessage> shown =
-          around(html, evidence.getFirst(), "the first line of evidence", Set.of());
-      around(html, evidence.getLast(), "the last line of evidence", shown);
+          around(html, evidence.getFirst(), "the counterexample's start", Set.of());
+      around(html, evidence.getLast(), "the counterexample's end", shown);
     }
 
     /** Draws and returns the messages sent nearest to a line, except those in {@code but}. */
@@ -425,7 +426,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         diagram(html, messages, near);
         if (messages.size() < within.size()) {
           html.note(
-              "Showing the nearest %d of %s sent within %s of that line; see messages.jsonl."
+              "Showing the closest %d of %s sent within %s of that moment; see messages.jsonl."
                   .formatted(
                       messages.size(),
                       Wording.count(within.size(), "message"),

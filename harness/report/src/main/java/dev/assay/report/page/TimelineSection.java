@@ -71,7 +71,7 @@ record TimelineSection(PageModel picture) {
   /** An accessible table of the same operations, filled by the script. */
   private static void table(Html html) {
     html.open("details", "id", "timeline-table");
-    html.leaf("summary", "The operations in view, as a table");
+    html.leaf("summary", "The operations in the visible time range, as a table");
     html.open("div", "class", "scroll").open("table", "class", "operations");
     html.leaf("caption", "The operations in view");
     html.headings("Line", "Process", "Operation", "Outcome", "Sent", "Took", "Node").close(4);
@@ -97,7 +97,7 @@ record TimelineSection(PageModel picture) {
     }
     if (!picture.history().faults().isEmpty()) {
       key(html, "fault", "fault, proven");
-      key(html, "hatched", "fault, requested but not proven at that time");
+      key(html, "hatched", "fault, requested but not proven to be in effect at that time");
     }
     key(html, "leader", "leader");
     key(html, "down", "node down");

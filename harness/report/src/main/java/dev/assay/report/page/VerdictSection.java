@@ -64,8 +64,8 @@ record VerdictSection(PageModel picture) {
     return switch (verdict) {
       case VALID ->
           guarantees.size() == 1
-              ? "the only guarantee checked held"
-              : "all " + guarantees.size() + " guarantees checked held";
+              ? "the only checked guarantee held"
+              : "all " + guarantees.size() + " checked guarantees held";
       case INVALID -> broken(picture.input().broken());
       case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };
@@ -146,8 +146,9 @@ record VerdictSection(PageModel picture) {
           "a session sees its own writes in order, and never sees an older state than before";
       case "durable" ->
           "every acknowledged write is present at the end, on every node, exactly once";
-      case "append" -> "every acknowledged append is in the list, and all reads agree on order";
-      case "counter" -> "every increment counts once";
+      case "append" ->
+          "every acknowledged append is in the list, and all reads agree on the list's order";
+      case "counter" -> "every increment is applied exactly once";
       case "queue" -> "every element is dequeued once, in order, and none is lost";
       case "converges" -> "reads may lag, but every acknowledged change is eventually visible";
       case "at-least-once" -> "every acknowledged element is delivered, perhaps repeatedly";
@@ -156,21 +157,23 @@ record VerdictSection(PageModel picture) {
       case "mutual-exclusion" -> "at most one client holds the lock at any time";
       case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
       case "configuration" ->
-          "all clients see changes in the same order, and none sees an older version"
-              + " after a newer one";
-      case "watches" -> "a watcher is notified of the next change, once, before any later change";
-      case "ephemerals" -> "an ephemeral node exists exactly as long as its session";
+          "all clients see changes in the same order, and no client sees an older version after a"
+              + " newer one";
+      case "watches" ->
+          "a watcher is notified once of the next change, before it sees any later change";
+      case "ephemerals" -> "an ephemeral znode exists exactly as long as its session";
       case "membership" -> "a group lists only its live members";
-      case "access" -> "no client can access or watch data that its ACL denies it";
-      case "barrier" -> "no client passes before all have arrived";
+      case "access" -> "a client can access or watch data only if the data's ACL allows it";
+      case "barrier" -> "no client passes the barrier before all clients have reached it";
       case "ordered-log" -> "each sent message has one offset, and is polled in order";
-      case "unique-names" -> "sequential names are unique and increasing";
+      case "unique-names" -> "the names of sequential znodes are unique and increasing";
       case "atomic" -> "either all changes of a transaction are visible, or none";
       case "replicas-agree" -> "all nodes hold the same data after the same transaction";
       case "survives" -> "no node exits unless a fault causes it";
       case "recovers" -> "the system serves again soon after all faults are healed";
       case "progress" -> "a healthy majority keeps serving";
-      case "exercised" -> "every operation type succeeded and every fault kind was proven";
+      case "exercised" ->
+          "every operation type succeeded and every fault kind was proven to take effect";
       default -> "";
     };
   }

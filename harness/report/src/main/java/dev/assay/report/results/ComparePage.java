@@ -49,7 +49,7 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     run("Second", comparison.second());
     html.close();
     html.note(
-        "● marks a difference. A factor is the second run's value divided by the"
+        "● marks a row in which the runs differ. A factor is the second run's value divided by the"
             + " first run's.");
     html.close();
     groups.forEach(this::group);

@@ -126,7 +126,7 @@ public final class Comparison {
   }
 
   private void operations() {
-    number("operations", "ok a second", figures -> Math.round(figures.run().okPerSecond()));
+    number("operations", "ok per second", figures -> Math.round(figures.run().okPerSecond()));
     for (String kind : names(RunFigures::operations)) {
       number("operations", kind + " ok", of(kind, Outcomes::ok));
       number("operations", kind + " failed", of(kind, Outcomes::fail));

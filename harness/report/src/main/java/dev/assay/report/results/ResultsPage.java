@@ -221,8 +221,10 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
       html.open("div", "class", "scroll").open("table", "class", "trends");
       html.leaf(
           "caption",
-          "Each mark is a run: ● valid, ✕ invalid, ◆ unknown. Its height is the run's ok operations"
-              + " per second. A row shows the last %d runs, newest on the right.".formatted(SHOWN));
+          ("Each mark is a run: ● valid, ✕ invalid, ◆ unknown. The higher the mark, the more"
+                  + " successful operations per second. A row shows the last %d runs, newest on the"
+                  + " right.")
+              .formatted(SHOWN));
       html.headings("Workload", "Runs", "Invalid", "Unknown", "ok/s, last", "median", "Over time");
       groups.forEach((name, members) -> row(html, name, members));
       html.close(4);

@@ -46,9 +46,10 @@ public record ExplorePage(ExploreTable table, Html html) {
     coverage();
     html.open("section", "id", "points").leaf("h2", "Crash points");
     html.note(
-        "A crash point is a disk call together with the role of the node, its phase"
-            + " and the previous call. A fault is injected just before the call. \"Not"
-            + " reached\" means that the call did not recur in that trial.");
+        "A crash point is a disk call in a given context: the node's role, the node's phase (such"
+            + " as a leader change) and the previous call. A trial is a short run that injects a"
+            + " fault just before the call. \"Not reached\" means that the node did not make the"
+            + " call in that trial.");
     table.points().stream()
         .collect(Collectors.groupingBy(Point::phase, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::phase);
@@ -60,7 +61,7 @@ public record ExplorePage(ExploreTable table, Html html) {
         .leaf("h2", "Finding " + finding.number() + ": " + finding.name());
     html.leaf("p", finding.reason());
     html.note(
-        "Found after %d s by: %s. Seen in %s; %s."
+        "Found after %d s, by the trial “%s”. Seen in %s; %s."
             .formatted(
                 finding.foundMillis() / 1_000,
                 finding.foundBy(),
@@ -69,7 +70,7 @@ public record ExplorePage(ExploreTable table, Html html) {
     html.open("div", "class", "schedule scroll");
     finding.schedule().lines().forEach(line -> html.leaf("div", line));
     html.close().open("p").leaf("a", "The report of this run", "href", finding.report()).close();
-    html.repeat("Run its schedule", finding.again()).close();
+    html.repeat("Run this fault schedule", finding.again()).close();
   }
 
   private void coverage() {
@@ -81,9 +82,8 @@ public record ExplorePage(ExploreTable table, Html html) {
     }
     html.open("section", "id", "coverage").leaf("h2", "Coverage over time");
     html.note(
-        "Coverage is the number of crash points, kinds of log line (log templates)"
-            + " and sequences of leaders (role sequences) seen so far. Dashed lines mark"
-            + " findings.");
+        "Coverage is the number of crash points, kinds of log line (log templates) and sequences of"
+            + " leaders (role sequences) seen so far. A dashed line marks the time of a finding.");
     html.open(
         "svg", "class", "coverage", "viewBox", "-50 -14 %d %d".formatted(WIDTH + 70, HEIGHT + 40));
     html.with("role", "img", "aria-label", "Coverage grew to " + most);
@@ -115,7 +115,7 @@ public record ExplorePage(ExploreTable table, Html html) {
     }
     html.leaf(
         "summary",
-        "%s: %d of %d tried"
+        "%s: %d of %d crash points tried"
             .formatted(name, points.stream().filter(Point::hit).count(), points.size()));
     html.open("div", "class", "scroll").open("table", "class", "points");
     html.headings("Role", "Point", "Previous call", "Faults tried");

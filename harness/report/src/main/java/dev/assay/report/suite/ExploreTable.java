@@ -91,11 +91,13 @@ public record ExploreTable(
       verdict = sure ? Verdict.INVALID : verdict;
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      reason = "No trial after the learning step was valid; a larger --time-budget may help: ";
+      reason =
+          "No trial was valid, apart from any that only recorded crash points; a larger"
+              + " --time-budget may help. The search ran ";
     } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
-      reason = "No crash point was hit; a larger --time-budget may help: ";
+      reason = "No trial reached its crash point; a larger --time-budget may help. The search ran ";
     } else if (2 * passed.size() < trials.size()) {
-      reason = "Most trials had no verdict or failed to inject a fault: ";
+      reason = "Most trials had no verdict or failed to inject a fault. The search ran ";
     } else {
       verdict = Verdict.VALID;
       reason = "No finding in ";

@@ -131,14 +131,14 @@ public record HuntPage(HuntTable table, Html html) {
     html.open("section", "id", "reading").leaf("h2", "How to read this");
     html.leaf(
         "p",
-        "A seeded bug is a defect, known from a real system, that can be enabled in"
-            + " the reference server. For each base seed, Assay tries one run after"
-            + " another until a run is invalid. The bug counts as caught if that happens"
-            + " within its budget, the anomaly is one that the bug is expected to cause,"
-            + " and the same run without the bug is not invalid. A negative control is"
-            + " unusual but correct behaviour: none of its runs may be invalid. A bug is"
-            + " not visible if other parts of the server compensate for it: none of its"
-            + " runs may be invalid either.");
+        "A seeded bug is a defect, known from a real system, that can be enabled in the reference"
+            + " server. A search starts from a base seed, and tries one seed after another until a"
+            + " run is invalid or the bug's budget of runs is used up. The bug counts as caught if"
+            + " the invalid run shows an anomaly that the bug is expected to cause, and is no"
+            + " longer invalid with the bug switched off. A negative control is a scenario in which"
+            + " the server behaves unusually but correctly, so an invalid run is a false alarm. A"
+            + " bug is listed as “not visible” if other parts of the server compensate for it, so"
+            + " its runs must not be invalid either.");
     html.open("dl", "class", "details");
     html.fact("Started", table.began());
     html.fact(

@@ -37,12 +37,13 @@ public record HuntTable(
     BUG(
         "bugs",
         "Bugs",
-        "Each must be caught. The rate is the share of searches (one per base seed)"
+        "Assay must catch each of these bugs. The rate is the share of searches (one per base seed)"
             + " that caught the bug."),
     TWIN(
         "twins",
         "Negative controls",
-        "The server is correct in these runs. The rate is the share of false alarms."),
+        "The server is correct in these runs. The rate is the share of searches that raised a false"
+            + " alarm."),
     EQUIVALENT(
         "not-visible",
         "Not visible",

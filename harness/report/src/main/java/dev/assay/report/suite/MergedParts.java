@@ -96,6 +96,6 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     String more = missing.size() > MOST_NAMED ? ", and more" : "";
     String lacking = missing.isEmpty() ? "no part is missing" : "missing: part " + named + more;
     String work = Wording.count(done()) + " of " + Wording.count(whole.size(), whole.unit());
-    return "%s in %s; %s.".formatted(work, Wording.count(whole.parts(), "part"), lacking);
+    return "%s done in %s; %s.".formatted(work, Wording.count(whole.parts(), "part"), lacking);
   }
 }

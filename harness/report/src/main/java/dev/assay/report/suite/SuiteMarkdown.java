@@ -28,7 +28,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     stories();
     if (!table.notProven().isEmpty()) {
       String kinds = String.join(", ", table.notProven());
-      out.line("- " + Markdown.text("Requested but never proven: " + kinds + "."));
+      out.line("- " + Markdown.text("Faults requested but never proven: " + kinds + "."));
     }
     table.notes().forEach(note -> out.line("- " + Markdown.text(note)));
     return out.written();
@@ -61,7 +61,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     invalid.stream().limit(MOST_STORIES).forEach(this::story);
     if (invalid.size() > MOST_STORIES) {
       int left = invalid.size() - MOST_STORIES;
-      out.paragraph("The counterexamples of the other " + left + " are on the suite's page.");
+      out.paragraph("The suite's page has the other invalid runs' counterexamples (" + left + ").");
     }
   }
 

@@ -90,7 +90,7 @@ public record SuitePage(SuiteTable table, Html html) {
     html.leaf("div", row.workload() + " on " + row.system(), "class", "value");
     html.leaf("p", faults(row), "class", "about");
     if (row.failedBefore()) {
-      html.leaf("p", "Invalid in an earlier suite.", "class", "about");
+      html.leaf("p", "This run was invalid in an earlier suite.", "class", "about");
     }
     html.close().open("td", "class", "found");
     row.anomalies().forEach(anomaly -> html.leaf("span", anomaly, "class", "tag"));
@@ -151,8 +151,8 @@ public record SuitePage(SuiteTable table, Html html) {
     void write(Html html) {
       html.open("section", "id", "matrix").leaf("h2", "Matrix");
       html.note(
-          "Each cell shows the worst outcome among the runs that requested the fault, and links to"
-              + " that run's report.");
+          "Each cell shows the worst outcome among the runs of that workload with that fault kind,"
+              + " and links to the worst run's report.");
       html.open("div", "class", "scroll", "tabindex", "0").open("table", "class", "matrix");
       head(html);
       html.open("tbody");
@@ -215,7 +215,7 @@ public record SuitePage(SuiteTable table, Html html) {
       Row row = gravest(rows);
       Status status = row.status();
       String label =
-          "%s under %s: %s (of %s)"
+          "%s under %s: %s (worst of %s)"
               .formatted(row.workload(), kind, status.word(), Wording.count(rows.size(), "run"));
       html.open("td");
       if (row.report().isEmpty()) {
@@ -234,7 +234,7 @@ public record SuitePage(SuiteTable table, Html html) {
       if (table.kinds().isEmpty()) {
         return;
       }
-      html.open("tfoot").open("tr").leaf("th", "Proven in runs", "scope", "row");
+      html.open("tfoot").open("tr").leaf("th", "Runs with the fault proven", "scope", "row");
       if (calm()) {
         html.leaf("td", "");
       }

@@ -24,7 +24,7 @@ public final class Html {
   /** Adds attributes to the element that was just opened, before any of its content. */
   public Html with(String... attributes) {
     if (out.length() != startTagEnd) {
-      throw new IllegalStateException("attributes after the content of " + open.peek());
+      throw new IllegalStateException("cannot add attributes after the content of " + open.peek());
     }
     out.setLength(startTagEnd - 1);
     for (int i = 0; i < attributes.length; i += 2) {

@@ -27,7 +27,7 @@ function operationFilter(operations, changed) {
       count += shown[i];
     }
     said.textContent = all ? "" : count.toLocaleString("en") + " of "
-      + operations.count.toLocaleString("en") + " operations; flagged ones are always shown";
+      + operations.count.toLocaleString("en") + " operations; the counterexample is always shown";
     changed();
   }
 
@@ -95,7 +95,7 @@ function operationTable(data, operations, view) {
     seen.forEach(write);
     said.textContent = left === 0
       ? "The operations in view"
-      : "The first " + seen.length + " operations in view and all flagged ones; "
+      : "The first " + seen.length + " operations in view, plus the counterexample's; "
         + left.toLocaleString("en") + " more are hidden: zoom in or filter";
   }
 

@@ -95,7 +95,7 @@ async function ask() {
         before = answer.listed;
       }
     } catch (gone) {
-      place.replaceChildren(element("p", "The server is not responding.", "note"));
+      place.replaceChildren(element("p", "The assay serve process is not responding.", "note"));
     }
   }
   setTimeout(ask, 1000);

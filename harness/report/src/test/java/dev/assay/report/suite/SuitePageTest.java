@@ -73,7 +73,7 @@ final class SuitePageTest {
     Arrays.fill(many, row(Status.INVALID, "set", "x".repeat(10_000)));
     assertThat(SuiteMarkdown.of(table(many)))
         .hasSizeLessThan(900_000)
-        .contains("The other 4940 runs", "The counterexamples of the other 4990");
+        .contains("The other 4940 runs", "other invalid runs' counterexamples (4990)");
   }
 
   @Test
