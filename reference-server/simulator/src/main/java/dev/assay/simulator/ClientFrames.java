@@ -157,7 +157,7 @@ final class ClientFrames {
       default -> {
         Asked asked = unanswered.remove();
         if (asked.xid != xid) {
-          throw new IllegalStateException("an answer to " + xid + " before one to " + asked.xid);
+          throw new IllegalStateException("request " + xid + " was answered before " + asked.xid);
         }
         yield new ClientReply.Answer(
             xid, position, code == Code.OK ? result(asked.operation, in) : new Result.Failed(code));

@@ -134,7 +134,7 @@ final class ClientMessages {
         .filter(code -> code != Code.OK)
         .findFirst()
         .map(ClientMessages::failed)
-        .orElse(new Reply.Unknown("a multi failed without an error"));
+        .orElse(new Reply.Unknown("a multi failed without an error code"));
   }
 
   private static Reply failed(Code code) {

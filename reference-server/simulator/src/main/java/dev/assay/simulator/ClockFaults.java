@@ -76,7 +76,7 @@ final class ClockFaults extends WorldFaults {
               findings.expect(
                   Math.abs(measured - clock.rate() * factor) < TOLERANCE,
                   String.format(
-                      Locale.ROOT, "the clock of %s runs at %.3f of true time", name, measured));
+                      Locale.ROOT, "the clock of %s runs at %.3f times real time", name, measured));
             }));
   }
 }

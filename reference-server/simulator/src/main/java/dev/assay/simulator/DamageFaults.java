@@ -64,7 +64,7 @@ final class DamageFaults extends WorldFaults {
     } else {
       findings.expect(done.there(), "on %s %s".formatted(node, done.damage().what()));
       findings.mention(
-          node + (down.down(node) ? " is down with the damage" : " is running with the damage"));
+          node + (down.down(node) ? " is down" : " is running") + " with the damaged file");
     }
   }
 
@@ -81,7 +81,7 @@ final class DamageFaults extends WorldFaults {
         findings ->
             own.forEach((node, each) -> {
               Damage damage = each.damage();
-              findings.expect(!damage.there(), "no longer true on " + node + ": " + damage.what());
+              findings.expect(!damage.there(), "damage undone on " + node + ": " + damage.what());
               down.expectReleased(node, action.id(), findings);
             }));
   }

@@ -211,7 +211,7 @@ final class DurableHistory implements SimDisk.Watcher {
           floor = lastZxid;
         } else if (lastZxid != last() && excused < 0) {
           broken.accept(
-              "%s: a segment continues from 0x%x, but the previous one ends at 0x%x"
+              "%s: a log segment continues from 0x%x, but the previous segment ends at 0x%x"
                   .formatted(node, lastZxid, last()));
         }
       }
@@ -271,7 +271,8 @@ final class DurableHistory implements SimDisk.Watcher {
     }
     if (floor > snapshot) {
       broken.accept(
-          "a power loss now would leave %s with a log from 0x%x on, and no snapshot above 0x%x"
+          ("a power loss now would leave %s with a gap: its log begins after 0x%x, but its newest"
+                  + " snapshot ends at 0x%x")
               .formatted(node, floor, snapshot));
     }
   }
@@ -329,7 +330,7 @@ final class DurableHistory implements SimDisk.Watcher {
         case LogRecord.Entry entry -> {
           if (!Zxid.follows(last, entry.zxid())) {
             broken.accept(
-                "%s: 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), last));
+                "%s: entry 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), last));
           }
           marks.add(mark(entry));
           last = entry.zxid();
@@ -360,7 +361,8 @@ final class DurableHistory implements SimDisk.Watcher {
     private void committed(long zxid) {
       if (zxid > last) {
         broken.accept(
-            "%s: 0x%x is committed in a log that ends at 0x%x".formatted(name, zxid, last));
+            "%s: entry 0x%x is marked committed, but the log ends at 0x%x"
+                .formatted(name, zxid, last));
       }
     }
 
@@ -375,7 +377,7 @@ final class DurableHistory implements SimDisk.Watcher {
     private void epochs(long nowAccepted, long nowCurrent) {
       if (nowCurrent > nowAccepted) {
         broken.accept(
-            "%s: current epoch %d above accepted epoch %d"
+            "%s: current epoch %d is above accepted epoch %d"
                 .formatted(name, nowCurrent, nowAccepted));
       }
       if (nowAccepted < accepted || nowCurrent < current) {

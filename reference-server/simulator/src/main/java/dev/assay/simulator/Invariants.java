@@ -66,7 +66,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     long holders = voters.stream().filter(each -> each.holds(newest, order.lastContent())).count();
     if (newest > 0 && holders <= voters.size() / 2) {
       broken(
-          "0x%x is durable on only %d of %d nodes when %s%s"
+          "applied entry 0x%x is durable on only %d of %d voters when %s%s"
               .formatted(newest, holders, voters.size(), node, event));
     }
   }
@@ -76,7 +76,8 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     for (String name : ensemble.names()) {
       long bytes = ensemble.node(name).simDisk().log().delayOfLog();
       if (on && bytes > 0) {
-        broken("the log of %s has waited for %d bytes of a snapshot".formatted(name, bytes));
+        broken(
+            "a log sync on %s had to wait for %d bytes of snapshot writes".formatted(name, bytes));
       }
     }
     programs.forEach((node, program) -> {
@@ -158,7 +159,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     long newest = newest(reply, program == null ? 0 : program.zxidOffset());
     if (newest > order.lastPosition()) {
       broken(
-          "%s reports 0x%x to a client, but no node has applied anything above 0x%x"
+          "%s reports zxid 0x%x to a client, but no node has applied anything above 0x%x"
               .formatted(node, newest, order.lastPosition()));
     }
   }
@@ -328,7 +329,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     private void follow(int node, Cursor cursor, long position, int content) {
       if (cursor.next >= size || positions[cursor.next] != position) {
         broken.accept(
-            "n%d applies 0x%x where another node applied %s"
+            "n%d applies entry 0x%x where another node applied %s"
                 .formatted(node, position, at(cursor.next)));
         cursor.next = countThrough(position);
       } else {

@@ -405,7 +405,7 @@ final class SimNode implements Env {
         replies += client.unsentReplies();
       }
       if (replies > 2 * replyBudget) {
-        return "%d bytes of responses that clients have not read, with a budget of %d"
+        return "clients have left %d bytes of responses unread; the budget is %d bytes"
             .formatted(replies, replyBudget);
       }
       long history = program.heldBytes();
@@ -418,8 +418,8 @@ final class SimNode implements Env {
       long bytes = history + log + snapshots + unread;
       return bytes <= most
           ? ""
-          : ("%d bytes over the limit: %d of entries, %d of unwritten log, %d of unwritten"
-                  + " snapshots, %d of unread messages")
+          : ("%d bytes over the limit; bytes in use: %d of log entries, %d of unwritten log, %d"
+                  + " of unwritten snapshots, %d of unread messages")
               .formatted(bytes - most, history, log, snapshots, unread);
     }
   }

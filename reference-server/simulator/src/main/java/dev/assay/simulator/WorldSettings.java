@@ -120,7 +120,7 @@ public record WorldSettings(
     for (String name : texts.keySet()) {
       if (!knows(name)) {
         throw new IllegalArgumentException(
-            "unknown setting %s; the simulator supports %s, %snK"
+            "unknown setting %s; the simulator supports %s, %snK (for node nK)"
                 .formatted(name, String.join(", ", NAMES), CLOCK_RATE));
       }
       if (name.startsWith(CLOCK_RATE)) {

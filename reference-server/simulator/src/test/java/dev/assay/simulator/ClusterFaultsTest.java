@@ -217,7 +217,7 @@ class ClusterFaultsTest {
     long before = site.node("n1").clock().nanos() - site.world.now();
     Evidence begun = site.inject(drift);
     assertProven(begun);
-    assertThat(begun.proof()).isEqualTo("the clock of n1 runs at 0.900 of true time");
+    assertThat(begun.proof()).isEqualTo("the clock of n1 runs at 0.900 times real time");
     site.pass(10 * SECOND);
     assertProven(site.heal(drift));
     long behind = before - (site.node("n1").clock().nanos() - site.world.now());

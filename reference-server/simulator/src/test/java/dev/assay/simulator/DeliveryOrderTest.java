@@ -60,7 +60,7 @@ class DeliveryOrderTest {
     fill(1, 3);
     order.delivered(2, 1, 1);
     order.delivered(2, 3, 3);
-    assertThat(broken).containsExactly("n2 applies 0x3 where another node applied 0x2");
+    assertThat(broken).containsExactly("n2 applies entry 0x3 where another node applied 0x2");
   }
 
   @Test
@@ -74,7 +74,7 @@ class DeliveryOrderTest {
   void aPositionThatWasPassedByIsTold() {
     order.delivered(1, 5, 5);
     order.delivered(2, 4, 4);
-    assertThat(broken).containsExactly("n2 applies 0x4 where another node applied 0x5");
+    assertThat(broken).containsExactly("n2 applies entry 0x4 where another node applied 0x5");
   }
 
   @Test

@@ -55,7 +55,7 @@ class DiskFaultsTest {
     assertProven(site.inject(again));
     Evidence healed = site.heal(again);
     assertProven(healed);
-    assertThat(healed.proof()).contains("n1 is still held by fault");
+    assertThat(healed.proof()).contains("n1 is still kept down by faults");
     assertThat(site.node("n1").up()).isFalse();
     assertProven(site.heal(full));
     site.assertWell();
@@ -101,7 +101,7 @@ class DiskFaultsTest {
       FaultAction flip = site.nodes("bit-flip", where, node);
       Evidence begun = site.inject(flip);
       assertProven(begun);
-      assertThat(begun.proof()).contains(node + " is down with the damage");
+      assertThat(begun.proof()).contains(node + " is down with the damaged file");
       assertThat(site.events.getLast().detail()).contains("corrupt");
       files.add(begun.proof().contains("snapshot.") ? "snapshot" : "log");
       assertProven(site.heal(flip));
@@ -119,7 +119,7 @@ class DiskFaultsTest {
       FaultAction cut = site.nodes("truncate", where, node);
       Evidence begun = site.inject(cut);
       assertProven(begun);
-      assertThat(begun.proof()).contains(node + " is down with the damage");
+      assertThat(begun.proof()).contains(node + " is down with the damaged file");
       files.add(begun.proof().contains("snapshot.") ? "snapshot" : "log");
       assertProven(site.heal(cut));
       site.assertWell();

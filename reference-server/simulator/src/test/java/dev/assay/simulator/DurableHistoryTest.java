@@ -188,7 +188,7 @@ class DurableHistoryTest {
     assertThat(broken).isEmpty();
     world.node(1).storage().enterEpoch(5);
     world.settle();
-    assertThat(broken).anyMatch(what -> what.contains("current epoch 5 above accepted epoch 4"));
+    assertThat(broken).anyMatch(what -> what.contains("current epoch 5 is above accepted epoch 4"));
   }
 
   @Test

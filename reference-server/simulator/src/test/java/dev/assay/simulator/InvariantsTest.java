@@ -35,7 +35,8 @@ class InvariantsTest {
     world.settle();
     deliver(1, 1);
     assertThat(world.broken())
-        .containsExactly("0x100000001 is durable on only 1 of 3 nodes when n1 applies it");
+        .containsExactly(
+            "applied entry 0x100000001 is durable on only 1 of 3 voters when n1 applies it");
   }
 
   @Test
@@ -66,7 +67,9 @@ class InvariantsTest {
     world.node(2).storage().truncate(Zxid.of(1, 1));
     world.settle();
     assertThat(world.broken())
-        .contains("0x100000002 is durable on only 1 of 3 nodes when n2 has lost durable data");
+        .contains(
+            "applied entry 0x100000002 is durable on only 1 of 3 voters when n2 has lost durable"
+                + " data");
   }
 
   @Test

@@ -70,7 +70,7 @@ class MemoryTest {
     assertThat(disk.log().delayOfLog()).isEqualTo(500);
     world.invariants.end(world.ensemble);
     assertThat(world.broken())
-        .containsExactly("the log of n1 has waited for 500 bytes of a snapshot");
+        .containsExactly("a log sync on n1 had to wait for 500 bytes of snapshot writes");
   }
 
   @Test

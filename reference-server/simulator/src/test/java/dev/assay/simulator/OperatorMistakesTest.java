@@ -40,7 +40,7 @@ final class OperatorMistakesTest {
     Site other = new Site(1).start().write("/other", 3).stop();
     Site site = new Site(2).start().write("/mine", 6).stop(node);
 
-    site.put(other.files(1), node).expectRefusal(node, "has data of ensemble");
+    site.put(other.files(1), node).expectRefusal(node, "data belongs to ensemble");
 
     assertThat(site.count("/mine")).isEqualTo(6);
     assertThat(site.restoredElsewhere(node).count("/other")).isEqualTo(3);
@@ -54,7 +54,7 @@ final class OperatorMistakesTest {
     site.put(other.files(1), node);
     List.of(1, 2, 3).forEach(site.ensemble::boot);
 
-    site.expectRefusal(node, "has data of ensemble");
+    site.expectRefusal(node, "data belongs to ensemble");
 
     assertThat(site.count("/mine")).isEqualTo(6);
     assertThat(site.restoredElsewhere(node).count("/other")).isEqualTo(50);
@@ -93,7 +93,7 @@ final class OperatorMistakesTest {
     Map<String, byte[]> copy = site.files(2);
     site.write("/kept", 1).stop().put(copy, 2, 3).start(2, 3).write("/new", writesSince);
 
-    site.expectRefusal(1, "this server has committed data");
+    site.expectRefusal(1, "this server has committed transactions");
 
     assertThat(site.restoredElsewhere(1).count("/kept")).isEqualTo(6);
   }
@@ -115,7 +115,7 @@ final class OperatorMistakesTest {
     Site other = upgraded(6);
     Site site = upgraded(7);
 
-    site.stop(1).put(other.stop().files(1), 1).expectRefusal(1, "has data of ensemble");
+    site.stop(1).put(other.stop().files(1), 1).expectRefusal(1, "data belongs to ensemble");
 
     assertThat(site.refusals.get(1)).doesNotContain("ensemble none");
   }

@@ -100,7 +100,7 @@ final class EnsembleClient {
     String hint =
         error == Code.NO_AUTH.number()
             ? ": denied by an ACL; pass --auth with a superuser's credentials"
-            : error == Code.BAD_ARGUMENTS.number() ? ": its tree may be full" : "";
+            : error == Code.BAD_ARGUMENTS.number() ? ": its data tree may be full" : "";
     return new RingException(
         "ensemble %s cannot %s: error %d%s".formatted(ensemble, what, error, hint));
   }

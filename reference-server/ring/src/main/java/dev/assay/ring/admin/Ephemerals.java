@@ -68,7 +68,8 @@ final class Ephemerals {
         throw first.failed("remove a session at " + joining.name(), error);
       }
     }
-    throw new RingException("another command took over this change, or keeps changing " + path);
+    throw new RingException(
+        "another command took over this join or leave, or keeps modifying " + path);
   }
 
   /** Copies nothing if the node's session has ended. */
@@ -126,7 +127,7 @@ final class Ephemerals {
   }
 
   private void copyInSession(Exported moving, Ensemble to, String path) {
-    RingException last = new RingException("no session for " + moving.path());
+    RingException last = new RingException("cannot open a session to copy " + moving.path());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       String key = path + " " + to.name();
       try {

@@ -59,12 +59,12 @@ class FencedBatch {
     changes = Changes.within(version);
     boolean another = outcome.error() == Code.NO_NODE.number();
     if (another && outcome.part() == 0) {
-      throw new RingException("another command has taken over this change");
+      throw new RingException("another command has taken over this join or leave");
     }
     if (another || outcome.error() == Code.NOT_EMPTY.number()) {
       changedMeanwhile = true;
     } else if (outcome.error() != 0) {
-      throw client.failed("store the moved nodes", outcome.error());
+      throw client.failed("store the moved znodes", outcome.error());
     }
   }
 }

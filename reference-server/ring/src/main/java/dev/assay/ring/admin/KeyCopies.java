@@ -65,7 +65,7 @@ final class KeyCopies {
   /** The keys that an ensemble loses with this view, as paths. */
   static List<String> moving(EnsembleClient source, Ensemble from, View view) {
     source.sync("/");
-    return source.children("its keys", "/").stream()
+    return source.children("its top-level znodes", "/").stream()
         .map(key -> "/" + key)
         // A next owner also lists the copies that it has just received.
         .filter(path -> view.moves(path) && view.owner(path).equals(from))
@@ -88,7 +88,7 @@ final class KeyCopies {
     long frozenAt = 0;
     for (Ensemble from : view.ensembles()) {
       if (!receivers.contains(from)) {
-        long czxid = ensembles.at(from).require("read its fence", fence).body().int64();
+        long czxid = ensembles.at(from).require("read its view version", fence).body().int64();
         frozenAt = Math.max(frozenAt, czxid);
       }
     }
@@ -113,7 +113,7 @@ final class KeyCopies {
           }
         });
     if (!batch.finish()) {
-      throw new RingException(top + " was deleted while it was copied");
+      throw new RingException(top + " was deleted while it was being copied");
     }
     owned.forEach(each -> ephemerals.copy(each, from, to));
   }
@@ -123,7 +123,7 @@ final class KeyCopies {
     for (Ensemble each : view.participants()) {
       EnsembleClient client = ensembles.at(each);
       client.sync("/");
-      for (String key : client.children("its keys", "/")) {
+      for (String key : client.children("its top-level znodes", "/")) {
         if (!key.equals(SYSTEM) && !view.owner("/" + key).equals(each)) {
           steps.accept("delete /%s at %s".formatted(key, each.name()));
           delete("/" + key, client, view.version());
@@ -138,8 +138,8 @@ final class KeyCopies {
       if (attempt == ATTEMPTS) {
         throw new RingException(
             top
-                + " cannot be deleted from an ensemble that does not own it, because it keeps"
-                + " changing there");
+                + " has a leftover copy on an ensemble that does not own it; the copy keeps"
+                + " changing, so it cannot be deleted");
       }
     }
   }

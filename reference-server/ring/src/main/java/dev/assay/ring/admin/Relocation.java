@@ -94,7 +94,8 @@ final class Relocation {
   String abort(View frozen) {
     if (!phase(frozen).moves()) {
       throw new RingException(
-          "the keys have their new owner already, so it is too late to abort: run 'ring resume'");
+          "it is too late to abort, because the moved znodes already belong to their new ensemble:"
+              + " run 'ring resume'");
     }
     changing = true;
     View view = frozen.aborted();
@@ -116,7 +117,7 @@ final class Relocation {
       EnsembleClient client = ensembles.at(joining);
       if (!outside(client)) {
         fence(aborted, joining);
-        for (String key : client.children("its keys", "/")) {
+        for (String key : client.children("its top-level znodes", "/")) {
           if (!View.key("/" + key).isEmpty()) {
             KeyCopies.delete("/" + key, client, aborted.version());
           }
@@ -144,7 +145,7 @@ final class Relocation {
     if (client.read(RingNodes.ALL).error() == 0) {
       throw new RingException("ensemble " + added.name() + " already belongs to a ring");
     }
-    List<String> keys = client.children("its keys", "/");
+    List<String> keys = client.children("its top-level znodes", "/");
     if (keys.size() > 1) {
       throw new RingException(
           "ensemble %s already holds %d top-level znodes, but must be empty to join"
@@ -160,7 +161,7 @@ final class Relocation {
 
   private static Change.Phase phase(View view) {
     return view.change()
-        .orElseThrow(() -> new RingException("another command has finished the change"))
+        .orElseThrow(() -> new RingException("another command has finished this join or leave"))
         .phase();
   }
 
@@ -203,11 +204,11 @@ final class Relocation {
     RingAdministration.ensure(client, RingNodes.ALL);
     RingAdministration.ensure(client, RingNodes.OWNERS);
     List<Long> there =
-        client.children("its fences", RingNodes.ALL).stream()
+        client.children("its view version znodes", RingNodes.ALL).stream()
             .flatMap(name -> RingNodes.fenced(name).stream())
             .toList();
     if (there.stream().anyMatch(version -> version > view.version())) {
-      throw new RingException("another command has taken over this change");
+      throw new RingException("another command has taken over this join or leave");
     }
     Changes changes = new Changes();
     if (!there.contains(view.version())) {

@@ -86,8 +86,8 @@ public final class RingAdministration {
           } catch (RingException stopped) {
             String advice =
                 relocation.changing()
-                    ? "run 'ring resume' to continue the change, or 'ring abort' to undo it"
-                        + " (possible until the znodes have their new owner)"
+                    ? "run 'ring resume' to continue the join or leave, or 'ring abort' to undo it"
+                        + " (possible only until the moved znodes belong to their new ensemble)"
                     : "this command has changed nothing";
             throw new RingException(stopped.getMessage() + "; " + advice);
           }
@@ -127,13 +127,13 @@ public final class RingAdministration {
 
   private static void checkKeys(View view, Ensemble ensemble, EnsembleClient client) {
     if (client.read(RingNodes.VIEW).error() == 0) {
-      throw new RingException("ensemble " + ensemble.name() + " already stores a ring's view");
+      throw new RingException("ensemble " + ensemble.name() + " already belongs to a ring");
     }
-    for (String key : client.children("its keys", "/")) {
+    for (String key : client.children("its top-level znodes", "/")) {
       String owner = view.owner("/" + key).name();
       if (!key.equals("zookeeper") && !owner.equals(ensemble.name())) {
         throw new RingException(
-            ("ensemble %s holds /%s, but the new ring assigns that path to %s, so clients"
+            ("ensemble %s holds /%s, but the new ring assigns that path to ensemble %s, so clients"
                     + " could not reach the data")
                 .formatted(ensemble.name(), key, owner));
       }

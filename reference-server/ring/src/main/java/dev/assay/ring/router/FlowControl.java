@@ -125,7 +125,7 @@ final class FlowControl {
     }
     boolean obstructs = responses.obstructs() || (requests.obstructs() && !responses.queued());
     if (stalledSeconds++ >= STALL_SECONDS && obstructs) {
-      close.accept("the client is stalled, and other clients need its memory");
+      close.accept("the client is stalled, and holds buffer memory that other clients need");
     }
     transport.after(1_000, this::watch);
   }

@@ -189,7 +189,7 @@ final class Links {
   private CompletableFuture<Login> gone(Login session) {
     return glance("that stores the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
         .thenCompose(stored -> {
-          require(stored.error(), "the first ensemble has no ring view");
+          require(stored.error(), "cannot read the ring's view from its first ensemble");
           List<Ensemble> all = routing.view(Data.of(stored.body()).text()).participants();
           return Link.all(all.stream().skip(1).map(each -> gone(session, each)));
         })
@@ -201,7 +201,8 @@ final class Links {
     return glance(at.name(), at.servers(), OwnRequests.getChildren(RingNodes.OWNERS))
         .thenAccept(list -> {
           if (list.error() == 0 && list.names().stream().anyMatch(name -> name.startsWith(part))) {
-            throw new IllegalStateException("an expired session is still open at " + at.name());
+            throw new IllegalStateException(
+                "an expired session is still open at ensemble " + at.name());
           }
         });
   }
@@ -235,7 +236,7 @@ final class Links {
         .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
         .thenCompose(answer -> {
           if (Frames.error(answer) != Code.NO_NODE.number()) {
-            require(answer, "a closing session was opened at another ensemble");
+            require(answer, "the session was extended to another ensemble while it was closing");
           }
           return ended(home);
         });
@@ -345,7 +346,7 @@ final class Links {
                 result.complete(view());
               } else if (left == 0 || closed) {
                 result.completeExceptionally(
-                    new IOException("some ensembles lack the current view"));
+                    new IOException("some ensembles lack the ring's current view"));
               } else {
                 transport.after(PAUSE_MILLIS, () -> renew(result, left - 1));
               }
@@ -357,7 +358,7 @@ final class Links {
     return first()
         .ask(OwnRequests.getData(RingNodes.VIEW))
         .thenApply(frame -> {
-          require(frame, "the first ensemble has no ring view");
+          require(frame, "cannot read the ring's view from its first ensemble");
           return routing.view(Data.of(Answer.of(frame).body()).text());
         });
   }

@@ -65,8 +65,8 @@ public final class View {
     long points = all.stream().mapToLong(each -> (long) virtualNodes * each.weight()).sum();
     if (virtualNodes < FEWEST_VIRTUAL_NODES || points > MOST_VIRTUAL_NODES) {
       throw new IllegalArgumentException(
-          ("%d virtual nodes per unit of weight is out of range: the minimum is"
-                  + " %d per unit of weight, and the maximum is %d for the whole ring")
+          ("the number of virtual nodes (%d per unit of weight) is out of range: it must be at"
+                  + " least %d per unit of weight, and at most %d in the whole ring")
               .formatted(virtualNodes, FEWEST_VIRTUAL_NODES, MOST_VIRTUAL_NODES));
     }
     for (Ensemble each : all) {
@@ -175,7 +175,7 @@ public final class View {
   private Ensemble leaver(String name) {
     if (first().name().equals(name)) {
       throw new IllegalArgumentException(
-          name + " cannot leave, because it is the first ensemble and stores the view");
+          name + " cannot leave, because as the first ensemble it stores the ring's configuration");
     }
     return ensemble(name)
         .orElseThrow(() -> new IllegalArgumentException("the ring has no ensemble " + name));
@@ -194,7 +194,7 @@ public final class View {
   private View changing(Change begun) {
     if (change != null) {
       throw new IllegalArgumentException(
-          "%s is still %s: finish that change first"
+          "ensemble %s is still in the phase '%s': finish that join or leave first"
               .formatted(change.ensemble().name(), change.phase().word()));
     }
     return new View(version + 1, virtualNodes, ensembles, begun);

@@ -105,6 +105,6 @@ final class SessionIT {
   @Test
   void aRingIsMadeOnce() {
     assertThatThrownBy(() -> RingAdministration.create(ring.view()))
-        .hasMessageContaining("already stores a ring's view");
+        .hasMessageContaining("already belongs to a ring");
   }
 }

@@ -114,15 +114,15 @@ final class ViewTest {
     refused(head + "ensemble a weight 1 at here\n", "'here' is not host:port");
     refused(head + "ensemble a weight 1 at -\nensemble a weight 1 at -\n", "the name a");
     refused("ring 1\nversion 0\nvirtual-nodes 4\nensemble a weight 1 at -\n", "must be at least 1");
-    refused("ring 1\nversion 1\nvirtual-nodes 1\nensemble a weight 1 at -\n", "the minimum");
+    refused("ring 1\nversion 1\nvirtual-nodes 1\nensemble a weight 1 at -\n", "be at least");
     refused(
-        "ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n", "the maximum");
+        "ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n", "and at most");
   }
 
   @Test
   void theEnsembleThatKeepsTheViewStays() {
     View view = view("a", "b");
-    assertThatThrownBy(() -> view.left("a")).hasMessageContaining("stores the view");
+    assertThatThrownBy(() -> view.left("a")).hasMessageContaining("first ensemble");
     assertThatThrownBy(() -> view.left("c")).hasMessageContaining("no ensemble c");
     assertThatThrownBy(() -> view.joined(view.first())).hasMessageContaining("the name a");
   }
@@ -155,11 +155,13 @@ final class ViewTest {
   @Test
   void oneChangeIsFinishedBeforeTheNext() {
     View joining = view("a", "b").joining(new Ensemble("c", 1, List.of()));
-    assertThatThrownBy(() -> joining.leaving("b")).hasMessageContaining("c is still joining");
-    assertThatThrownBy(() -> joining.moved().leaving("b")).hasMessageContaining("still joined");
+    assertThatThrownBy(() -> joining.leaving("b"))
+        .hasMessageContaining("c is still in the phase 'joining'");
+    assertThatThrownBy(() -> joining.moved().leaving("b"))
+        .hasMessageContaining("still in the phase 'joined'");
     assertThatThrownBy(() -> view("a").joining(new Ensemble("a", 1, List.of())))
         .hasMessageContaining("two ensembles have the name a");
-    assertThatThrownBy(() -> view("a", "b").leaving("a")).hasMessageContaining("stores the view");
+    assertThatThrownBy(() -> view("a", "b").leaving("a")).hasMessageContaining("first ensemble");
   }
 
   private static View again(View view) {

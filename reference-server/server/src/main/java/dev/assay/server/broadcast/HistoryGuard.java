@@ -119,14 +119,16 @@ public final class HistoryGuard {
     String own = application.lineage().identity();
     String problem =
         own.equals(theirs.identity())
-            ? "this server has committed data (up to 0x%x) that the history of %s lacks"
+            ? ("this server has committed transactions (up to 0x%x) that are missing from the"
+                    + " history of %s")
                 .formatted(application.committed(), others)
-            : "this server has data of ensemble %s, but %s have data of ensemble %s"
+            : "this server's data belongs to ensemble %s, but the data of %s belongs to ensemble %s"
                 .formatted(own, others, theirs.identity());
     return problem
         + "; nothing was discarded. To keep this server's data, stop all servers and restore a"
-        + " backup of it on the others (assay backup, assay restore); to keep theirs, move this"
-        + " server's 'state' folder away and restart it";
+        + " backup of this server on the others (assay backup, assay restore). To keep the other"
+        + " servers' data, move the 'state' folder out of this server's data directory and restart"
+        + " this server";
   }
 
   private static final class Tagged {

@@ -45,7 +45,7 @@ public final class ByteReader {
     }
     int at = offset;
     if (int32() != -1) {
-      throw new IllegalArgumentException("a negative length at " + at);
+      throw new IllegalArgumentException("a negative length at offset " + at);
     }
     return null;
   }
@@ -81,7 +81,7 @@ public final class ByteReader {
     int count = int32();
     if (count < 0 || (long) count * smallest > remaining()) {
       throw new IllegalArgumentException(
-          "a %s of %d at %d, with %d bytes left".formatted(what, count, at, remaining()));
+          "invalid %s %d at offset %d, with %d bytes left".formatted(what, count, at, remaining()));
     }
     return count;
   }
@@ -93,7 +93,7 @@ public final class ByteReader {
   /** Throws if bytes remain. */
   public void expectEnd() {
     if (remaining() > 0) {
-      throw new IllegalArgumentException(remaining() + " bytes left over at " + offset);
+      throw new IllegalArgumentException(remaining() + " bytes left over at offset " + offset);
     }
   }
 

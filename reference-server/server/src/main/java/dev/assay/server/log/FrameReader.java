@@ -51,8 +51,8 @@ final class FrameReader {
       Frame later = frameAt(offset);
       if (later != null && later.durable() > sound) {
         throw new CorruptionException(
-            ("%s is corrupt at byte %s; this is not a torn write, because a later record"
-                    + " shows that %s bytes had been synced")
+            ("%s is corrupt at byte %s; this is not a torn write, because a later record shows that"
+                    + " the first %s bytes had been synced")
                 .formatted(name, sound, later.durable()));
       }
     }

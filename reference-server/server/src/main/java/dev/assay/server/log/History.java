@@ -65,7 +65,7 @@ public final class History {
   KeptEntry append(LogEntry entry) {
     if (!accepts(entry.zxid())) {
       throw new IllegalArgumentException(
-          "0x%x does not follow 0x%x".formatted(entry.zxid(), last()));
+          "entry 0x%x cannot follow the last entry, 0x%x".formatted(entry.zxid(), last()));
     }
     return recovered(entry);
   }

@@ -67,7 +67,8 @@ final class LogRecovery {
       long before = segments.getFirst().lastZxid();
       if (before > snapshot) {
         throw new CorruptionException(
-            "the log begins after 0x%x, but the newest snapshot is at 0x%x: entries are missing"
+            ("the log begins after entry 0x%x, but the newest snapshot ends at 0x%x: the entries in"
+                    + " between are missing")
                 .formatted(before, snapshot));
       }
     }
@@ -98,7 +99,7 @@ final class LogRecovery {
     if (first == null) {
       expectWhole(reader, name, last);
       if (segments.isEmpty() && (number != 1 || snapshot > 0)) {
-        throw new CorruptionException(name + " has no header, and there is no segment before it");
+        throw new CorruptionException(name + " has no header, and no log segment precedes it");
       }
       segments.add(new Wal.Segment(number, standing.lastZxid()));
     } else {
@@ -120,17 +121,17 @@ final class LogRecovery {
           name
               + " is corrupt at byte "
               + reader.soundBytes()
-              + "; this is not a torn write, because newer segments exist");
+              + "; this is not a torn write, because newer log segments exist");
     }
   }
 
   private void begin(String name, long number, LogRecord first) throws CorruptionException {
     if (!(first instanceof LogRecord.Segment header) || header.number() != number) {
-      throw new CorruptionException(name + " does not begin with its own header");
+      throw new CorruptionException(name + " does not begin with a matching segment header");
     }
     if (!segments.isEmpty() && header.lastZxid() != standing.lastZxid() && checks.tails()) {
       throw new CorruptionException(
-          "%s begins after 0x%x, but the segment before it ends at 0x%x: entries are missing"
+          "%s begins after 0x%x, but the previous log segment ends at 0x%x: entries are missing"
               .formatted(name, header.lastZxid(), standing.lastZxid()));
     }
     segments.add(new Wal.Segment(number, header.lastZxid()));

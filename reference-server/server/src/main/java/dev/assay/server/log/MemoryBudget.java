@@ -18,7 +18,7 @@ public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfter
   public MemoryBudget {
     if (historyBytes < 0 || pieceBytes < 1 || snapshotAfterBytes < 1) {
       throw new IllegalArgumentException(
-          "invalid memory budget of %s, %s and %s bytes"
+          "invalid memory budget: historyBytes=%s, pieceBytes=%s, snapshotAfterBytes=%s"
               .formatted(historyBytes, pieceBytes, snapshotAfterBytes));
     }
   }

@@ -50,7 +50,7 @@ final class SnapshotFile {
       throw new CorruptionException(name + " is corrupt at byte " + reader.soundBytes());
     }
     if (!whole) {
-      throw new CorruptionException(name + " is not a complete snapshot of that position");
+      throw new CorruptionException(name + " is incomplete or does not match the zxid in its name");
     }
   }
 

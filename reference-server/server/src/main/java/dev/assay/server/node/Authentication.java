@@ -50,7 +50,8 @@ class Authentication {
     }
     if (flags.on("sessionRequireClientSASLAuth", "false")) {
       throw new IllegalArgumentException(
-          "sessionRequireClientSASLAuth=true: SASL is not supported; use enforce.auth.enabled");
+          "sessionRequireClientSASLAuth=true: SASL is not supported; to require authentication, use"
+              + " enforce.auth.enabled");
     }
     boolean enforced = flags.on("enforce.auth.enabled", "false");
     required = enforced ? flags.texts("enforce.auth.schemes") : List.of();

@@ -24,7 +24,7 @@ public record ClientLimits(
   public ClientLimits {
     if (connections < 1 || pendingPerConnection < 1 || watchBytes < 1) {
       throw new IllegalArgumentException(
-          "limits must be at least 1: %s connections, %s requests, %s bytes of watches"
+          "limits must be at least 1, but are %s connections, %s requests and %s bytes of watches"
               .formatted(connections, pendingPerConnection, watchBytes));
     }
   }

@@ -129,7 +129,7 @@ final class Connection {
     }
     if (waiting != syncs || held != writesHeld) {
       found.add(
-          " counts %s syncs and %s writes held back; there are %s and %s"
+          " has counted %s syncs and %s held-back writes, but its queue has %s and %s"
               .formatted(syncs, writesHeld, waiting, held));
     }
     PendingRequest head = pending.peek();
@@ -137,7 +137,7 @@ final class Connection {
       found.add(" has a response that is ready but not sent");
     }
     if (submitted.stream().anyMatch(write -> write.sequence == 0 || write.ready())) {
-      found.add(" waits for a write that is decided, or was not submitted");
+      found.add(" waits for a write that already has a result or was never submitted");
     }
     return found;
   }

@@ -136,7 +136,7 @@ final class ConnectionTable {
     }
     Session session = state.sessions().get(connection.session());
     if (session == null || session.attachment() != connection.attachment()) {
-      found.add(name + " belongs to a session that has ended or moved");
+      found.add(name + " belongs to a session that has ended or moved to another connection");
     }
   }
 }

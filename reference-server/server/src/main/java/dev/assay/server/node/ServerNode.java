@@ -194,12 +194,12 @@ public final class ServerNode implements Node {
 
   /** Decodes an entry; null if the node must stop there and apply nothing further. */
   private @Nullable Envelope understood(long position, byte[] entry) {
-    String where = "the entry at position " + position;
+    String where = "the log entry at position " + position;
     try {
       int needed = EnvelopeCodec.level(entry);
       if (needed > level) {
         halt(
-            "%s needs feature level %s, but this server supports %s: upgrade the server"
+            "%s needs feature level %s, but this server supports only level %s: upgrade the server"
                 .formatted(where, needed, level));
         return null;
       }

@@ -15,7 +15,8 @@ final class TrustedRouters {
     for (String range : ranges) {
       if (Acl.addressBits(range).isEmpty()) {
         throw new IllegalArgumentException(
-            FLAG + " has '" + range + "': list addresses or ranges, as in 10.0.0.5,10.0.1.0/24");
+            "%s has the invalid entry '%s': list addresses or ranges, as in 10.0.0.5,10.0.1.0/24"
+                .formatted(FLAG, range));
       }
     }
     trusted = new Acl(ranges.stream().map(each -> new Acl.Entry(Acl.READ, "ip:" + each)).toList());

@@ -175,11 +175,11 @@ final class WatchTable {
         }
       });
       if (!other.equals(paths)) {
-        found.add("the two indexes of the watches of " + kind + " differ");
+        found.add("the " + kind + " watches by path differ from those by connection");
       }
       for (long connection : paths.keySet()) {
         if (!open.contains(connection)) {
-          found.add("a watch of " + kind + " belongs to connection " + connection + ", not open");
+          found.add("a " + kind + " watch belongs to the closed connection " + connection);
         }
       }
     }

@@ -210,7 +210,7 @@ class Leading implements Role {
     }
     if (highest - slots.chosen() - told > MOST_GAPS) {
       throw new IllegalStateException(
-          "a vote is corrupt: no leader can have proposed slot %d, with %d chosen"
+          "a vote is corrupt: it is for slot %d, too far beyond the last chosen slot, %d"
               .formatted(highest, slots.chosen()));
     }
     return highest;
@@ -290,7 +290,7 @@ class Leading implements Role {
       last++;
       undecided.put(last, new Learner(quorum()));
       if (!slots.accept(number, last, value)) {
-        throw new IllegalStateException("the leader of " + number + " has a higher promise");
+        throw new IllegalStateException("the leader promised a proposal number above " + number);
       }
     }
     proposed.add(from, batch);

@@ -76,8 +76,8 @@ public class Paxos implements AtomicBroadcast {
           "the data is corrupt: %s; if the other servers are serving without this one, move the"
                   .formatted(damaged.getMessage())
               + " 'state' folder out of this data directory and restart this server while they"
-              + " serve; otherwise restore the data directory from a copy, or acknowledged writes"
-              + " may be lost");
+              + " serve. If they are not serving, restore the data directory from a copy instead,"
+              + " because moving the folder could then lose acknowledged writes");
     }
   }
 

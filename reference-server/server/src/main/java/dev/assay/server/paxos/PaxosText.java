@@ -31,7 +31,8 @@ public final class PaxosText {
   private static String text(Message message) {
     return switch (message) {
       case Message.Promise m ->
-          "PROMISE of %s, has accepted %s open slots".formatted(m.number(), m.accepted().size());
+          "PROMISE for number %s, with values for %s undecided slots"
+              .formatted(m.number(), m.accepted().size());
       case Message.Accept m when m.values().isEmpty() -> "CHOSEN to " + m.chosen();
       case Message.Accept m ->
           "ACCEPT %s to %s, chosen to %s"

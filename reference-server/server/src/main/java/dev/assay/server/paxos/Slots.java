@@ -90,7 +90,7 @@ class Slots {
     openBytes += place.bytes() - (before == null ? 0 : before.value().bytes());
     if (!acceptor.accept(new Proposal<>(vote.number(), place))) {
       throw new IllegalArgumentException(
-          "slot %s is accepted under %s after a greater number"
+          "slot %s has a vote for proposal number %s after a vote for a higher number"
               .formatted(vote.slot(), vote.number()));
     }
   }

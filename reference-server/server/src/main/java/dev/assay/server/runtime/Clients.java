@@ -109,8 +109,8 @@ final class Clients {
       COMPLAINTS.warn(
           "rejecting clients" + (full ? "" : " from " + host),
           full
-              ? "maxCnxns allows at most " + limits.clientConnections()
-              : "maxClientCnxns allows at most " + limits.connectionsPerHost());
+              ? "the connection limit is reached: maxCnxns=" + limits.clientConnections()
+              : "the limit per host is reached: maxClientCnxns=" + limits.connectionsPerHost());
     }
     if (open.size() > limits.clientConnections() + SPARE) {
       var _ = channel.close();

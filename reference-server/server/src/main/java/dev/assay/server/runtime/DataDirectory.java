@@ -59,12 +59,13 @@ final class DataDirectory implements AutoCloseable {
     if (holdsLog(state)) {
       if (apart && holdsLog(folder)) {
         throw StartFailure.usage(
-            "both %s and %s contain a log: keep only one of them".formatted(state, folder));
+            "both %s and %s contain a transaction log: keep only one of the two logs"
+                .formatted(state, folder));
       }
       if (apart) {
         LOG.warn(
-            "dataLogDir is ignored, because {} already contains a log: stop the server,"
-                + " and move log.* to {}",
+            "dataLogDir is ignored, because {} already contains a transaction log: to use"
+                + " dataLogDir, stop the server and move the log.* files to {}",
             state,
             folder);
       }
@@ -73,7 +74,7 @@ final class DataDirectory implements AutoCloseable {
     Path mark = state.resolveSibling(LOG_ELSEWHERE);
     if (Files.exists(mark) && !(apart && Files.isDirectory(folder))) {
       throw StartFailure.usage(
-          "the log is not in %s: set dataLogDir to the directory named in %s"
+          "the transaction log is not in %s: set dataLogDir to the directory named in the file %s"
               .formatted(asked, mark));
     }
     if (apart) {
@@ -90,8 +91,8 @@ final class DataDirectory implements AutoCloseable {
   private Path take(Path directory) throws IOException {
     if (Files.exists(directory.resolve(ZOOKEEPERS))) {
       throw StartFailure.usage(
-          ("the data directory %s contains ZooKeeper data (%s), which this server cannot read and"
-                  + " will not ignore: set another dataDir")
+          ("the data directory %s contains ZooKeeper data (%s), which this server cannot read: set"
+                  + " another dataDir")
               .formatted(directory, ZOOKEEPERS));
     }
     Path state = Files.createDirectories(directory.resolve("state"));

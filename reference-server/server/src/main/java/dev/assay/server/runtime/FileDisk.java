@@ -328,7 +328,7 @@ final class FileDisk implements Disk, AutoCloseable {
       }
     } catch (IOException e) {
       String what = next == null || ended ? "sync" : next.what() + " " + next.file();
-      fail("%s in %s: %s".formatted(what, directory, e));
+      fail("%s failed in %s: %s".formatted(what, directory, e));
     }
   }
 
@@ -385,7 +385,7 @@ final class FileDisk implements Disk, AutoCloseable {
       try {
         channel.close();
       } catch (IOException e) {
-        fail("close in %s: %s".formatted(directory, e));
+        fail("closing a file failed in %s: %s".formatted(directory, e));
       }
     }
     open.clear();

@@ -11,11 +11,11 @@ final class Options {
   static final String HELP =
       """
       Usage: assay server [OPTIONS] [zoo.cfg]
-      Start one node of the reference server. Options override the file, which overrides -D flags.
+      Start one node of the reference server. Options override zoo.cfg, which overrides -D flags.
 
       Node:
         --data DIR             The data directory (dataDir). Required unless the file sets it.
-        --id N                 This node's N in the server.N lines. Default: DIR/myid, else 1.
+        --id N                 The N of this node's server.N line. Default: DIR/myid, else 1.
         --heap SIZE            The maximum heap size, such as 4g. Default: the JVM's.
       Clients:
         --port PORT            The client port; 0 picks a free one. Default: 2181.

@@ -92,7 +92,9 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
             .filter(each -> from.contains(each.from()));
     if (hello.isEmpty()) {
       complain(
-          context, "no %s handshake from %s to %d".formatted(peers.purpose(), from, peers.node()));
+          context,
+          "expected a %s handshake from a server in %s to server %d"
+              .formatted(peers.purpose(), from, peers.node()));
       in.close();
       var _ = context.close();
       return;

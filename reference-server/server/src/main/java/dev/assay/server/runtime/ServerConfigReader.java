@@ -92,7 +92,7 @@ final class ServerConfigReader {
         settings
             .find("dataDir")
             .map(Setting::path)
-            .orElseThrow(() -> StartFailure.usage("dataDir is missing"));
+            .orElseThrow(() -> StartFailure.usage("dataDir is missing: set it, or pass --data"));
     int node = node(data);
     Optional<ServerLine> own = Optional.ofNullable(servers.get(node));
     Optional<Address> secure = secureClient(own);
@@ -180,7 +180,8 @@ final class ServerConfigReader {
     boolean unified = settings.flag(unification, false);
     if (!on && !unified && settings.has(prefix + "keyStore.location")) {
       String key = prefix.equals("ssl.") ? "secureClientPort" : "sslQuorum=true";
-      warnings.add("%skeyStore.location has no effect without %s: no TLS".formatted(prefix, key));
+      warnings.add(
+          "%skeyStore.location has no effect without %s, so TLS is off".formatted(prefix, key));
     }
     return on || unified ? Optional.of(Tls.of(settings, prefix, on, unified)) : Optional.empty();
   }
@@ -254,7 +255,8 @@ final class ServerConfigReader {
         .filter(other -> other != port)
         .ifPresent(other ->
             warnings.add(
-                "client port %d in this server's line has no effect: clientPort=%d overrides it"
+                ("client port %d in this server's server.N line has no effect: clientPort=%d"
+                        + " overrides it")
                     .formatted(other, port)));
     return new Address(clientHost(own), port);
   }
@@ -278,7 +280,8 @@ final class ServerConfigReader {
             "clientPortAddress: only local clients are accepted",
             "maxClientCnxns: one host may have any number of connections",
             "maxCnxns: at most 1000 connections are accepted",
-            "ssl.quorum.clientHostnameVerification: a connecting server's address is not checked",
+            "ssl.quorum.clientHostnameVerification: a connecting server's address is not checked"
+                + " against its certificate",
             "tickTime: a tick is 2000 ms instead of 3000")
         .filter(line -> settings.find(line.split(":", 2)[0]).isEmpty())
         .filter(line -> !line.startsWith("client") || client.host().equals(Address.LOOPBACK))

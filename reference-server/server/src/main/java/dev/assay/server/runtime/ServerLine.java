@@ -23,7 +23,7 @@ record ServerLine(
   static ServerLine parse(String line, Optional<String> clientHost) {
     String[] parts = line.split(";", -1);
     if (parts.length > 3) {
-      throw new IllegalArgumentException("more than two semicolons");
+      throw new IllegalArgumentException("a server line may have at most two semicolons");
     }
     if (parts[0].contains("|")) {
       throw new IllegalArgumentException("multiple addresses are not supported: keep only one");

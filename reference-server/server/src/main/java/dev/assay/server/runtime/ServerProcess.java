@@ -334,13 +334,14 @@ public final class ServerProcess implements AutoCloseable {
         case "tree-full" ->
             LOG.warn(
                 "the tree has reached its limit of {} MB, so requests that grow it are rejected:"
-                    + " delete nodes, or raise --heap or treeSizeLimitInKb on all servers",
+                    + " delete znodes, or raise --heap or treeSizeLimitInKb on all servers",
                 value >> 20);
         case "slow-reader-closed" ->
             COMPLAINTS.warn("closing a client", "it is not reading responses, and memory is low");
         case "conflicting-history" ->
             LOG.warn(
-                "ignoring server {}: its data belongs to another ensemble or to a forked history",
+                "ignoring server {}: its data belongs to another ensemble or has diverged from this"
+                    + " server's data",
                 value);
         default -> {}
       }

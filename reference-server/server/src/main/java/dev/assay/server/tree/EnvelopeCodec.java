@@ -168,7 +168,7 @@ public final class EnvelopeCodec {
     if (envelope.length < SEAL_OFFSET + SEAL_BYTES
         || (envelope[0] != FIRST && envelope[0] != FULL)) {
       throw new IllegalArgumentException(
-          "not an envelope: " + envelope.length + " bytes without its version");
+          "not an envelope (too short, or unknown version): " + envelope.length + " bytes");
     }
     ByteBuffer copy = ByteBuffer.wrap(envelope.clone()).position(SEAL_OFFSET);
     return checked(copy.putInt(featureLevel).putLong(timeMillis).array(), featureLevel);

@@ -117,7 +117,7 @@ class SnapshotReader {
   TreePMap<Long, Session> owned(TreePMap<Long, Session> sessions, String path, Znode node) {
     Session owner = sessions.get(node.ephemeralOwner());
     if (owner == null) {
-      throw unsound(path + ", whose session " + node.ephemeralOwner() + " does not exist");
+      throw unsound(path + " is owned by session " + node.ephemeralOwner() + ", which is missing");
     }
     return sessions.plus(owner.id(), owner.withEphemerals(owner.ephemerals().plus(path)));
   }

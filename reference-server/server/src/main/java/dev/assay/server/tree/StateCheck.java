@@ -28,7 +28,7 @@ final class StateCheck {
       node(entry.getKey(), entry.getValue());
       footprint += Tree.cost(entry.getKey(), entry.getValue());
     }
-    require(footprint == state.footprint(), "the footprint", " does not match the nodes");
+    require(footprint == state.footprint(), "the footprint", " is not the znodes' total size");
     state.sessions().values().forEach(this::session);
     return found;
   }
@@ -36,7 +36,7 @@ final class StateCheck {
   private void node(String path, Znode node) {
     if (!path.equals(ZnodePath.ROOT)) {
       Znode parent = state.tree().find(ZnodePath.parent(path));
-      require(parent != null && parent.children() > 0, path, " has no parent that counts it");
+      require(parent != null && parent.children() > 0, path, " has a missing or childless parent");
     }
     require(
         node.children() == 0 || node.children() == state.tree().children(path).size(),
@@ -51,7 +51,7 @@ final class StateCheck {
       require(
           owner != null && owner.ephemerals().contains(path),
           path,
-          " is ephemeral, and no open session lists it");
+          " is ephemeral, but no open session lists it");
       require(node.children() == 0, path, " is ephemeral and has children");
     }
     require(
@@ -60,7 +60,7 @@ final class StateCheck {
             && node.mzxid() <= position
             && node.pzxid() <= position,
         path,
-        " was changed before it was created, or later than now");
+        " has a last-change zxid before its creation zxid or after the last applied zxid");
     require(
         node.ctime() <= node.mtime()
             // An imported node has the times of another ensemble's clock.
@@ -81,7 +81,7 @@ final class StateCheck {
       require(
           node != null && node.ephemeralOwner() == session.id(),
           name,
-          " lists a node that it does not own");
+          " lists an ephemeral znode that it does not own");
     }
   }
 

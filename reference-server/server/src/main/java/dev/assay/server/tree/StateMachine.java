@@ -57,7 +57,8 @@ public class StateMachine {
   public Applied apply(long at, Envelope envelope) {
     if (envelope.featureLevel() > FEATURE_LEVEL) {
       throw new IllegalStateException(
-          "an entry of feature level %s at position %s; this server supports %s: upgrade it"
+          ("a log entry needs feature level %s (at position %s), but this server supports only"
+                  + " level %s: upgrade the server")
               .formatted(envelope.featureLevel(), at, FEATURE_LEVEL));
     }
     if (at <= position) {

@@ -152,7 +152,8 @@ public final class ClientCodec {
     Outstanding asked = outstanding.poll();
     if (asked == null || asked.xid() != answer.xid()) {
       throw new IllegalStateException(
-          "an answer to request %s, but the oldest one is %s".formatted(answer.xid(), asked));
+          "got a response to request %s, but the oldest pending request is %s"
+              .formatted(answer.xid(), asked));
     }
     outstandingBytes -= asked.bytes();
     lastOperation = asked.code().label;

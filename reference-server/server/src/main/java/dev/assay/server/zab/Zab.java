@@ -95,12 +95,12 @@ public class Zab implements AtomicBroadcast {
       case 1 -> "no other server has the data: restore the data directory from a copy";
       case 2 ->
           "the other server has every acknowledged write: if its data is intact, move the 'state'"
-              + " folder out of this data directory and start both servers";
+              + " folder out of this server's data directory and start both servers";
       default ->
           "if the other servers are serving without this one, move the 'state' folder out of this"
               + " data directory and restart this server while they serve: it will fetch the data"
-              + " from them; otherwise restore the data directory from a copy, or acknowledged"
-              + " writes may be lost";
+              + " from them. If they are not serving, restore the data directory from a copy"
+              + " instead, because moving the folder could then lose acknowledged writes";
     };
   }
 

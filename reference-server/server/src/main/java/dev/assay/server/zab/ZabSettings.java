@@ -39,7 +39,8 @@ public record ZabSettings(
               .formatted(self, voters, observers));
     }
     if (tickMillis <= 0 || initLimit <= 0 || syncLimit <= 0 || snapshotEvery <= 0) {
-      throw new IllegalArgumentException("ticks and limits must be positive");
+      throw new IllegalArgumentException(
+          "tickMillis, initLimit, syncLimit and snapshotEvery must be positive");
     }
     EnumSet<SeededBug> copy = EnumSet.noneOf(SeededBug.class);
     copy.addAll(bugs);

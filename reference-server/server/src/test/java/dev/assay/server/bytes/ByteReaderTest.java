@@ -68,6 +68,6 @@ final class ByteReaderTest {
   void refusesWhatIsLeftOver() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ByteReader(new byte[1]).expectEnd())
-        .withMessage("1 bytes left over at 0");
+        .withMessage("1 bytes left over at offset 0");
   }
 }

@@ -57,7 +57,7 @@ final class InconsistenciesTest {
     assertThat(fixture.node.inconsistencies())
         .containsExactly(
             "connection 1 is open, but is not its session's connection",
-            "connection 1 belongs to a session that has ended or moved");
+            "connection 1 belongs to a session that has ended or moved to another connection");
   }
 
   @Test
@@ -68,7 +68,7 @@ final class InconsistenciesTest {
     fixture.send(1, new ClientRequest.Close(2));
     fixture.broadcast.deliverAll();
     assertThat(fixture.node.inconsistencies())
-        .containsExactly("/e is ephemeral, and no open session lists it");
+        .containsExactly("/e is ephemeral, but no open session lists it");
   }
 
   @Test
@@ -78,7 +78,7 @@ final class InconsistenciesTest {
     watches.addChildren(2, "/a");
     assertThat(watches.inconsistencies(new TreeSet<>(List.of(1L, 2L)))).isEmpty();
     assertThat(watches.inconsistencies(new TreeSet<>(List.of(1L))))
-        .containsExactly("a watch of children belongs to connection 2, not open");
+        .containsExactly("a children watch belongs to the closed connection 2");
   }
 
   @Test
@@ -90,8 +90,8 @@ final class InconsistenciesTest {
     connection.submitted.add(new PendingRequest.Write(1, new Request.Check("/", -1)));
     assertThat(connection.miscounts())
         .containsExactly(
-            " counts 1 syncs and 0 writes held back; there are 0 and 0",
+            " has counted 1 syncs and 0 held-back writes, but its queue has 0 and 0",
             " has a response that is ready but not sent",
-            " waits for a write that is decided, or was not submitted");
+            " waits for a write that already has a result or was never submitted");
   }
 }

@@ -267,13 +267,13 @@ final class ServerNodeTest {
     assertThat(EnvelopeCodec.level(old.broadcast.application().seal(request, 2))).isEqualTo(1);
     assertThat(EnvelopeCodec.level(fixture.broadcast.application().seal(request, 2))).isEqualTo(2);
     old.broadcast.deliverRaw(EnvelopeCodec.sealed(request, 5, 2));
-    assertThat(old.env.halted).contains("feature level 2, but this server supports 1");
+    assertThat(old.env.halted).contains("feature level 2, but this server supports only level 1");
   }
 
   @Test
   void haltsAtAnEntryThatMakesNoSense() {
     fixture.broadcast.deliverRaw(new byte[] {1, 2, 3});
-    assertThat(fixture.env.halted).contains("the entry at position 101 cannot be decoded");
+    assertThat(fixture.env.halted).contains("the log entry at position 101 cannot be decoded");
   }
 
   @Test

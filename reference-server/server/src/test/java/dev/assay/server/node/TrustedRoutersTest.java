@@ -24,6 +24,6 @@ final class TrustedRoutersTest {
   @Test
   void aHostNameStopsTheStart() {
     assertThatThrownBy(() -> Flags.of(name -> name.equals(TrustedRouters.FLAG) ? "router1" : ""))
-        .hasMessageContaining("ring.trustedRouters has 'router1'");
+        .hasMessageContaining("ring.trustedRouters has the invalid entry 'router1'");
   }
 }

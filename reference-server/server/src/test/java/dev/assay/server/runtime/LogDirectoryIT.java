@@ -70,7 +70,7 @@ final class LogDirectoryIT {
     for (Path log : files("data", "log.")) {
       Files.copy(log, target.resolve(log.getFileName()));
     }
-    assertThatThrownBy(() -> start("fast")).hasMessageContaining("keep only one of them");
+    assertThatThrownBy(() -> start("fast")).hasMessageContaining("keep only one of the two logs");
     for (Path log : files("data", "log.")) {
       Files.delete(log);
     }

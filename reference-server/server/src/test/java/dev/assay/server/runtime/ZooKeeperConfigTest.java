@@ -134,7 +134,7 @@ class ZooKeeperConfigTest {
         "weight.1=2 -> every server has one vote",
         "sslQuorum=yes -> must be true or false",
         "server.1=a:1:2:leader -> unknown role: leader",
-        "server.1=a:1:2;3;4;5 -> more than two semicolons",
+        "server.1=a:1:2;3;4;5 -> a server line may have at most two semicolons",
         "server.1=a:1:2;many -> invalid port: many",
         "server.1=a:1:2;b:70000 -> invalid port: 70000",
         "server.1=a:1 -> expected host:quorumPort:electionPort",

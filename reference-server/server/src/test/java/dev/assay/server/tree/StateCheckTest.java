@@ -61,22 +61,23 @@ final class StateCheckTest {
   private static Stream<Spoilt> spoilt() {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
-        new Spoilt("/p/child has no parent that counts it", s -> without(s, "/p")),
+        new Spoilt("/p/child has a missing or childless parent", s -> without(s, "/p")),
         new Spoilt("/p has a wrong child count", s -> without(s, "/p/child")),
         new Spoilt(
-            "/p/child has no parent that counts it",
+            "/p/child has a missing or childless parent",
             s -> with(s, "/p", node(s, "/p").withChildDeleted(3))),
         new Spoilt(
-            "/e is ephemeral, and no open session lists it",
+            "/e is ephemeral, but no open session lists it",
             s -> withSessions(s, TreePMap.empty())),
         new Spoilt(
-            "/e is ephemeral, and no open session lists it",
+            "/e is ephemeral, but no open session lists it",
             s -> withSessions(s, s.sessions().plus(1L, SESSION))),
         new Spoilt(
             "/e is ephemeral and has children",
             s -> with(s, "/e", node(s, "/e").withChildCreated(4))),
         new Spoilt(
-            "/p/child was changed before it was created, or later than now",
+            "/p/child has a last-change zxid before its creation zxid or after the last"
+                + " applied zxid",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 99, 1003))),
         new Spoilt(
             "/p/child has timestamps out of order",
@@ -85,7 +86,7 @@ final class StateCheckTest {
             "/p has more children than were created",
             s -> with(s, "/p", node(s, "/p").withChildren(1, 2, 0))),
         new Spoilt(
-            "session 1 lists a node that it does not own",
+            "session 1 lists an ephemeral znode that it does not own",
             s ->
                 withSessions(
                     s,
