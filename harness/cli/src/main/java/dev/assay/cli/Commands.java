@@ -201,7 +201,7 @@ public final class Commands implements Runnable {
     @Override
     public void run() {
       throw new UsageException(
-          "the server has its own entry point; start it with "
+          "only the launcher script can start the reference server; run "
               + new PastedCommand("server").words(arguments));
     }
   }

@@ -74,7 +74,7 @@ public final class Main {
       return command.getAsInt();
     } catch (OutOfMemoryError full) {
       long megabytes = Runtime.getRuntime().maxMemory() >> 20;
-      complain("assay", "out of memory: the heap is limited to %d MB".formatted(megabytes));
+      complain("assay", "out of memory: Assay's Java heap of %d MB is full".formatted(megabytes));
     } catch (RuntimeException | Error fault) {
       complain("assay", "internal error in Assay: " + fault + traced(fault));
     }
@@ -127,7 +127,7 @@ public final class Main {
       StringWriter trace = new StringWriter();
       fault.printStackTrace(new PrintWriter(trace));
       Files.writeString(file, trace.toString());
-      return " (more in " + file + ")";
+      return " (the stack trace is in " + file + ")";
     } catch (IOException full) {
       return "";
     }

@@ -161,11 +161,11 @@ class OwnServerIT {
     assertWrong(
         AssayProcess.run(place(), "run", "--cluster", "sim", "--stop-early"),
         ExitCode.USAGE,
-        "omit it in the simulator");
+        "does not work in the simulator");
     assertWrong(plugin("--faults", "kill-leader"), ExitCode.USAGE, "which one is the leader");
     assertWrong(
         plugin("--system", "other"), ExitCode.USAGE, "no system other; it has http-registers");
-    assertWrong(plugin("--bug", "sync-skipped"), ExitCode.USAGE, "no seeded bugs");
+    assertWrong(plugin("--bug", "sync-skipped"), ExitCode.USAGE, "only the reference server has");
     Path other = AssayProcess.distribution().resolve("lib/picocli-4.7.7.jar");
     assertWrong(
         AssayProcess.run(place(), "run", "--plugin", other.toString()),

@@ -31,7 +31,7 @@ public final class BenchCommand extends Subcommand {
   @Override
   public Integer call() {
     throw new UsageException(
-        "choose a benchmark: assay bench checker, server, runner or simulator");
+        "no benchmark given; add one of: checker, server, runner, simulator");
   }
 
   /** Prints figures on stdout and progress on stderr. */
@@ -66,11 +66,11 @@ public final class BenchCommand extends Subcommand {
       CheckerBench bench = new CheckerBench(seed, scale, rounds, histories, this);
       progress("seed " + seed);
       if (histories == null) {
-        progress("skipping recorded histories: use --histories DIR to measure them");
+        progress("skipping recorded histories: to measure Porcupine's, pass --histories DIR");
       }
-      text().println("Whole commands: process start to verdict, from a file");
+      text().println("Whole commands: assay check on a file, timed from launch to verdict");
       WholeCheckBench.run(bench);
-      text().println("Inner functions only: history in memory, after warm-up, on one thread");
+      text().println("Internal checker functions only: one thread, warmed up, history in memory");
       bench.run();
       return ExitCode.VALID;
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 public final class BugsCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException("choose a command: assay bugs list, hunt, worth or published");
+    throw new UsageException("no subcommand given; add one of: list, hunt, worth, published");
   }
 
   @Command(name = "list")
@@ -35,7 +35,8 @@ public final class BugsCommand extends Subcommand {
         printEither(HuntScore.declared(target), () -> describe(target, System.out));
       }
       System.err.printf(
-          "%d seeded bugs, %d of them not visible to clients; %d negative controls%n",
+          "%d seeded bugs (%d have no effect that a client can observe), and %d negative controls"
+              + " (unusual but correct behaviour)%n",
           Hunts.all().size(),
           Hunts.all().stream().filter(Hunt::isEquivalent).count(),
           Hunts.targets().size() - Hunts.all().size());
@@ -47,26 +48,26 @@ public final class BugsCommand extends Subcommand {
         case Hunt hunt -> {
           out.printf("%s%n  %s%n", hunt.name(), hunt.bug().change());
           line(out, "violates", hunt.bug().promise());
-          line(out, "known from", hunt.bug().origin());
+          line(out, "modelled on", hunt.bug().origin());
           if (hunt.isEquivalent()) {
-            line(out, "not visible", hunt.equivalent());
+            line(out, "invisible because", hunt.equivalent());
           } else {
-            line(out, "anomalies", String.join(", ", hunt.declared()));
+            line(out, "detected as", String.join(", ", hunt.declared()));
           }
         }
         case Twin twin -> {
           out.printf("%s (negative control)%n  %s%n", twin.name(), twin.unusual());
-          line(out, "holds", twin.promise());
-          line(out, "suspicious", twin.origin());
+          line(out, "still holds", twin.promise());
+          line(out, "looks wrong", twin.origin());
         }
       }
       List<String> faults = target.scene().faults();
       String under = faults.isEmpty() ? "no faults" : String.join(", ", faults);
-      line(out, "tested with", target.scene().workload() + " under " + under);
+      line(out, "tested with", "workload " + target.scene().workload() + " under " + under);
     }
 
     private static void line(PrintStream out, String name, String text) {
-      out.printf("  %-11s %s%n", name, text);
+      out.printf("  %-18s %s%n", name + ":", text);
     }
   }
 }

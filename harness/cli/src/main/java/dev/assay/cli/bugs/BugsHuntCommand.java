@@ -95,7 +95,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     Stopwatch watch = new Stopwatch();
     List<Long> bases = HuntRunner.bases(from, count);
     System.err.printf(
-        "testing %d bugs and controls from the base seeds %s (--seed %d)%n",
+        "testing %d seeded bugs and negative controls; each gets one search (a series of runs)"
+            + " from each of the seeds %s, which are derived from --seed %d%n",
         targets.size(), bases, from);
     Path folder = ResultFiles.folder(results, "hunt", watch.began(), from);
     HuntRunner runner = HuntRunner.on(Backends.named(cluster), folder, new TerminalListener());
@@ -124,13 +125,15 @@ final class BugsHuntCommand extends Subcommand.WithResults {
                     simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
                 .toList();
     UsageException.refuse(
-        chosen.isEmpty(), "--cluster, --quick or --paxos excludes all of these: " + names);
+        chosen.isEmpty(),
+        "nothing to test: --cluster, --quick or --paxos excludes every selected bug " + names);
     return chosen;
   }
 
   private void progress(Chase end, int all) {
     System.err.printf(
-        "%4d/%d %-34s %-10d %s%n", ++done, all, end.target().name(), end.base(), end.text());
+        "%4d/%d %-34s base seed %-10d %s%n",
+        ++done, all, end.target().name(), end.base(), end.text());
   }
 
   private String again(List<String> named, long from, int count) {
@@ -165,7 +168,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
   }
 
   private static void complain(Chase chase, PrintStream text) {
-    text.printf("    %d: %s%n", chase.base(), chase.text());
+    text.printf("    search from base seed %d: %s%n", chase.base(), chase.text());
     String reason = chase.reason();
     if (!reason.isEmpty()) {
       text.println("      " + TerminalText.line(reason));
@@ -176,11 +179,12 @@ final class BugsHuntCommand extends Subcommand.WithResults {
   }
 
   private static String tally(List<HuntScore> scores) {
+    String close = scores.isEmpty() ? "" : ")";
     return scores.stream()
         .collect(Collectors.groupingBy(HuntScore::ending, TreeMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .map(each -> each.getValue() + " " + each.getKey().word())
-        .collect(Collectors.joining(", ", scores.size() + ": ", ""));
+        .collect(Collectors.joining(", ", scores.size() + (scores.isEmpty() ? "" : " ("), close));
   }
 }

@@ -44,7 +44,7 @@ final class BugsWorthCommand extends Subcommand {
     var _ = measurement.read();
     NewFile.begin(file).close();
     measurement.run(out, new TerminalListener());
-    System.out.println("measured: " + file);
+    System.out.println("the results are in " + file);
     return ExitCode.VALID;
   }
 }

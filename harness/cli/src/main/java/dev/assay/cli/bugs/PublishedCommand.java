@@ -77,7 +77,7 @@ final class PublishedCommand extends Subcommand.WithJson {
     }
     List<Verdict> verdicts = results.stream().map(Reproduction::verdict).toList();
     System.err.printf(
-        "reproduced, and absent from the fixed release: %d of %d%n",
+        "bugs reproduced on the affected release and absent from the fixed release: %d of %d%n",
         Collections.frequency(verdicts, Verdict.VALID), verdicts.size());
     return ExitCode.of(Verdict.merge(verdicts));
   }
@@ -88,7 +88,9 @@ final class PublishedCommand extends Subcommand.WithJson {
     List<PublishedBug> searched =
         bugs.stream().filter(bug -> bug.field("older").isEmpty()).toList();
     UsageException.refuse(
-        searched.isEmpty(), "--explore cannot search for bugs that need an upgrade");
+        searched.isEmpty(),
+        "the selected bugs occur only in an upgrade from an older release, which --explore cannot"
+            + " search; omit --explore to reproduce them with their fault schedules");
     int code = ExitCode.VALID;
     for (PublishedBug bug : searched) {
       Trials trials =
@@ -102,7 +104,7 @@ final class PublishedCommand extends Subcommand.WithJson {
                 "bug", bug.name(), "has", bug.has(), "found", run.isPresent(), "millis", millis));
         text()
             .printf(
-                "%s on %s: %s after %d s%n",
+                "%s on release %s: %s after %d s%n",
                 bug.name(), bug.has(), run.isPresent() ? "found" : "not found", millis / 1_000);
         code = run.isPresent() ? code : ExitCode.UNKNOWN;
         if (interruption.asked()) {

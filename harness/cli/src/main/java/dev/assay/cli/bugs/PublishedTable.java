@@ -11,12 +11,12 @@ import java.util.Map;
 
 /** Formats the output of {@code bugs published} as a Markdown table or as JSON. */
 final class PublishedTable {
-  private static final String ROW = "| %-14s | %-14s | %-6s | %-20s | %-6s | %-20s |";
+  private static final String ROW = "| %-14s | %-14s | %-8s | %-20s | %-8s | %-20s |";
 
   private PublishedTable() {}
 
   static String head() {
-    return ROW.formatted("bug", "breaks", "on", "shown in", "fixed", "valid in")
+    return ROW.formatted("bug", "violates", "affected", "reproduced in", "fixed in", "fix valid in")
         + "\n"
         + ROW.formatted("", "", "", "", "", "").replace(' ', '-');
   }
@@ -45,7 +45,7 @@ final class PublishedTable {
 
   /** A bug's catalogue entry as text. */
   static String entry(PublishedBug bug) {
-    return "%s, in %s, fixed in %s%n  %s%n%s"
+    return "%s, present in %s, fixed in %s%n  %s%n%s"
         .formatted(
             bug.name(), bug.has(), bug.mends(), bug.field("cause"), bug.field("plan").indent(4))
         .stripTrailing();

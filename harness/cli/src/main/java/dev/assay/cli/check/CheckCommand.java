@@ -186,7 +186,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     }
     if (files.size() > 1 && (report != null || witness != null)) {
       String option = report != null ? "--report" : "--witness";
-      throw new UsageException(option + " needs one history, but " + files.size() + " are given");
+      throw new UsageException(option + " needs a single history, but you gave " + files.size());
     }
     List<Integer> codes = new ArrayList<>();
     FailureGraph failure = FailureGraph.NONE;
@@ -241,7 +241,8 @@ public final class CheckCommand extends Subcommand.WithJson {
   private int follow(HistoryFormat form) {
     UsageException.refuse(
         dot != null || report != null || witness != null,
-        "--dot, --report and --witness need the whole history; --follow does not keep it");
+        "--follow cannot be combined with --dot, --report or --witness: those options need the"
+            + " whole history, which --follow does not keep in memory");
     if (files.size() > 1 || (form != HistoryFormat.AUTO && form != HistoryFormat.JSONL)) {
       throw new UsageException("--follow needs a single file in the format jsonl");
     }
@@ -426,7 +427,7 @@ public final class CheckCommand extends Subcommand.WithJson {
 
   private static void writeDot(Path file, FailureGraph failure) {
     if (failure.isEmpty()) {
-      System.err.println("no violation can be drawn as a graph, so " + file + " is not written");
+      System.err.println(file + " was not written: the check found no violation that has a graph");
     } else {
       OutputException.unlessWritten(file, () -> Files.writeString(file, FailureDot.of(failure)));
     }
@@ -442,7 +443,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     OutputException.unlessWritten(
         file, () -> Files.write(file, all.stream().map(JsonText::of).toList()));
     if (all.isEmpty()) {
-      System.err.println("no check produced an order of operations, so " + file + " is empty");
+      System.err.println("the witness file " + file + " is empty: no check found a linearization");
     }
   }
 }

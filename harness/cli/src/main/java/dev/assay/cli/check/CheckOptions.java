@@ -129,9 +129,9 @@ final class CheckOptions implements Cloneable {
 
   /** The line that lists all workloads and models. */
   static String choices() {
-    return "choose what to check against: --workload %s or --model %s"
+    return "give exactly one of --workload and --model; the workloads are %s; the models are %s"
         .formatted(
-            String.join("|", WorkloadCheckers.names()), String.join("|", ModelCheckers.names()));
+            String.join(", ", WorkloadCheckers.names()), String.join(", ", ModelCheckers.names()));
   }
 
   /**
@@ -231,20 +231,22 @@ final class CheckOptions implements Cloneable {
             || "rw-register".equals(workload)
             || ("counter".equals(workload) && !initial.equals("0")))) {
       throw new UsageException(
-          "--initial is for --model " + String.join("|", ModelCheckers.beginningAnywhere()));
+          "--initial works only with --model "
+              + String.join("|", ModelCheckers.beginningAnywhere()));
     }
     if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
       throw new UsageException(
-          "--consistency does not apply to --workload, which uses the consistency model"
-              + " in the history; to check another, use --model "
+          "--workload checks the consistency model that the history records, so it cannot be"
+              + " combined with --consistency; replace --workload with --model "
               + workload);
     }
     if ((total != null || negativeBalances) && !"bank".equals(workload)) {
       throw new UsageException(
-          (total != null ? "--total" : "--negative-balances") + " is for --workload bank");
+          (total != null ? "--total" : "--negative-balances") + " works only with --workload bank");
     }
     UsageException.refuse(
-        failOnStale && !subject().equals("set-full"), "--fail-on-stale is for set-full");
+        failOnStale && !subject().equals("set-full"),
+        "--fail-on-stale works only with --model set-full or --workload set-full");
     checkers(List.of(), Meaning.ASSAY);
   }
 
@@ -268,7 +270,7 @@ final class CheckOptions implements Cloneable {
     UsageException.refuse(initial != null, "--initial cannot be combined with --follow");
     long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
     String known =
-        "--follow supports --model "
+        "--follow supports only --model "
             + String.join("|", StreamingCheckers.models())
             + " or --workload "
             + String.join("|", StreamingCheckers.workloads());
@@ -334,8 +336,8 @@ final class CheckOptions implements Cloneable {
               "monotonic-writes",
               "read-your-writes" ->
               "--consistency %s applies to single objects, not to transactions;".formatted(name)
-                  + " use strict-serializable for real-time order, or a strong-session-… model for"
-                  + " the order within a process";
+                  + " use strict-serializable to require real-time order, or a model such as"
+                  + " strong-session-serializable to require each process's own order";
           default ->
               "--consistency must be one of %s, not %s"
                   .formatted(String.join(", ", Consistency.names()), name);
@@ -374,7 +376,7 @@ final class CheckOptions implements Cloneable {
     public Long convert(String text) {
       Matcher matcher = FORM.matcher(text);
       if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
-        throw new TypeConversionException("'" + text + "' is not a size; write 512m or 2g");
+        throw new TypeConversionException("'" + text + "' is not a size such as 512m or 2g");
       }
       int shift = 10 * (1 + "kmg".indexOf(matcher.group(2)));
       return Long.parseLong(matcher.group(1)) << shift;

@@ -53,7 +53,7 @@ public final class ConvertCommand extends Subcommand {
       EntrySource history = HistoryFiles.open(bytes, source, target.format);
       long entries = target.write(independent, sink -> copy(history, sink));
       history.notices().forEach(notice -> notice(in + ": " + notice));
-      System.out.printf("%s: %d lines, %s%n", out, entries, target.format.word());
+      System.out.printf("wrote %s: %d lines in %s format%n", out, entries, target.format.word());
       return ExitCode.VALID;
     } catch (IOException | HistoryException unreadable) {
       throw NoInputException.of(in, unreadable);

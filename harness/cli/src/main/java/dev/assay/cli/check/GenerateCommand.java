@@ -84,14 +84,14 @@ public final class GenerateCommand extends Subcommand {
   public Integer call() {
     Subject of = subject();
     List<String> files = workload != null ? arguments : arguments.stream().skip(1).toList();
-    refuse(files.size() > 1, "give a model or --workload, not both: " + arguments);
+    refuse(files.size() > 1, "with --workload, give only the output file, not " + arguments);
     if (list || of == null) {
       Stream<Subject> all =
           Stream.concat(Stream.of(GeneratedModel.values()), Stream.of(GeneratedWorkload.values()));
       (of == null ? all : Stream.of(of)).forEach(GenerateCommand::print);
       return ExitCode.VALID;
     }
-    refuse(files.isEmpty(), "no output file given; use generate %s OUT".formatted(words(of)));
+    refuse(files.isEmpty(), "no output file given; use generate %s FILE".formatted(words(of)));
     NewHistory target = new NewHistory(Path.of(files.getFirst()), format, "--format");
     HistorySettings settings = settings(of);
     target.requireNew(force);
@@ -134,13 +134,15 @@ public final class GenerateCommand extends Subcommand {
 
   private HistorySettings settings(Subject of) {
     if (values != 0 && !of.repeats()) {
-      throw new UsageException("--values is for register and cas-register, not " + words(of));
+      throw new UsageException(
+          "--values works only with the models register and cas-register, not with " + words(of));
     }
     refuse(keys != 0 && !of.keyed(), "%s has no keys: omit --keys".formatted(words(of)));
     Set<String> known = of.plants().keySet();
     for (String plant : plants) {
       if (!known.contains(plant)) {
-        String wrong = of.word() + " has no violation " + plant + KnownNames.guess(plant, known);
+        String wrong =
+            of.word() + " has no violation named " + plant + KnownNames.guess(plant, known);
         throw new UsageException(wrong + "; expected one of: " + String.join(", ", known));
       }
     }
@@ -152,12 +154,13 @@ public final class GenerateCommand extends Subcommand {
   private void report(Subject of, NewHistory target, Generated made) {
     HistoryFormat form = target.format;
     System.out.printf(
-        "%s: %d lines, %s; %d of unknown outcome%n",
+        "wrote %s: %d lines in %s format; %d operations have an unknown outcome%n",
         target.file, made.lines(), form.word(), made.indeterminate());
     Set<String> anomalies = new LinkedHashSet<>();
     for (Planted one : made.planted()) {
       System.out.printf(
-          "  %s in lines %d to %d%n", one.name(), one.firstIndex() + 1, one.lastIndex() + 1);
+          "  inserted the violation %s in lines %d to %d%n",
+          one.name(), one.firstIndex() + 1, one.lastIndex() + 1);
       anomalies.add(of.anomaly(one.name()));
     }
     String kind = of instanceof GeneratedWorkload ? "--workload" : "--model";
@@ -169,6 +172,6 @@ public final class GenerateCommand extends Subcommand {
     System.out.printf(
         "expected verdict: %s%s%n",
         anomalies.isEmpty() ? "valid" : "invalid (" + which + String.join(", ", anomalies) + ")",
-        values == 0 ? "" : ", or unknown: repeated values need a search, which may time out");
+        values == 0 ? "" : ", or unknown if the check times out (repeated values slow it down)");
   }
 }

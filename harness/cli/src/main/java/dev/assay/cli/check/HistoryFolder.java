@@ -69,7 +69,7 @@ record HistoryFolder(
   Optional<String> onlyConsistency() {
     UsageException.refuse(
         consistency.size() > 1,
-        "the test of %s names the consistency models %s; choose one with --consistency"
+        "the test that recorded %s lists several models (%s); choose one with --consistency"
             .formatted(history, String.join(", ", consistency)));
     return consistency.stream().findFirst();
   }
@@ -143,11 +143,12 @@ record HistoryFolder(
   private static NoInputException noHistory(Path folder) {
     String why =
         Files.exists(folder.resolve("test.jepsen"))
-            ? "it has only Jepsen's binary test.jepsen, as when a test crashed or still runs; if"
-                + " that holds a history, export it in the test's REPL with"
+            ? "the folder has no history file, only Jepsen's binary test.jepsen, which Assay cannot"
+                + " read; the test may have crashed or may still be running. If test.jepsen holds"
+                + " a history, export the history in the test's REPL with"
                 + " (jepsen.store/write-history! (jepsen.store/test \"%s\"))".formatted(folder)
-            : "it has no history.edn, history.txt or history.jsonl; name a history file, or the"
-                + " folder of a finished test";
+            : "the folder has no history.edn, history.txt or history.jsonl; give the path of a"
+                + " history file, or the folder of a finished test";
     return NoInputException.of(folder, new IOException(why));
   }
 

@@ -75,7 +75,7 @@ record HistoryStart(List<Entry> entries) {
         workload
             .map(name -> "--workload " + name)
             .orElse("--model " + String.join("|", models) + (paired() ? " --independent" : ""));
-    return "choose what to check against: the operations of %s fit %s".formatted(file, options);
+    return "no --model or --workload given; the operations in %s fit %s".formatted(file, options);
   }
 
   /** The models that have these operations; empty if there is none. */

@@ -32,21 +32,21 @@ final class NewHistory {
     this.file = file;
     List<String> known = HistorySinks.names();
     String advice = "use " + option + " with one of " + String.join(", ", known);
-    String unnamed = "the extension of " + file + " is not a known format; " + advice;
+    String unnamed = "cannot infer a format from the extension of " + file + "; " + advice;
     this.format =
         named == null
             ? HistoryFormat.ofName(String.valueOf(file.getFileName()))
                 .orElseThrow(() -> new UsageException(unnamed))
             : HistoryFormat.of(named)
                 .filter(HistoryFormat::written)
-                .orElseThrow(() -> UsageException.unknown("format to write", named, known));
+                .orElseThrow(() -> UsageException.unknown("output format", named, known));
   }
 
   /** Only a regular file is replaced, and only with {@code force}. */
   void requireNew(boolean force) {
     if (!force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw OutputException.cannotWrite(
-          file, new IOException("it exists already; --force replaces it"));
+          file, new IOException("the file already exists; use --force to replace it"));
     }
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw OutputException.cannotWrite(file, new IOException("it is not a regular file"));

@@ -52,8 +52,8 @@ public final class VerdictText {
     }
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
-        "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s); leaders:"
-            + " %d%n",
+        "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s); leader"
+            + " terms: %d%n",
         operations.ok(),
         operations.fail(),
         operations.info(),
@@ -87,8 +87,8 @@ public final class VerdictText {
       List<Guarantee> guarantees, boolean cutOff, PrintStream out, Screen screen) {
     for (Guarantee each : guarantees) {
       boolean partial = cutOff && each.verdict() == Verdict.VALID;
-      guarantee(
-          each, (partial ? "up to where the history ends: " : "") + firstLine(each), out, screen);
+      String scope = partial ? "for the recorded part of this unfinished run: " : "";
+      guarantee(each, scope + firstLine(each), out, screen);
     }
   }
 

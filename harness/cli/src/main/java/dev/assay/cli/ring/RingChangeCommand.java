@@ -52,7 +52,7 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     @Override
     String change(RingAdministration.Command command) {
       RingAdministration.join(new Ensemble(name, weight, servers), command);
-      return name + " has joined";
+      return "the ensemble " + name + " has joined the ring";
     }
   }
 
@@ -64,7 +64,7 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
     @Override
     String change(RingAdministration.Command command) {
       RingAdministration.leave(name, command);
-      return name + " has left";
+      return "the ensemble " + name + " has left the ring";
     }
   }
 
@@ -72,7 +72,9 @@ abstract class RingChangeCommand extends RingCommand.OnRunningRing {
   static final class Resume extends RingChangeCommand {
     @Override
     String change(RingAdministration.Command command) {
-      return RingAdministration.resume(command) ? "done" : "there was nothing to finish";
+      return RingAdministration.resume(command)
+          ? "the interrupted change is now complete"
+          : "nothing to resume: the ring has no unfinished join or leave";
     }
   }
 

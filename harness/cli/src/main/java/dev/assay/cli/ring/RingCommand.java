@@ -78,7 +78,9 @@ public final class RingCommand extends Subcommand.WithJson {
         Stream.of(file != null, !at.isEmpty(), !ensembles.isEmpty()).filter(b -> b).count();
     refuse(given != 1, "give exactly one of --at HOST:PORT, --view FILE and --ensembles A,B");
     if (virtualNodes != null && ensembles.isEmpty()) {
-      throw new UsageException("--virtual-nodes needs --ensembles; a view has its own number");
+      throw new UsageException(
+          "--virtual-nodes works only with --ensembles: with --view or --at, the ring's"
+              + " configuration sets the number of virtual nodes");
     }
     if (file != null) {
       return read(file);
@@ -107,7 +109,7 @@ public final class RingCommand extends Subcommand.WithJson {
 
   /** The view after {@code --join} or {@code --leave}; the same view without them. */
   private View next(View view) {
-    refuse(joining != null && leaving != null, "one change at a time: --join or --leave");
+    refuse(joining != null && leaving != null, "give either --join or --leave, not both");
     if (joining != null) {
       return view.joined(ensemble(joining));
     }
@@ -125,7 +127,8 @@ public final class RingCommand extends Subcommand.WithJson {
 
   private void print(View view, View next, PrintStream out) {
     out.printf(
-        "view %d, %d virtual nodes per unit of weight%n", view.version(), view.virtualNodes());
+        "share of the paths per ensemble (view version %d, %d virtual nodes per unit of weight):%n",
+        view.version(), view.virtualNodes());
     SortedMap<String, Double> before = view.shares();
     SortedMap<String, Double> after = next.shares();
     Stream<Ensemble> both = Stream.concat(view.ensembles().stream(), next.ensembles().stream());
@@ -135,7 +138,7 @@ public final class RingCommand extends Subcommand.WithJson {
     }
     if (next != view) {
       List<Movement> movements = Movement.between(view, next);
-      out.printf("total moved    %s%n", percent(Movement.total(movements)));
+      out.printf("paths moved    %s%n", percent(Movement.total(movements)));
       movements.forEach(
           each -> out.printf("  %s -> %s %s%n", each.from(), each.to(), percent(each.share())));
     }
@@ -198,7 +201,7 @@ public final class RingCommand extends Subcommand.WithJson {
       RingAdministration.create(view);
       String first = String.join(",", view.first().servers());
       System.out.printf(
-          "created a ring of %d ensembles; its view is stored at %s%n",
+          "created a ring of %d ensembles; its configuration is stored on the servers %s%n",
           view.ensembles().size(), first);
       return ExitCode.VALID;
     }

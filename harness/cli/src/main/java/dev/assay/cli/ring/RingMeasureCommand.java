@@ -24,6 +24,13 @@ final class RingMeasureCommand extends Subcommand.WithJson {
   private static final int MOST_ENSEMBLES = 255;
   private static final int MOST_PATHS = 1_000_000;
   private static final int MOST_SETS = 10_000;
+  private static final String LEGEND =
+      """
+      sets within 10 %: rings in which each ensemble's share is within 10 % of even
+      largest imbalance: the largest deviation of any share from an even share
+      most moved: the most paths that a join moved, as a multiple of the ideal number
+      strayed: paths that a join moved between two of the original ensembles
+      """;
 
   @Option(names = "--ensembles")
   private int ensembles = 4;
@@ -63,6 +70,7 @@ final class RingMeasureCommand extends Subcommand.WithJson {
       fields.remove("trials");
       printJson(fields);
     }
+    text().print(LEGEND);
     Path target = plot;
     if (target != null) {
       OutputException.unlessWritten(

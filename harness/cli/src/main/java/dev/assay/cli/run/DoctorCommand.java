@@ -43,7 +43,7 @@ public final class DoctorCommand extends Subcommand.WithResults {
       done.addAll(ContainerReaper.clean(false));
       done.forEach(System.err::println);
       if (done.isEmpty()) {
-        System.err.println("nothing was left behind");
+        System.err.println("nothing to clean up: no run left servers or containers behind");
       }
     }
     Faults processes = Doctor.of(Backends.PROCESS);
@@ -73,7 +73,8 @@ public final class DoctorCommand extends Subcommand.WithResults {
           Map.of("host", host.name(), "address", host.address(), "problem", host.problem()));
       printJson(fields);
       List<String> lacks = FaultKinds.lines(faults.lacking());
-      String state = lacks.isEmpty() ? "ready" : "ready, but without " + String.join("; ", lacks);
+      String but = ", but these faults are not available: " + String.join("; ", lacks);
+      String state = lacks.isEmpty() ? "ready" : "ready" + but;
       String line = "host %s (%s): %s".formatted(host.name(), host.address(), state);
       text().println(TerminalText.line(host.problem().isEmpty() ? line : host.problem()));
     }

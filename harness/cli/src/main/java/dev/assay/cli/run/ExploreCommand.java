@@ -139,7 +139,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
       text.printf("%nfinding %d: %s%n", each.number(), TerminalText.line(each.name()));
       text.printf("  %s%n", TerminalText.line(each.reason()));
       text.printf(
-          "  after %d s, by %s; %s%n  again: %s%n",
+          "  found after %d s by the trial \"%s\"; %s%n  again: %s%n",
           each.foundMillis() / 1_000, each.foundBy(), each.state(), each.again());
     }
     table.notes().forEach(text::println);

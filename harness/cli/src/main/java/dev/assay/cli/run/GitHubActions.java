@@ -47,7 +47,8 @@ record GitHubActions(Map<String, String> environment) {
     }
     if (!table.notProven().isEmpty()) {
       String missing = String.join(", ", table.notProven());
-      warnings.addFirst(line("warning", "suite", "faults never proven to take effect: " + missing));
+      String text = "these fault kinds were requested, but never observed to take effect: ";
+      warnings.addFirst(line("warning", "suite", text + missing));
     }
     table.notes().forEach(note -> warnings.addFirst(line("warning", "suite", note)));
     return Stream.of(errors, warnings).flatMap(lines -> lines.stream().limit(MOST)).toList();

@@ -94,7 +94,7 @@ public final class RunCommand extends Subcommand.WithResults {
       return;
     }
     if (Backends.of(chosen.spec()).simulated()) {
-      throw new UsageException("--stop-early is for real clusters; omit it in the simulator");
+      throw new UsageException("--stop-early does not work in the simulator; omit the option");
     }
     String workload = chosen.spec().workload();
     if (!EarlyStop.workloads().contains(workload)) {

@@ -72,7 +72,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
     UsageException.refuse(
         shrink && seed == null, "--shrink needs --seed, which selects the run to shrink");
     if (shard != null && seed != null) {
-      throw new UsageException("--shard cannot split the single run of --seed: omit one of them");
+      throw new UsageException("--shard cannot split the single run of --seed: use --seeds N");
     }
     return seed == null ? batch(search) : one(search, seed);
   }
@@ -83,13 +83,15 @@ public final class SimulateCommand extends Subcommand.WithResults {
       if (SimulationBatch.seeded(result).failed()) {
         result = smallest(result);
       } else {
-        System.err.println("seed " + value + " does not fail: there is nothing to shrink");
+        System.err.println("nothing to shrink: the run with seed " + value + " has no violation");
       }
     }
     JudgedRun judged = SeedSearch.record(result, out);
     VerdictText.print(judged, json);
     result.invariants().forEach(broken -> notice("internal invariant violated: " + broken));
-    System.err.printf("trace hash %016x%n", result.traceHash());
+    System.err.printf(
+        "trace hash %016x (a hash of all simulated events, for comparing runs)%n",
+        result.traceHash());
     return result.invariants().isEmpty()
         ? ExitCode.of(judged.judgement().verdict())
         : ExitCode.INVALID;
@@ -98,7 +100,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
   private static Simulation.Result smallest(Simulation.Result failed)
       throws IOException, InterruptedException {
     System.err.printf(
-        "%s; shrinking %d faults, %d nodes, %d clients%n",
+        "the run failed with %s; shrinking it from %d faults, %d nodes and %d clients%n",
         SimulationBatch.seeded(failed).anomaly(),
         failed.plan().size(),
         failed.spec().nodes(),
@@ -109,7 +111,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
             failed, Simulation.Inside.WATCHED, trials, step -> System.err.println("  " + step));
     List<PlannedFault> plan = shrunk.smallest().plan();
     System.err.printf(
-        "%d runs; remaining faults: %s%n",
+        "shrinking took %d runs; the faults that remain: %s%n",
         shrunk.runs(), plan.stream().map(PlannedFault::kind).toList());
     return Simulation.run(shrunk.smallest().spec(), plan, Simulation.Inside.WATCHED);
   }
@@ -138,9 +140,10 @@ public final class SimulateCommand extends Subcommand.WithResults {
     printJson(all);
     text()
         .printf(
-            "%d seeds, %d failed, %d with a verdict of unknown; %d operations acknowledged%n"
-                + "%.1f s; %.1f seeds and %.0f simulated seconds per CPU second%n"
-                + "exercised: %s%nnot exercised: %s%n",
+            "ran %d seeds: %d failed, %d had the verdict unknown; %d operations acknowledged%n"
+                + "took %.1f s; per CPU second: %.1f seeds, %.0f seconds of simulated time%n"
+                + "protocol events that occurred, with their counts: %s%n"
+                + "protocol events that never occurred: %s%n",
             summary.seeds(),
             summary.failures().size(),
             summary.unknown(),
@@ -149,7 +152,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
             summary.seeds() / cpu,
             summary.simulatedNanos() / 1e9 / cpu,
             summary.exercised(),
-            summary.notExercised().isEmpty() ? "nothing" : summary.notExercised());
+            summary.notExercised().isEmpty() ? "none" : summary.notExercised());
   }
 
   record Failure(long seed, String anomaly, String reason, String replay) {}

@@ -118,7 +118,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
       if (keepRuns != null || keepDays != null) {
         var keep =
             new OldRunPruning.Keep(keepRuns, keepDays == null ? null : Duration.ofDays(keepDays));
-        System.err.println("pruned: " + suite.prune(summary, keep) + " old runs");
+        System.err.println("deleted " + suite.prune(summary, keep) + " old runs");
       }
       refreshIndex(suite.results());
       suite.writePart(summary.runs(), code(summary));
@@ -237,7 +237,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
   }
 
   private String expired(Waiver waiver) {
-    return "%s, line %d: the waiver for %s expired on %s and no longer applies (%s)"
+    return "%s, line %d: the waiver for %s expired on %s and no longer applies (its reason: %s)"
         .formatted(waiverFile, waiver.line(), waiver.subject(), waiver.until(), waiver.reason());
   }
 

@@ -129,7 +129,7 @@ final class TargetOptions {
             .place();
     UsageException.refuse(
         !seeded.isEmpty() && !base.system().equals(RunRequest.DEFAULTS.system()),
-        "the system " + base.system() + " has no seeded bugs: omit --bug " + seeded);
+        "only the reference server has seeded bugs; to test " + base.system() + ", omit --bug");
     return base.withBug(seeded);
   }
 
@@ -137,8 +137,11 @@ final class TargetOptions {
   int parallel(@Nullable Integer asked, int usual) {
     boolean commands = !own().given().faultCommands().isEmpty();
     if (commands || hosts != null) {
-      String option = commands ? "with fault commands, --parallel" : "with --hosts, --parallel";
-      return UsageException.within(option, asked == null ? 1 : asked, 1, 1);
+      UsageException.refuse(
+          asked != null && asked != 1,
+          (commands ? "with fault commands" : "with --hosts")
+              + ", --parallel must be 1, because concurrent runs would disturb each other");
+      return 1;
     }
     int count = asked == null ? Math.max(1, usual) : asked;
     return UsageException.within("--parallel", count, 1, MOST_PARALLEL);

@@ -100,14 +100,14 @@ public final class TryCommand extends Subcommand {
   private void print(JudgedRun judged) throws IOException {
     printHooks(judged.files().folder());
     List<String> leaders = judged.judgement().leaders().stream().map(LeaderSeen::node).toList();
-    print("leaders", leaders.isEmpty() ? List.of("none was seen") : leaders);
+    print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
     printOperations(History.read(judged.files().history()).entries());
     VerdictText.print(judged, false);
   }
 
   private static void printHooks(Path run) throws IOException {
     Path log = run.resolve(DescribedSystem.HOOKS_LOG);
-    print("hooks", Files.exists(log) ? Files.readAllLines(log) : List.of("none was called"));
+    print("hooks", Files.exists(log) ? Files.readAllLines(log) : List.of("no hook was called"));
   }
 
   /** The first operation of each kind and outcome. */

@@ -69,25 +69,27 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     JudgedRun judged = shrunk.run();
     if (judged == null) {
       text.printf(
-          "UNKNOWN: the run could not be repeated: none of %d unchanged runs failed with %s%n",
+          "UNKNOWN: nothing was shrunk, because none of %d unchanged replays reproduced %s%n",
           shrunk.runs(), shrunk.anomaly());
     } else {
       text.printf("INVALID: %s%n", shrunk.anomaly());
       text.printf(
-          "  smallest failing run, after %d runs in %d s:%n", shrunk.runs(), millis / 1_000);
+          "  the smallest failing run among the %d runs tried in %d s:%n",
+          shrunk.runs(), millis / 1_000);
       describe(text, shrunk, judged);
     }
-    shrunk.others().forEach(other -> text.println("  another violation, in " + other));
+    shrunk.others().forEach(other -> text.println("  run with a different violation: " + other));
   }
 
   private static void describe(PrintStream text, Shrunk shrunk, JudgedRun judged) {
     RunSpec now = shrunk.smallest().spec();
     RunSpec was = shrunk.original().spec();
     List<PlannedFault> plan = shrunk.smallest().plan();
-    text.printf("  %d of %d faults, ", plan.size(), shrunk.original().plan().size());
+    text.printf("  keeps %d of %d faults, ", plan.size(), shrunk.original().plan().size());
     text.printf("%d of %d clients, ", now.concurrency(), was.concurrency());
-    text.print(
-        TimeRange.text(now.timeLimitMillis()) + " of " + TimeRange.text(was.timeLimitMillis()));
+    text.printf(
+        "%s of the %s time limit",
+        TimeRange.text(now.timeLimitMillis()), TimeRange.text(was.timeLimitMillis()));
     text.println(
         now.nodes() == was.nodes() ? "" : ", %d of %d nodes".formatted(now.nodes(), was.nodes()));
     for (PlannedFault fault : plan) {
@@ -106,7 +108,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     JudgedRun run = shrunk.run();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", run == null ? "unknown" : "invalid");
-    fields.put("reason", run == null ? "the run could not be repeated" : run.judgement().reason());
+    fields.put("reason", run == null ? "the violation did not recur" : run.judgement().reason());
     fields.put("anomaly", shrunk.anomaly());
     fields.put("faults", shrunk.smallest().plan().stream().map(ShrinkCommand::fault).toList());
     fields.put("faultsBefore", (long) shrunk.original().plan().size());

@@ -53,8 +53,9 @@ final class RingCommandTest {
         said("ring", "--ensembles", "east,north,south,west", "--join", "new", "--path", "/key-0");
     assertThat(said.exitCode()).isEqualTo(ExitCode.VALID);
     assertThat(said.out())
-        .startsWith("view 1, 1024 virtual nodes per unit of weight\n  east")
-        .contains("  east -> new ", "  west -> new ", "total moved")
+        .startsWith("share of the paths per ensemble (view version 1, 1024 virtual nodes")
+        .contains(" per unit of weight):\n  east")
+        .contains("  east -> new ", "  west -> new ", "paths moved")
         .containsPattern("/key-0: east( -> new)?\n");
   }
 
@@ -79,7 +80,9 @@ final class RingCommandTest {
     Files.writeString(
         file, "ring 1\nversion 9\nvirtual-nodes 16\nensemble only weight 1 at 127.0.0.1:2181\n");
     assertThat(said("ring", "--view", file.toString()).out())
-        .isEqualTo("view 9, 16 virtual nodes per unit of weight\n  only         100.00 %\n");
+        .isEqualTo(
+            "share of the paths per ensemble (view version 9, 16 virtual nodes per unit of"
+                + " weight):\n  only         100.00 %\n");
     Files.writeString(file, "ring 1\nversion 9\n");
     refused(ExitCode.NO_INPUT, "line 1 must be 'ring 1'", "ring", "--view", file.toString());
     refused(ExitCode.NO_INPUT, "it does not exist", "ring", "--view", folder + "/none");
@@ -94,12 +97,12 @@ final class RingCommandTest {
     refused(ExitCode.USAGE, "no ensemble b", "ring", "--ensembles", "a", "--leave", "b");
     refused(ExitCode.USAGE, "it must begin with /", "ring", "--ensembles", "a", "--path", "x");
     refused(
-        ExitCode.USAGE, "one change", "ring", "--ensembles", "a,b", "--leave", "b", "--join", "c");
+        ExitCode.USAGE, "not both", "ring", "--ensembles", "a,b", "--leave", "b", "--join", "c");
     refused(ExitCode.USAGE, "the minimum", "ring", "--ensembles", "a", "--virtual-nodes", "1");
     refused(ExitCode.USAGE, "give exactly one of", "ring", "--ensembles", "a", "--view", "file");
     refused(
         ExitCode.USAGE,
-        "a view has its own number",
+        "configuration sets the number of virtual nodes",
         "ring",
         "--view",
         "file",

@@ -55,11 +55,12 @@ final class RunningRingIT {
         String[] join = {"ring", "join", "--at", first, "north", "127.0.0.1:" + north.clientPort()};
         assertThat(Main.execute(join)).isEqualTo(ExitCode.VALID);
         assertThat(Main.execute(join)).isEqualTo(ExitCode.USAGE);
-        assertThat(said("ring", "--at", first)).startsWith("view 3,").contains("  north ");
+        assertThat(said("ring", "--at", first)).contains("(view version 3,", "  north ");
         assertThat(said("ring", "resume", "--at", first))
-            .isEqualTo("there was nothing to finish\n");
+            .isEqualTo("nothing to resume: the ring has no unfinished join or leave\n");
         assertThat(said("ring", "abort", "--at", first)).isEqualTo("there was nothing to abort\n");
-        assertThat(said("ring", "leave", "--at", first, "north")).isEqualTo("north has left\n");
+        assertThat(said("ring", "leave", "--at", first, "north"))
+            .isEqualTo("the ensemble north has left the ring\n");
         assertThat(Main.execute("ring", "leave", "--at", first, "east")).isEqualTo(ExitCode.USAGE);
       }
       String taken = String.valueOf(west.clientPort());
