@@ -1,5 +1,6 @@
 package dev.assay.checker.mutants;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.tools.ToolProvider;
 
 /**
  * A bug to plant in a checker.
@@ -72,6 +74,22 @@ record Mutant(String name, String file, String test, String line, String with) {
     }
     lines.set(places.getFirst(), with);
     return String.join("\n", lines);
+  }
+
+  /** Compiles the source with the bug in it, and returns the folder of its classes. */
+  Path compiled(Path folder) throws IOException {
+    Path source = Files.writeString(folder.resolve(Path.of(file).getFileName()), planted());
+    Path classes = Files.createDirectories(folder.resolve("classes"));
+    String classPath = System.getProperty("java.class.path");
+    String[] words = {
+      "-proc:none", "-nowarn", "-cp", classPath, "-d", classes.toString(), source.toString()
+    };
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    if (ToolProvider.getSystemJavaCompiler().run(null, null, errors, words) != 0) {
+      throw new IOException(
+          "'%s' does not compile: %s".formatted(name, errors.toString(StandardCharsets.UTF_8)));
+    }
+    return classes;
   }
 
   @Override

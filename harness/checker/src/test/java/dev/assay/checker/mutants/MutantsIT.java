@@ -6,12 +6,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,17 +45,7 @@ class MutantsIT {
   @ParameterizedTest
   @MethodSource("mutants")
   void aBugIsFound(Mutant mutant) throws IOException, InterruptedException {
-    Path source = folder.resolve(Path.of(mutant.file()).getFileName());
-    Files.writeString(source, mutant.planted());
-    Path classes = Files.createDirectories(folder.resolve("classes"));
-    List<String> words =
-        List.of("-proc:none", "-nowarn", "-cp", classPath(), "-d", classes.toString());
-    List<String> all = new ArrayList<>(words);
-    all.add(source.toString());
-    int compiled =
-        ToolProvider.getSystemJavaCompiler().run(null, null, null, all.toArray(String[]::new));
-    assertThat(compiled).as("javac").isEqualTo(PASSED);
-
+    Path classes = mutant.compiled(folder);
     int exit = run(mutant.test(), classes + File.pathSeparator + classPath());
     assertThat(exit).as(said()).isEqualTo(FAILED);
   }
