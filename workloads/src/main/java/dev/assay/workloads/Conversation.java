@@ -2,6 +2,7 @@ package dev.assay.workloads;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Hint;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
@@ -56,17 +57,17 @@ final class Conversation {
 
   /** Submits a read-only request; only a definite reply reaches {@code next}. */
   void look(Request request, Consumer<Reply> next) {
-    submit(request, this::fail, reason -> fail("the read has no result: " + reason), next);
+    submit(request, this::notDone, reason -> notDone("the read has no result: " + reason), next);
   }
 
   /** Submits a change; only a definite reply reaches {@code next}. */
   void change(Request request, Consumer<Reply> next) {
-    submit(request, this::fail, this::unknown, next);
+    submit(request, this::notDone, this::unknown, next);
   }
 
   /** The same, but an unknown outcome records {@code maybe} as the possible effect. */
   void change(Request request, Object maybe, Consumer<Reply> next) {
-    submit(request, this::fail, reason -> unknown(reason, maybe), next);
+    submit(request, this::notDone, reason -> unknown(reason, maybe), next);
   }
 
   /**
@@ -268,8 +269,14 @@ final class Conversation {
         new Outcome.Ok(value, zxid == null ? null : new Hint("zxid", "system", zxid)));
   }
 
+  /** Fails after a working server has answered. The progress check counts this as service. */
   void fail(String error) {
     completion.accept(new Outcome.Fail(error));
+  }
+
+  /** Fails without an answer from a working server. */
+  void notDone(String reason) {
+    fail(Events.NOT_DONE + reason);
   }
 
   void unknown(String error) {

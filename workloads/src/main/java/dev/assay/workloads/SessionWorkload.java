@@ -15,6 +15,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -241,7 +242,9 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
         }
         boolean same = session.isEmpty() || session.equals(conversation.session());
         boolean all = outcomes.stream().allMatch("ok"::equals);
-        if (outcomes.stream().allMatch("fail"::equals)) {
+        if (Arrays.stream(replies).allMatch(Reply.NotDone.class::isInstance)) {
+          conversation.notDone("every request failed: " + replies[0]);
+        } else if (outcomes.stream().allMatch("fail"::equals)) {
           conversation.fail("every request failed: " + replies[0]);
         } else if (!same || sessionsLost() != lostBefore) {
           conversation.unknown("the session was lost during the burst");

@@ -25,6 +25,8 @@ record AnsweredOperations(
     List<OperationRecord> operations, AskedNode whereabouts, boolean registers) {
   private static final Set<String> OF_REGISTERS = Set.of("register", "register-local");
   private static final Set<String> REFUSALS = Set.of(FailedOps.MISMATCH, "contended");
+
+  /** Prefixes of errors that are no answer. Stored histories have some without "not done". */
   private static final List<String> NOT_CONNECTED =
       List.of(
           Events.NOT_DONE,
@@ -33,6 +35,15 @@ record AnsweredOperations(
           "there is no session",
           "session expired",
           "the client has given the session up",
+          "nothing was seen",
+          "the read has no result",
+          "nothing was done: NotDone",
+          "every request failed: NotDone",
+          "too many requests",
+          "etcdserver: ",
+          "the session moves",
+          "the session was left",
+          "THROTTLED",
           "closed");
 
   static AnsweredOperations of(List<Entry> history) {
@@ -72,11 +83,20 @@ record AnsweredOperations(
 
   static boolean isAnswer(Entry completion, boolean registers) {
     String error = completion.error() == null ? "" : completion.error();
-    return completion.type() == EntryType.OK
-        || (completion.type() == EntryType.FAIL
-            && (registers
-                ? REFUSALS.contains(error)
-                : NOT_CONNECTED.stream().noneMatch(error::startsWith)));
+    if (completion.type() == EntryType.OK) {
+      return !isUnservedBurst(completion);
+    }
+    return completion.type() == EntryType.FAIL
+        && (registers
+            ? REFUSALS.contains(error)
+            : NOT_CONNECTED.stream().noneMatch(error::startsWith));
+  }
+
+  /** A burst of the session workload completes as ok even if none of its requests succeeded. */
+  private static boolean isUnservedBurst(Entry completion) {
+    return completion.f().equals("burst")
+        && completion.value() instanceof List<?> requests
+        && requests.stream().noneMatch(each -> each instanceof List<?> row && row.contains("ok"));
   }
 
   /** How many elements match, in a list where those that match come first. */

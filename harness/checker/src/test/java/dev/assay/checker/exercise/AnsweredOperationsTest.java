@@ -18,6 +18,13 @@ final class AnsweredOperationsTest {
     "lock, not connected: refused, false",
     "lock, session expired, false",
     "lock, the client has given the session up, false",
+    "set, not done: the read has no result: timed out, false",
+    "set, nothing was seen: CONNECTIONLOSS, false",
+    "set, the read has no result: CONNECTIONLOSS, false",
+    "set, too many requests are waiting, false",
+    "set, etcdserver: too many requests, false",
+    "session, nothing was done: NotDone[reason=not connected], false",
+    "session, nothing was done: Refused[why=NO_NODE], true",
     "register, mismatch, true",
     "register, the client has given the session up, false"
   })
@@ -33,5 +40,13 @@ final class AnsweredOperationsTest {
     assertThat(answers.asked(List.of("n1"), Long.MAX_VALUE))
         .singleElement()
         .matches(operation -> answers.isAnswered(operation) == is);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ok, true", "info, false", "fail, false"})
+  void aBurstIsAnAnswerOnlyIfOneOfItsRequestsSucceeded(String outcome, boolean is) {
+    List<?> requests = List.of(List.of("sync", "info"), List.of("w", "k0", 5L, outcome, 1L));
+    Entry burst = Entry.line(2, EntryType.OK, new Actor.Client(1), "burst", requests);
+    assertThat(AnsweredOperations.isAnswer(burst, false)).isEqualTo(is);
   }
 }
