@@ -91,7 +91,8 @@ class BenchIT {
     Files.writeString(logs.resolve("a.log"), "0 :invoke :write 1\n0 :ok :write 1\n");
     AssayProcess half = checkers(folder, "--histories", recorded.toString());
     assertThat(half.exitCode()).isEqualTo(ExitCode.NO_INPUT);
-    assertThat(half.err()).contains("no recorded histories: cannot read " + recorded.resolve("kv"));
+    assertThat(half.err())
+        .contains("--histories: cannot read the folder " + recorded.resolve("kv"));
 
     Path stores = Files.createDirectories(recorded.resolve("kv"));
     Files.writeString(

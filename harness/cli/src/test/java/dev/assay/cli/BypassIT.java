@@ -38,9 +38,12 @@ final class BypassIT {
     assertThat(run.exitCode()).as(run.out()).isEqualTo(2);
     assertThat(run.err()).containsOnlyOnce(CAUSE.formatted(port));
     assertThat(run.out())
-        .contains("unknown: Link faults cannot be proven: " + CAUSE.formatted(port), " 0 proven");
+        .contains(
+            "unknown: Link faults cannot be proven to take effect: " + CAUSE.formatted(port),
+            " 0 proven");
     assertThat(Files.readString(folder.resolve("results/latest/report.html")))
-        .contains("class=\"reason\">Link faults cannot be proven: datagrams reach n1");
+        .contains(
+            "class=\"reason\">Link faults cannot be proven to take effect: datagrams reach n1");
   }
 
   @Test

@@ -86,7 +86,8 @@ final class DescriptionIT {
   @Test
   void mistakesExitWith64() throws Exception {
     skeleton();
-    assertThat(assay(64, "run --file my/assay.yaml --cluster process")).contains("its own address");
+    assertThat(assay(64, "run --file my/assay.yaml --cluster process"))
+        .contains("its own IP address");
     assertThat(assay(64, "run --file my/assay.yaml --set mode=waek"))
         .contains("did you mean weak?");
     Files.writeString(folder.resolve("wrong.yaml"), "name: a\nprot: 1\n");

@@ -79,7 +79,7 @@ class EndpointOptionsTest {
           --server x                        | --server needs --client
           --server x --client y --endpoints a:1 | --server does not apply
           --client=                         | --client is empty
-          --cluster sim --workload list-append | no transactions
+          --cluster sim --workload list-append | lacks the transactions
           --endpoints a:1 --consistency nice | unknown consistency
           """)
   void wrongUsageIsSaidInOneLine(String arguments, String message) {

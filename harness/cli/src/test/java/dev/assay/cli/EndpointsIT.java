@@ -31,7 +31,7 @@ class EndpointsIT {
         assertThat(assay.exitCode()).as(assay.err()).isZero();
         assertThat(assay.out())
             .contains("\"verdict\":\"valid\"", "[\"bandwidth\",\"delay\",\"isolate-clients\"")
-            .contains("as seen by its clients only")
+            .contains("judging only by its responses")
             .doesNotContain("survives");
       }
       assertThat(folder.resolve("results/latest/run.json"))

@@ -106,7 +106,7 @@ final class ExploreIT {
     }
     Files.writeString(search.resolve("trials.jsonl"), "{\"job\":", StandardOpenOption.APPEND);
     assertThat(assay(64, explore + " --nodes 5 --resume " + search))
-        .contains("--resume needs the options");
+        .contains("--resume needs the same options");
     assertThat(assay(2, explore + " --resume " + search))
         .contains("learn leader change", "2 trials");
     assertThat(assay(2, "merge results")).contains("2/2");

@@ -80,7 +80,7 @@ class HopelessCheckIT {
     assertThat(Files.readString(folder.resolve("stdout")))
         .containsPattern("unknown \\(2003 operations")
         .containsPattern("the (time|memory) limit was reached after \\d+ configurations")
-        .containsPattern("the best attempt ordered \\d+ of \\d+ operations");
+        .containsPattern("the longest valid order found has \\d+ of \\d+ operations");
   }
 
   @Test

@@ -136,7 +136,7 @@ final class NamespaceIT {
     try {
       Path history = folder.resolve("results/latest/history.jsonl");
       Deadline.Condition paused =
-          () -> Files.exists(history) && latest("history.jsonl").contains("in state T");
+          () -> Files.exists(history) && latest("history.jsonl").contains("stopped (state T)");
       assertThat(Deadline.in(LIMIT).poll(paused)).as("a node is paused").isTrue();
       started = harness.descendants().toList();
     } finally {

@@ -148,7 +148,7 @@ class OtherServersIT {
     assertThat(output).containsPattern("(1 fault of 1 kind was|faults of 1 kind were) proven");
     if (output.contains("INVALID")) {
       // The cause is named only for the versions that have the defect.
-      assertThat(output).contains("Known issue in nats: Before 2.10.23");
+      assertThat(output).contains("Known issue in nats: Before version 2.10.23");
       DivergedReplicas.assertExplain(folder.resolve("results/latest"));
     }
   }

@@ -101,7 +101,7 @@ class OwnServerIT {
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
     assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.INVALID);
     assertThat(run.out()).contains("INVALID: Not linearizable");
-    assertThat(run.err()).contains("a guarantee is violated, so the clients stop: ");
+    assertThat(run.err()).contains("stopping the clients, because a guarantee is violated: ");
   }
 
   private AssayProcess suite(String time, String... more) throws IOException, InterruptedException {
@@ -154,8 +154,7 @@ class OwnServerIT {
 
   @Test
   void wrongUsageIsSaidInOneLine() throws IOException, InterruptedException {
-    assertWrong(
-        plugin("--workload", "set"), ExitCode.USAGE, "it supports register, register-local");
+    assertWrong(plugin("--workload", "set"), ExitCode.USAGE, "workloads: register, register-local");
     assertWrong(
         plugin("--stop-early", "--workload", "register-local"), ExitCode.USAGE, "register and set");
     assertWrong(

@@ -37,7 +37,7 @@ final class RegisterProgram {
     return switch (habit) {
       case "dies" -> "exited with status 9";
       case "rubbish" -> "wrote a line that is not JSON";
-      default -> "wrote a completion of the operation 4711, which is not open";
+      default -> "wrote a completion of the operation 4711, which is not pending";
     };
   }
 

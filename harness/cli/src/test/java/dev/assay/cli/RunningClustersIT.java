@@ -142,7 +142,7 @@ class RunningClustersIT {
       textBlock =
           """
           ssh:java | *ppid*) echo 7 1 S; echo 9 1 S;; | exactly one process named java
-          ssh:etcd | *'pkill -0'*) exit 1;;           | may not signal etcd
+          ssh:etcd | *'pkill -0'*) exit 1;;           | not permitted to send signals to etcd
           ssh:etcd | *is-active*) exit 3;;            | unit etcd is not active
           ssh:etcd | *'systemctl start'*) exit 4;;    | `systemctl start etcd` fails
           ssh:etcd | *) exit 255;;                    | stop.proof must exit with 1
@@ -179,7 +179,7 @@ class RunningClustersIT {
   void clientsFollowAFailoverOfRedis() throws Exception {
     need("redis-server", "redis-cli");
     assertThat(run(0, "source \"$SCRIPTS/redis-failover.sh\""))
-        .contains("all its replicas", "master alone: 64")
+        .contains("of its replicas", "master alone: 64")
         .containsPattern("recovers +valid");
     assertThat(folder.resolve("promoted")).isNotEmptyFile();
   }

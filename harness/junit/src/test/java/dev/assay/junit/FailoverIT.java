@@ -36,7 +36,7 @@ final class FailoverIT {
           .extracting(Guarantee::reason)
           .singleElement()
           .asString()
-          .startsWith("Not tested: the system declares no failover");
+          .startsWith("Not tested: the system does not guarantee failover");
     }
   }
 

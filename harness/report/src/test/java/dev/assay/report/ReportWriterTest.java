@@ -63,13 +63,13 @@ final class ReportWriterTest {
   void aThinRunLooksOtherThanADenseOne() throws IOException {
     ReportInput valid = Samples.valid(100);
     assertThat(written(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
-        .contains("<div class=\"verdict valid\">", "Runs with this load find 7 of the 10")
+        .contains("<div class=\"verdict valid\">", "is enough to find 7 of the 10")
         .doesNotContain("coverage is thin");
     assertThat(written(Samples.worth(valid, new Worth(40, OptionalInt.of(2), 10))))
         .contains(
             "<div class=\"verdict valid thin\">", "<span>but coverage is thin; all 4 guarantees")
-        .contains("Thin run: runs with this load find 2 of the 10 seeded bugs");
-    assertThat(written(valid)).doesNotContain("coverage is thin", "with this load");
+        .contains("Thin run: 40 operations succeeded", "enough to find 2 of the 10 seeded bugs");
+    assertThat(written(valid)).doesNotContain("coverage is thin", "enough to find");
   }
 
   @Test

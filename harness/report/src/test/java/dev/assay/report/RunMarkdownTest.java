@@ -57,7 +57,7 @@ final class RunMarkdownTest {
     ReportInput valid = Samples.valid(100);
     assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
         .startsWith("## Assay run: VALID\n")
-        .contains("\n\nRuns with this load find 7 of the 10 seeded bugs");
+        .contains("\n\n9,000 operations succeeded", "enough to find 7 of the 10 seeded bugs");
     assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(18, OptionalInt.empty(), 10))))
         .startsWith("## Assay run: VALID, but thin\n")
         .contains("\n\nThin run&#58; 18 operations succeeded under faults, fewer than");

@@ -115,7 +115,7 @@ public final class EphemeralChecker implements Checker {
       return tally.conclude(
           Map.of("hadToBeThere", held, "hadToBeGone", gone),
           ("All %d listings show every znode of a live session and no znode of an ended session (%d"
-              + " znodes, %d sessions).")
+                  + " znodes, %d sessions).")
               .formatted(lists.size(), nodes.size(), lives.count()));
     }
 

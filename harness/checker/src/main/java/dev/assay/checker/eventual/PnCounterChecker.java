@@ -137,8 +137,8 @@ public final class PnCounterChecker implements Checker {
         tally.doubtIf(
             true,
             ("A process's last read%s returned %d instead of %s. The counter may still have been"
-                + " converging: the read is not marked as final, and the history does not show that"
-                + " it began at least 1 s after the last add.")
+                    + " converging: the read is not marked as final, and the history does not show"
+                    + " that it began at least 1 s after the last add.")
                 .formatted(of, value, sums));
       } else if (!sums.contains(value)) {
         tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));

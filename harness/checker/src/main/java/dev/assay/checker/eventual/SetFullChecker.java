@@ -263,7 +263,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         tally.doubtIf(
             true,
             ("An element%s is missing on node %s, but the node may only have been lagging: no read"
-                + " on it succeeded after the time allowed for convergence.")
+                    + " on it succeeded after the time allowed for convergence.")
                 .formatted(of, finalMiss.node()));
       } else if (stable) {
         tally.add("stable", 1);

@@ -50,7 +50,7 @@ public final class StreamingHints<S, C>
     if (object.stuckAt >= 0) {
       stop(
           "The operation at index %d is not legal in the order that the server reported"
-              .formatted(object.stuckAt)
+                  .formatted(object.stuckAt)
               + ". Only a search of the whole history can decide whether a legal order exists.");
     }
   }

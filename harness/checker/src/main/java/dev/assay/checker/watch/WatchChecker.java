@@ -76,7 +76,7 @@ public final class WatchChecker implements Checker {
       tally.doubtIf(
           looks == 0,
           ("Too little was tested: no session read a znode again after its watch fired (watches"
-              + " set: %d, notifications: %d).")
+                  + " set: %d, notifications: %d).")
               .formatted(registered, events));
       tally.add("registrations", registered);
       tally.add("events", events);

@@ -147,9 +147,8 @@ class SessionOrderCheckerTest {
             3 0xc ok     burst - [['r','x',3,'ok',1]]
             """);
     assertThat(guarantee.story())
-        .anyMatch(
-            each ->
-                each.startsWith("That write is known to have taken effect, because session 0xc"));
+        .anyMatch(each ->
+            each.startsWith("That write is known to have taken effect, because session 0xc"));
   }
 
   @Test

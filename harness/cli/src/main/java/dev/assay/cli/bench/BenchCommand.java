@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
 public final class BenchCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException(
-        "no benchmark given; add one of: checker, server, runner, simulator");
+    throw new UsageException("no benchmark given; add one of: checker, server, runner, simulator");
   }
 
   /** Prints figures on stdout and progress on stderr. */

@@ -45,9 +45,9 @@ final class PublishedTable {
 
   /** A bug's catalogue entry as text. */
   static String entry(PublishedBug bug) {
-    return "%s, present in %s, fixed in %s%n  %s%n%s"
-        .formatted(
-            bug.name(), bug.has(), bug.mends(), bug.field("cause"), bug.field("plan").indent(4))
+    String cause = bug.field("cause").replaceAll("(\\S.{0,97})(?: +|\\z)", "$1\n").indent(2);
+    return "%s, present in %s, fixed in %s%n%s%s"
+        .formatted(bug.name(), bug.has(), bug.mends(), cause, bug.field("plan").indent(4))
         .stripTrailing();
   }
 

@@ -26,8 +26,7 @@ public final class ServeCommand extends Subcommand {
     int _ = UsageException.within("--port", port, 0, 65_535);
     if (!Files.isDirectory(results)) {
       throw new NoInputException(
-          "there is no folder " + results + "; run a test first, or pass --results DIR",
-          null);
+          "there is no folder " + results + "; run a test first, or pass --results DIR", null);
     }
     try (Interruption interruption = Interruption.watch();
         ResultsServer server = ResultsServer.start(results, port)) {

@@ -121,7 +121,7 @@ final class CheckFolderTest {
   void aConsistencyThatTheFolderDoesNotSettleIsReported() throws IOException {
     Path two = maelstromLists(EARLY, "[:read-committed :prefix]");
     assay("check", two).isOneLine(ExitCode.USAGE, "read-committed, prefix", "--consistency");
-    assay("check", two, "--consistency", "prefix").is(ExitCode.VALID, "prefix is checked only");
+    assay("check", two, "--consistency", "prefix").is(ExitCode.VALID, "prefix Assay looks only");
     assay("check", write("txn-list-append", LATE, "history.edn", LOST_UPDATE))
         .is(ExitCode.INVALID, "strict-serializable, since the folder names no consistency model");
   }
@@ -148,7 +148,7 @@ final class CheckFolderTest {
         0\t:fail\t:cas\t[1 2]
         """;
     Path folder = write("etcd", EARLY, "history.txt", text);
-    assay("check", folder, "--model", "cas-register").is(ExitCode.VALID, "as Jepsen's checkers");
+    assay("check", folder, "--model", "cas-register").is(ExitCode.VALID, "Jepsen's conventions");
   }
 
   @Test

@@ -98,7 +98,7 @@ final class RingCommandTest {
     refused(ExitCode.USAGE, "it must begin with /", "ring", "--ensembles", "a", "--path", "x");
     refused(
         ExitCode.USAGE, "not both", "ring", "--ensembles", "a,b", "--leave", "b", "--join", "c");
-    refused(ExitCode.USAGE, "the minimum", "ring", "--ensembles", "a", "--virtual-nodes", "1");
+    refused(ExitCode.USAGE, "be at least", "ring", "--ensembles", "a", "--virtual-nodes", "1");
     refused(ExitCode.USAGE, "give exactly one of", "ring", "--ensembles", "a", "--view", "file");
     refused(
         ExitCode.USAGE,

@@ -218,7 +218,7 @@ public final class LinkFaults implements FaultFamily {
       return new Evidence(
           gone && !ends.isEmpty() && seen == probes.size(),
           ("%d connections on the links (%s) were reset, and %d of their sockets remain open; %d of"
-              + " Assay's %d test connections were reset")
+                  + " Assay's %d test connections were reset")
               .formatted(
                   ends.size(),
                   EvidenceText.links(action.links()),
@@ -294,7 +294,7 @@ public final class LinkFaults implements FaultFamily {
       boolean calm = LinkProbes.below(before, _ -> late);
       String proof =
           ("on the links (%s) with %d %% loss, Assay sent %d test messages: %d were over 200 ms"
-              + " late, and %d test connections were reset%s; before the fault, %s")
+                  + " late, and %d test connections were reset%s; before the fault, %s")
               .formatted(
                   EvidenceText.links(open),
                   loss.percent(),

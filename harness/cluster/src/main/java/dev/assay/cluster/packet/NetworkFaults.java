@@ -123,7 +123,7 @@ public final class NetworkFaults implements FaultFamily {
           boolean alive = control.stream().allMatch(LinkProbe::arrived);
           String proof =
               ("%s on the cut links (%s) for %d ms, with %d test connections; the packet filter"
-                  + " dropped %d packets, %d of them sent by the servers%s")
+                      + " dropped %d packets, %d of them sent by the servers%s")
                   .formatted(
                       silent ? "nothing passed" : "Assay could not confirm that nothing passed",
                       EvidenceText.links(links),
@@ -311,7 +311,7 @@ public final class NetworkFaults implements FaultFamily {
       int arrived = seen.stream().mapToInt(DatagramLossProbe::arrived).sum();
       String proof =
           ("on the links (%s) with %d %% loss, Assay sent %d test datagrams, and %d were lost (%d"
-              + " before the fault); the packet filter dropped %d packets")
+                  + " before the fault); the packet filter dropped %d packets")
               .formatted(
                   EvidenceText.links(seen.stream().map(DatagramLossProbe::link).toList()),
                   LinkFaults.percent(action),
@@ -341,7 +341,7 @@ public final class NetworkFaults implements FaultFamily {
       boolean slow = !seen.isEmpty() && seen.stream().allMatch(probe -> probe.nanos() >= least);
       String proof =
           ("test messages on the links (%s) took at least %s%s (expected: %s or more)%s; the fault"
-              + " delayed %d packets")
+                  + " delayed %d packets")
               .formatted(
                   EvidenceText.links(seen.stream().map(LinkProbe::link).toList()),
                   EvidenceText.millis(seen.stream().mapToLong(LinkProbe::nanos).min().orElse(-1)),

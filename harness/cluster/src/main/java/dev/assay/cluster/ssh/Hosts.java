@@ -154,7 +154,7 @@ public final class Hosts {
             if (!from.equals(to) && !end(from).reaches(end(to))) {
               String why =
                   ("%s cannot reach this host at %s: open ports 61000-61199 in the firewall, or"
-                      + " give another address with --hosts %s=ADDRESS")
+                          + " give another address with --hosts %s=ADDRESS")
                       .formatted(from.host().name(), to.survey.address(), to.host().name());
               problems.put(to.host(), to.host().problem(why));
               return;

@@ -58,7 +58,9 @@ public record HuntScore(HuntTarget target, List<Chase> chases) {
   /** The number of runs from each base seed, and the anomalies seen. */
   public String seeds() {
     List<String> runs = chases.stream().map(chase -> "" + chase.runs().size()).toList();
-    return "seeds " + String.join(" ", runs) + (seen().isEmpty() ? "" : "  " + seen());
+    return "runs per base seed: "
+        + String.join(" ", runs)
+        + (seen().isEmpty() ? "" : "  " + seen());
   }
 
   /** The target's declaration as JSON. */
