@@ -127,7 +127,7 @@ record CycleStory(TxnHistory history, boolean lists) {
     return switch (history.opKind[op]) {
       case TxnHistory.WRITE ->
           "%s %s to key %s".formatted(lists ? "append" : "write", history.written(op), key);
-      case TxnHistory.READ -> "read key %s as %s".formatted(key, history.readText(op));
+      case TxnHistory.READ -> "read key %s as %s".formatted(key, history.readText(op, lists));
       default -> "read key " + key;
     };
   }
@@ -246,11 +246,15 @@ record CycleStory(TxnHistory history, boolean lists) {
             && history.opKey[op] == history.opKey[other]
             && missed(op, to, other)) {
           String words = "T%1$d read key %3$s as %4$s and so missed T%2$d's write of %5$s";
-          return new Reason(words, history.keyOf(op), history.readText(op), history.written(other));
+          return new Reason(
+              words, history.keyOf(op), history.readText(op, lists), history.written(other));
         }
       }
     }
-    return new Reason("T%1$d did not see what T%2$d wrote", "");
+    String key = onlyKey(from, TxnHistory.READ, to);
+    String which = key.isEmpty() ? "a key" : "key %3$s";
+    return new Reason(
+        "T%1$d read " + which + " at an older version than the one that T%2$d wrote", key);
   }
 
   /** Whether the read predates the write; for a register, it saw nil or the replaced value. */

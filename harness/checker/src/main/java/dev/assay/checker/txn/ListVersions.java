@@ -248,7 +248,7 @@ final class ListVersions {
       anomalies.add(
           AnomalyKind.INTERNAL,
           "a transaction read the list %s as %s, which contradicts its own earlier operations"
-              .formatted(history.key(key), history.readText(op)),
+              .formatted(history.key(key), history.readText(op, true)),
           txn);
     }
   }

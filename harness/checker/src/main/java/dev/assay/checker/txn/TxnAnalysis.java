@@ -82,7 +82,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       boolean strict = consistency.level() == AnomalyKind.Level.REALTIME;
       boolean[] part = part();
       Data data = data(part, strict);
-      new LostUpdates(history, anomalies).find();
+      new LostUpdates(history, lists, anomalies).find();
       DependencyGraph graph = builder(data, part, !strict).build();
       Components components = new Components(graph, DependencyGraph.ALL);
       if (components.cyclic || !graph.complete) {
@@ -266,7 +266,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
   }
 
   /** Finds pairs of transactions that replaced the same version. */
-  private record LostUpdates(TxnHistory history, Anomalies anomalies) {
+  private record LostUpdates(TxnHistory history, boolean lists, Anomalies anomalies) {
     void find() {
       Map<Long, Integer> replaced = new HashMap<>();
       history.forEachCommittedRead((txn, op) -> {
@@ -288,7 +288,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       if (other != null) {
         String sentence =
             "two transactions read key %s as %s, and both replaced that version"
-                .formatted(history.keyOf(op), history.readText(op));
+                .formatted(history.keyOf(op), history.readText(op, lists));
         anomalies.add(AnomalyKind.LOST_UPDATE, sentence, other, txn);
       }
     }

@@ -124,8 +124,11 @@ public final class TxnHistory {
     return value(opElement[op]);
   }
 
-  String readText(int op) {
-    return listText(opElement[op], opLength[op]);
+  String readText(int op, boolean lists) {
+    if (lists) {
+      return listText(opElement[op], opLength[op]);
+    }
+    return opLength[op] == 0 ? "nil" : String.valueOf(value(shown(op, 0)));
   }
 
   /** The element at this index of a read's result. */

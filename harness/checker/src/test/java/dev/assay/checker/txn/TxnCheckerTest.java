@@ -257,7 +257,26 @@ class TxnCheckerTest {
   void aValueWrittenTwiceCannotBeJudged() {
     Txns txns = new Txns().alone(0, append("x", 1)).alone(0, append("x", 1));
     assertThat(strict(txns).verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(strict(txns).reason()).contains("written to x twice");
+    assertThat(strict(txns).reason()).contains("written to key x twice");
+  }
+
+  @Test
+  void aRegistersCounterexampleShowsPlainValuesAndNamesTheKeyOfAnAntiDependency() {
+    Txns txns =
+        new Txns()
+            .together(
+                0,
+                List.of(
+                    List.of(write("x", 1), write("y", 1)),
+                    List.of(write("y", 2), write("z", 1)),
+                    List.of(see("x", 1L), see("y", 2L)),
+                    List.of(see("z", 1L), write("u", 1)),
+                    List.of(see("u", 1L), see("y", 1L))));
+    List<Guarantee> checked =
+        TxnChecker.ofRegisters(Consistency.SERIALIZABLE).check(txns.entries(), Limits.DEFAULT);
+    assertThat(String.join("\n", checked.getFirst().story()))
+        .contains("read key u as 1, read key y as 1.")
+        .contains("T1 read key y at an older version than the one that T2 wrote");
   }
 
   @Test
