@@ -30,7 +30,10 @@ final class Attachment {
   private static final AnswerTimeout BRIEF = new AnswerTimeout(CONNECT_MILLIS);
   private static final AnswerTimeout ANSWER = new AnswerTimeout(2_500);
 
-  /** gRPC's logger, which prints environment details to the console by default. */
+  /**
+   * gRPC's logger, which prints to the console: environment details, and a harmless stack trace
+   * whenever jetcd tries to reopen a watch of a closed client.
+   */
   private static final Logger TRANSPORT = Logger.getLogger("io.grpc");
 
   static {
@@ -66,7 +69,7 @@ final class Attachment {
   }
 
   static void quietTransport() {
-    TRANSPORT.setLevel(Level.WARNING);
+    TRANSPORT.setLevel(Level.SEVERE);
   }
 
   String session() {
