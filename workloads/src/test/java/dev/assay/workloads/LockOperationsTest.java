@@ -62,7 +62,7 @@ class LockOperationsTest {
   @Test
   void aLockThatSomebodyHoldsIsNotAcquired() {
     assertThat(plain(ACQUIRE, PRESENT)).isEqualTo(new Outcome.Fail("held"));
-    assertThat(plain(ACQUIRE, UNSENT)).isEqualTo(new Outcome.Fail("not connected"));
+    assertThat(plain(ACQUIRE, UNSENT)).isEqualTo(new Outcome.Fail("not done: not connected"));
     assertThat(plain(ACQUIRE, OTHER)).isInstanceOf(Outcome.Fail.class);
   }
 

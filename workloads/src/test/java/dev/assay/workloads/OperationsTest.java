@@ -85,7 +85,7 @@ class OperationsTest {
     Reply absent = refused(Refusal.NO_NODE);
     assertThat(ofRegister(WRITE, LOST)).isEqualTo(new Outcome.Info("connection lost"));
     assertThat(ofRegister(WRITE, absent, LOST)).isInstanceOf(Outcome.Info.class);
-    assertThat(ofRegister(WRITE, UNSENT)).isEqualTo(new Outcome.Fail("not connected"));
+    assertThat(ofRegister(WRITE, UNSENT)).isEqualTo(new Outcome.Fail("not done: not connected"));
     assertThat(ofRegister(WRITE, absent, UNSENT)).isInstanceOf(Outcome.Fail.class);
   }
 

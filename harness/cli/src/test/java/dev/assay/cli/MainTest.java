@@ -39,7 +39,7 @@ final class MainTest {
     }
     String line = said.toString(StandardCharsets.UTF_8);
     assertThat(line.lines()).hasSize(1);
-    Path file = Path.of(line.replaceAll("(?s).*\\(more in (.*)\\).*", "$1"));
+    Path file = Path.of(line.replaceAll("(?s).*\\(the stack trace is in (.*)\\).*", "$1"));
     assertThat(file).content().contains("as if", "tooDeep");
     Files.delete(file);
   }

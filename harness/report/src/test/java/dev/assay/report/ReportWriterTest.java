@@ -67,7 +67,8 @@ final class ReportWriterTest {
         .doesNotContain("coverage is thin");
     assertThat(written(Samples.worth(valid, new Worth(40, OptionalInt.of(2), 10))))
         .contains(
-            "<div class=\"verdict valid thin\">", "<span>but coverage is thin; all 4 guarantees")
+            "<div class=\"verdict valid thin\">",
+            "<span>but coverage is thin; all 4 checked guarantees")
         .contains("Thin run: 40 operations succeeded", "enough to find 2 of the 10 seeded bugs");
     assertThat(written(valid)).doesNotContain("coverage is thin", "enough to find");
   }

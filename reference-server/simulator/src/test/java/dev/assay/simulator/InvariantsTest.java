@@ -111,7 +111,7 @@ class InvariantsTest {
     invariants.replied("n1", new ClientReply.Pong(Zxid.of(1, 2)));
     assertThat(world.broken())
         .containsExactly(
-            "n1 reports 0x100000002 to a client, but no node has applied anything above"
+            "n1 reports zxid 0x100000002 to a client, but no node has applied anything above"
                 + " 0x100000001");
   }
 

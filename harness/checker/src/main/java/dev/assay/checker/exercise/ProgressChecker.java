@@ -83,7 +83,10 @@ public final class ProgressChecker implements Checker {
     }
     return failover < 0
         ? Guarantee.valid(
-            NAME, "Not tested: the history does not state how long a failover may take.", Map.of())
+            NAME,
+            "Not tested: the history records no time limit for a failover, so Assay cannot check"
+                + " whether a majority served again in time.",
+            Map.of())
         : MajorityProgress.judge(history, faults, failover);
   }
 
@@ -148,7 +151,8 @@ public final class ProgressChecker implements Checker {
       }
       return Guarantee.valid(
           NAME,
-          "With a minority dead, the majority served within %d ms (%d of %d core faults checked)."
+          ("With a minority dead, the majority served within %d ms (%d of %d faults of the kind"
+                  + " core were checked).")
               .formatted(slowest, judged, cores.size()),
           Map.of("millis", slowest, "judged", judged, "faults", (long) cores.size()));
     }

@@ -52,7 +52,7 @@ class ProgressCheckerTest {
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.reason())
-        .contains("Not tested: the history does not state how long a failover may take");
+        .contains("Not tested: the history records no time limit for a failover");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
   }
 
@@ -180,6 +180,6 @@ class ProgressCheckerTest {
             second,
             read(2, "n2", 20_200, 20_300, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).contains("within 200 ms (1 of 2 such faults");
+    assertThat(guarantee.reason()).contains("within 200 ms (1 of 2 faults of the kind core");
   }
 }

@@ -137,11 +137,9 @@ record VerdictSection(PageModel picture) {
   private static String meaning(String guarantee) {
     return switch (guarantee) {
       case "linearizable" ->
-          "the operations on each key take effect in a single order that is consistent with real"
-              + " time";
+          "the operations on each key take effect in a single order that respects real time";
       case "sequential" ->
-          "the operations on each key take effect in a single order that preserves each session's"
-              + " order";
+          "each key's operations take effect in a single order that respects each session's order";
       case "session-order" ->
           "a session sees its own writes in order, and never sees an older state than before";
       case "durable" ->
@@ -157,8 +155,7 @@ record VerdictSection(PageModel picture) {
       case "mutual-exclusion" -> "at most one client holds the lock at any time";
       case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
       case "configuration" ->
-          "all clients see changes in the same order, and no client sees an older version after a"
-              + " newer one";
+          "all clients see changes in one order, and none sees an older version after a newer one";
       case "watches" ->
           "a watcher is notified once of the next change, before it sees any later change";
       case "ephemerals" -> "an ephemeral znode exists exactly as long as its session";

@@ -27,6 +27,7 @@ public record ExploreTable(
     int logTemplates,
     int roleSequences,
     List<Trial> trials) {
+  private static final String MORE_TIME = "; a larger --time-budget may help. The search ran ";
 
   /**
    * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
@@ -91,11 +92,9 @@ public record ExploreTable(
       verdict = sure ? Verdict.INVALID : verdict;
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      reason =
-          "No trial was valid, apart from any that only recorded crash points; a larger"
-              + " --time-budget may help. The search ran ";
+      reason = "No trial was valid, apart from any that only recorded crash points" + MORE_TIME;
     } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
-      reason = "No trial reached its crash point; a larger --time-budget may help. The search ran ";
+      reason = "No trial reached its crash point" + MORE_TIME;
     } else if (2 * passed.size() < trials.size()) {
       reason = "Most trials had no verdict or failed to inject a fault. The search ran ";
     } else {
