@@ -120,7 +120,8 @@ public final class AccessChecker implements Checker {
       } else if (f.equals("pry") && found.equals("done")) {
         note(
             TRESPASS,
-            "accessed znode %s, which only user %s may access".formatted(key, owner(key)),
+            "was allowed to access znode %s, which belongs to another user, %s"
+                .formatted(key, owner(key)),
             operation);
       } else if (CHANGES.containsKey(f)) {
         own(client, f, key, found, operation);

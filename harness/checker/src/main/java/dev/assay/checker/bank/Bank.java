@@ -119,7 +119,7 @@ final class Bank {
   private static Terms termsOf(OperationRecord opening) {
     Entry open = opening.invoke();
     if (!(Values.map(open).get("accounts") instanceof List<?> names) || names.isEmpty()) {
-      throw HistoryException.at(open, "an open operation needs a non-empty list in accounts");
+      throw HistoryException.at(open, "the field accounts of an open must be a non-empty list");
     }
     Set<String> accounts = new LinkedHashSet<>();
     names.forEach(name -> accounts.add(String.valueOf(name)));

@@ -64,7 +64,8 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
   }
 
   private static String unreadable(RuntimeException e) {
-    return "The history cannot be checked: " + e.getMessage();
+    String why = e instanceof ArithmeticException ? "the balances exceed 64 bits" : e.getMessage();
+    return "The history cannot be checked: " + why;
   }
 
   private final class Audit {
@@ -81,12 +82,12 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       long finalPhase = Events.finalPhase(history);
       Operations.byKey(Operations.ofClients(history))
           .forEach((key, operations) -> audit(new Bank(key, operations, total, finalPhase)));
-      tally.doubtIf(reads == 0, "No read showed the accounts of a bank whose total is known.");
+      tally.doubtIf(reads == 0, "No read showed balances whose expected total is known.");
       tally.doubtIf(transfers == 0, "No transfer was acknowledged.");
       tally.doubtIf(
           !compared,
-          "The expected total is unknown, and a single read cannot be compared with another. Pass"
-              + " --total to assay check.");
+          "The expected total is unknown, and there is no second read to compare with the first."
+              + " Pass --total to assay check.");
       return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
           "All %d reads show the correct total balance (%d transfers)."
@@ -172,7 +173,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
     return Story.of("a read%s shows no account, although accounts exist", Words.of(bank.key))
-        .then("%s, showed that the accounts had been created.", proof)
+        .then("The accounts existed by the end of %s.", proof)
         .then("However, %s, began later and showed no account.", read)
         .known(proof, "the accounts exist")
         .broken(read, "this read shows no account");
@@ -201,7 +202,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
 
   private static String premise(Bank bank, Bank.Terms terms) {
     OperationRecord since = terms.since();
-    String accounts = String.join(", ", terms.accounts()) + Words.of(bank.key);
+    String accounts = String.join(", ", terms.accounts()) + Words.on(bank.key);
     return bank.opened()
         ? "%s opened the accounts %s atomically, %s, with a balance of %d each."
             .formatted(
@@ -209,13 +210,13 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
                 accounts,
                 Words.when(since),
                 terms.total() / terms.accounts().size())
-        : "%s, showed the accounts named %s; their balances must sum to %d."
+        : "%s, showed the accounts %s; their balances must sum to %d."
             .formatted(Words.operation(since), accounts, terms.total());
   }
 
   private static Story notRefused(Bank bank, OperationRecord transfer) {
     return Story.of(
-            "a transfer%s succeeded, although its precondition was false", Words.of(bank.key))
+            "a transfer%s succeeded, although its precondition was false", Words.on(bank.key))
         .then(
             "At %s, %s requested a transfer with a precondition that can never be true.",
             Words.begin(transfer), Words.who(transfer))

@@ -103,9 +103,8 @@ public final class BarrierChecker implements Checker {
 
     private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
       return Story.of(
-              "%s passed the barrier%s too early: the barrier waits for %d parties, but only the"
-                  + " parties numbered %s had begun to enter",
-              Words.who(pass), Words.of(round.key()), round.size(), begun)
+              "%s passed the barrier%s too early: only %d of %d parties had begun to enter",
+              Words.who(pass), Words.of(round.key()), begun.size(), round.size())
           .then("By %s, only the parties numbered %s had begun to enter.", Words.end(pass), begun)
           .then(
               "However, %s was acknowledged, although no party may pass until all %d have"

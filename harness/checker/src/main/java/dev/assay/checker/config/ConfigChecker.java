@@ -142,7 +142,7 @@ public final class ConfigChecker implements Checker {
             if (!sight.isLook() && sight.version() <= before.version()) {
               report(OUT_OF_ORDER, before, sight, "versions must increase in real-time order");
             } else if (sight.synced() && sight.version() < before.version()) {
-              report(STALE, before, sight, "this read followed a sync and must not be stale");
+              report(STALE, before, sight, "a read after a sync must not be stale");
             }
           });
     }
@@ -174,8 +174,8 @@ public final class ConfigChecker implements Checker {
       String firstDid = before.isLook() ? "showed" : "stored";
       String thenDid = sight.isLook() ? "showed" : "stored";
       return Story.of(
-              "%s %s %s%s, after %s %s %s",
-              then, thenDid, state(sight), Words.of(key.key()), first, firstDid, state(before))
+              "one operation%s %s %s, and then another %s %s, although %s",
+              Words.on(key.key()), firstDid, state(before), thenDid, state(sight), why)
           .then("%s %s %s.", first, firstDid, state(before))
           .then("However, %s %s %s, although %s.", then, thenDid, state(sight), why)
           .known(first, "%s", state(before))

@@ -65,7 +65,7 @@ public final class CounterChecker implements Checker {
       }
       UniqueCounter.Conflict conflict = UniqueCounter.conflict(key.getValue());
       if (conflict != null) {
-        note(Words.of(key.getKey()), conflict, key.getValue(), tally);
+        note(Words.on(key.getKey()), conflict, key.getValue(), tally);
       }
     }
     tally.doubtIf(acknowledged == 0, "No increment was acknowledged.");
@@ -88,7 +88,7 @@ public final class CounterChecker implements Checker {
     Entry completion = Values.completion(read);
     long count = Values.number(completion);
     if (Math.abs(count) > MOST) {
-      throw HistoryException.at(completion, "the count is out of range (-2^40 to 2^40)");
+      throw HistoryException.at(completion, "the read returned %d, outside -2^40 to 2^40", count);
     }
     return count;
   }

@@ -120,11 +120,12 @@ public final class EphemeralChecker implements Checker {
     }
 
     private String vacuous() {
-      return "Too little was tested: no client listed znodes while %s (znodes: %d, listings: %d)."
+      return "Too little was tested: no listing %s (znodes: %d, listings: %d)."
           .formatted(
               held == 0
-                  ? "a session that owned a znode was known to be alive"
-                  : "a session that had owned a znode was known to have ended",
+                  ? "ran between a znode's creation and a later successful request of its session"
+                  : "began after a znode's session was closed, and no listing in the final phase"
+                      + " began after a znode's session was due to expire",
               nodes.size(),
               lists.size());
     }
@@ -132,12 +133,8 @@ public final class EphemeralChecker implements Checker {
     private void collect(OperationRecord operation) {
       Entry invoke = operation.invoke();
       if (!terms.known().contains(invoke.f())) {
-        throw HistoryException.at(
-            invoke,
-            "unknown operation %3$s; the operations on %1$ss are %2$s",
-            terms.noun(),
-            String.join(", ", new TreeSet<>(terms.known())),
-            invoke.f());
+        throw HistoryException.unknown(
+            invoke, "expected one of: " + String.join(", ", new TreeSet<>(terms.known())));
       }
       meter.hold(OPERATION_BYTES);
       lives.operation(operation);

@@ -73,8 +73,8 @@ record EphemeralFindings(Terms terms) {
                 "The session's client had stopped by %s, and the cluster was serving from %s on.",
                 gone.moment(), serving.moment())
             .then(
-                "After the later of these two times, the session had %d ms to expire (twice its"
-                    + " timeout + 3 s).",
+                "The session had to expire within %d ms (twice its timeout, plus 3 s) of the later"
+                    + " of these two times.",
                 allowedMillis)
             .known(gone, "the session's client has stopped")
             .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis);
@@ -132,7 +132,8 @@ record EphemeralFindings(Terms terms) {
             end)
         .known(
             own,
-            "%s %s present while its session is alive",
+            "%s %s %s present while its session is alive",
+            terms.noun(),
             node.id(),
             node.acknowledged() ? "is" : "may be");
   }

@@ -136,9 +136,9 @@ public final class PnCounterChecker implements Checker {
       if (!sums.contains(value) && paused.isEmpty()) {
         tally.doubtIf(
             true,
-            ("A process's last read%s returned %d instead of %s. The counter may still have been"
-                    + " converging: the read is not marked as final, and the history does not show"
-                    + " that it began at least 1 s after the last add.")
+            ("A process's last read%s returned %d (expected: %s), but the counter may not have"
+                    + " converged yet. To be checked, a read must be marked as final or begin at"
+                    + " least 1 s after the last add.")
                 .formatted(of, value, sums));
       } else if (!sums.contains(value)) {
         tally.violation("wrong-total", () -> wrongTotal(of, read, value, sums, adds));
@@ -149,19 +149,17 @@ public final class PnCounterChecker implements Checker {
   private static Story wrongTotal(
       String of, OperationRecord read, long value, PossibleSums sums, List<OperationRecord> adds) {
     Story story =
-        Story.of("a final read%s returned %d instead of %s", of, value, sums)
-            .then(
-                "The acknowledged adds, plus any subset of the indeterminate adds, sum to %s.",
-                sums)
+        Story.of("a final read%s returned %d (expected: %s)", of, value, sums)
+            .then("Possible sums of the acknowledged adds and any indeterminate adds: %s.", sums)
             .then("However, %s, was a final read and returned %d.", read, value)
             .broken(read, "the counter must be %s", sums);
     for (OperationRecord add : adds.reversed()) {
       long delta = Values.number(add.invoke());
       boolean lost = add.ok() && sums.contains(value + delta);
       if (lost || (add.failed() && sums.contains(value - delta))) {
-        String fate = lost ? "was lost" : "took effect although it failed";
+        String fate = lost ? "was lost" : "took effect despite its reported failure";
         return story
-            .then("One explanation is that %s, with the delta %d, %s.", add, delta, fate)
+            .then("One explanation is that %s, which adds %d, %s.", add, delta, fate)
             .showing(add);
       }
     }

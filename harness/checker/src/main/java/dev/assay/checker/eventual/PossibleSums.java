@@ -64,7 +64,7 @@ final class PossibleSums {
   public String toString() {
     return ranges.stream()
         .limit(MOST_SHOWN)
-        .map(range -> range.low + (range.low == range.high ? "" : " to " + range.high))
+        .map(range -> range.low + (range.low == range.high ? "" : ".." + range.high))
         .collect(Collectors.joining(" or ", "", ranges.size() > MOST_SHOWN ? " or …" : ""));
   }
 }

@@ -66,7 +66,10 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
                 Locale.ROOT,
                 "No element was lost: %,d elements were in the set at the end%s.",
                 tally.count("stable"),
-                tally.remarks("stale", "never-read", "unexpected", "duplicated")));
+                tally
+                    .remarks("stale", "never-read", "unexpected", "duplicated")
+                    .replace("stale", "of them missed by a stale read")
+                    .replace("never-read", "more not confirmed by a read")));
   }
 
   private static long begin(@Nullable OperationRecord operation) {

@@ -60,7 +60,9 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
               Locale.ROOT,
               "No acknowledged element was lost: %,d elements were delivered%s.",
               tally.count("delivered"),
-              tally.remarks("duplicated", "recovered", "unconfirmed"));
+              tally
+                  .remarks("duplicated", "recovered", "unconfirmed")
+                  .replace("recovered", "without an acknowledged enqueue"));
         });
   }
 
@@ -238,7 +240,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
                   ? "no drain completed"
                   : "an indeterminate dequeue may have taken them, or the drain began before they"
                       + " were enqueued";
-      return "Acknowledged elements%s (%d in all) were never dequeued, but a loss is uncertain: %s."
+      return "Acknowledged elements%s (%d in all) were never dequeued, but might not be lost: %s."
           .formatted(of, missing, why);
     }
 
@@ -249,15 +251,14 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
           .thenIf(element.taken == 0, "No dequeue returned the element.")
           .thenIf(
               element.taken > 0,
-              "The element had %d acknowledged enqueues, but dequeues returned only %d of the"
-                  + " copies.",
+              "Copies of the element: %d enqueued and acknowledged, but only %d dequeued.",
               element.acknowledged,
               element.taken)
           .thenIf(
               unknownTakes > 0,
-              "Dequeues of unknown outcome can account for only %d of the %d missing elements.",
-              unknownTakes,
-              missing)
+              "In all, %d elements are missing; indeterminate dequeues can have taken only %d.",
+              missing,
+              unknownTakes)
           .then("However, %s, began after the enqueue and left the queue empty.", drain)
           .known(element.enqueue, "%s is in the queue until it is dequeued", name)
           .broken(drain, "%s must still be in the queue", name);

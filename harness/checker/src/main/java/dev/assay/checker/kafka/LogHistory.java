@@ -63,7 +63,7 @@ final class LogHistory {
     Entry done = operation.lastEntry();
     Entry line = done.value() == null || done.value() == Nil.NIL ? invoke : done;
     if (invoke.key() != null) {
-      throw HistoryException.at(invoke, "log keys belong in the field value, not in the field key");
+      throw HistoryException.at(invoke, "remove the \"key\" field: a log's keys go in \"value\"");
     }
     subscribes |= invoke.f().equals("subscribe");
     switch (invoke.f()) {

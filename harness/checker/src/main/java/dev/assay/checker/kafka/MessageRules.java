@@ -53,9 +53,13 @@ record MessageRules(LogHistory history, Tally tally) {
     OperationRecord one = Objects.requireNonNull(first.offsets.get(at)).operation();
     OperationRecord two = Objects.requireNonNull(second.offsets.get(also)).operation();
     return Story.of(
-            "%s is at offset %d, and %s is at offset %d, but a message must have only one offset,"
-                + " and an offset only one message",
-            first, at, second, also)
+            at == also
+                ? "offset %2$d holds two messages: %1$s and %3$s"
+                : "%1$s is at two offsets: %2$d and %4$d",
+            first,
+            at,
+            second,
+            also)
         .then("In %s, %s has offset %d.", one, first, at)
         .then("However, in %s, %s has offset %d.", two, second, also)
         .known(one, "offset %d holds %s", at, first)
@@ -88,21 +92,21 @@ record MessageRules(LogHistory history, Tally tally) {
     if (history.hasBlindPolls) {
       tally.doubtIf(
           true,
-          "It is unknown whether %s was lost: no recorded poll returned it, but some polls"
-                  .formatted(message)
-              + " ended ok without a recorded result and may have returned the message.");
+          "It is unknown whether %s was lost: some successful polls have no recorded result."
+              .formatted(message));
       return;
     }
     Reach reach = reached.get(message.key);
     if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
       String proof =
-          "has reached offset %d, so the message at offset %d should have been polled"
+          "%%s reached offset %d, so the message, at offset %d, should have been polled."
               .formatted(reach.offset, message.offsets.lastKey());
       tally.violation("lost-write", () -> missing(sender, message, reach.poller, proof));
     }
     Transaction last = history.lastPoll;
     if (last != null && sender.precedes(last)) {
-      tally.violation("unseen", () -> missing(sender, message, last, "makes the test's last poll"));
+      String proof = "%s began after that send, and was the test's last successful poll.";
+      tally.violation("unseen", () -> missing(sender, message, last, proof));
     } else if (sender.ok()) {
       tally.doubtIf(
           true,
@@ -118,7 +122,7 @@ record MessageRules(LogHistory history, Tally tally) {
         .thenIf(
             !sender.ok(),
             "That indeterminate transaction committed: one of its messages was polled.")
-        .then("In %s, a consumer %s.", by.operation(), proof)
+        .then(proof, by.operation())
         .then("However, no successful poll returns the message.")
         .known(sender.operation(), "%s is in the log", message)
         .broken(by.operation(), "%s is missing", message);

@@ -82,7 +82,9 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     OperationRecord first = from.by.operation();
     OperationRecord second = to.by.operation();
     String flaw =
-        expected == to.offset() ? "repeats or lowers the offset" : "skips offset " + expected;
+        expected == to.offset()
+            ? "does not advance past offset " + from.offset()
+            : "skips offset " + expected;
     Message next = history.log(to.message.key).getOrDefault(expected, to.message);
     return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
         .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
@@ -91,6 +93,6 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
             "However, that %s %s.",
             f, expected == to.offset() ? flaw : flaw + ", which holds " + next)
         .showing(first, next.offsets.getOrDefault(expected, to.by).operation())
-        .broken(second, "going to offset %d from offset %d %s", to.offset(), from.offset(), flaw);
+        .broken(second, "this %s at offset %d %s", f, to.offset(), flaw);
   }
 }

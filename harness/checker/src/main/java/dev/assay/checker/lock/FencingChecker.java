@@ -84,7 +84,7 @@ public final class FencingChecker implements Checker {
     OperationRecord late = later.operation();
     String first = "with %s %d".formatted(terms.number(), before.number());
     String second = "with %s %d".formatted(terms.number(), later.number());
-    String of = Words.of(key);
+    String of = Words.on(key);
     return Story.of(
             "the resource%2$s accepted a request %1$s after it had accepted one %3$s",
             second, of, first)

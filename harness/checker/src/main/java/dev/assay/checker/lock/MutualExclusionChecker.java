@@ -98,8 +98,8 @@ public final class MutualExclusionChecker implements Checker {
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
         certain == 0,
-        ("Two simultaneous %1$ss could not have been detected: no %1$s completed a later operation,"
-                + " which would show that its session was still alive.")
+        ("Two simultaneous %1$ss could not have been detected: no %1$s proved that its session was"
+                + " still alive by completing another operation.")
             .formatted(terms.holder()));
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
@@ -143,7 +143,7 @@ public final class MutualExclusionChecker implements Checker {
     return Story.of(
             "%s%s at %s: %s (since %s) and %s",
             terms.two(),
-            Words.of(key),
+            Words.on(key),
             Words.end(late),
             Words.who(first.acquire()),
             Words.end(first.acquire()),
@@ -156,10 +156,10 @@ public final class MutualExclusionChecker implements Checker {
             "That session had not yet invoked %s when the other client's request succeeded.",
             terms.release())
         .then(
-            "However, %s, %s",
+            "However, %s%s",
             acquired(key, second),
             other == null
-                ? "while %s was still the %s.".formatted(who(first), terms.holder())
+                ? ", while %s was still the %s.".formatted(who(first), terms.holder())
                 : aliveToo(first, second, other))
         .known(first.acquire(), "%s", holder(first))
         .known(sign, "%s, still alive", holder(first))
@@ -185,11 +185,11 @@ public final class MutualExclusionChecker implements Checker {
   /** Explains why the second holder cannot have held the lock before the first. */
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
-        "and that session was alive too: its %s operation began at %s and succeeded."
+        ". That session was alive too: its %s operation began at %s and succeeded."
             .formatted(sign.f(), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
-        : "%s So the turn of %s cannot have ended before %s, and from then on %s was the %s."
+        : "%1$s So %2$s cannot have finished as the %5$s before %3$s, when %4$s became the %5$s."
             .formatted(alive, who(second), Words.end(first.acquire()), who(first), terms.holder());
   }
 
@@ -198,7 +198,7 @@ public final class MutualExclusionChecker implements Checker {
         .formatted(
             Words.who(hold.acquire()),
             terms.became(),
-            Words.of(key),
+            Words.on(key),
             Words.when(hold.acquire()),
             token(hold, "with ", " "),
             hold.acquire().session());
@@ -212,12 +212,12 @@ public final class MutualExclusionChecker implements Checker {
         later.number() == before.number()
             ? "twice"
             : "after the higher %s %d".formatted(number, before.number());
-    return Story.of("%s %d%s was issued %s", number, later.number(), Words.of(key), flaw)
+    return Story.of("%s %d%s was issued %s", number, later.number(), Words.on(key), flaw)
         .then(
             "%s %s%s, %s, with %s %d.",
             Words.who(early),
             terms.became(),
-            Words.of(key),
+            Words.on(key),
             Words.when(early),
             number,
             before.number())

@@ -212,7 +212,7 @@ public final class QueueChecker implements Checker {
     private Story missed(OperationRecord empty, List<Stay> there) {
       Story story =
           Story.of(
-              "the queue%s was found empty by %s, although it held an element the whole time",
+              "%2$s found no element%1$s, although the queue was non-empty the whole time",
               of, empty);
       for (Stay item : there.subList(0, Math.min(MOST_SHOWN, there.size()))) {
         story

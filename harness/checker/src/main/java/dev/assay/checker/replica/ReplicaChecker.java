@@ -295,7 +295,7 @@ public final class ReplicaChecker implements Checker {
       String one = EntryJson.valueText(value(before, field));
       String other = EntryJson.valueText(value(shown, field));
       return Story.of(
-              "two servers disagree on the %s of %s (%s): one shows %s, the other %s",
+              "two servers disagree on znode %2$s (%3$s): one shows %1$s %4$s, the other %1$s %5$s",
               field, before.path(), state, one, other)
           .then("%s, showed %s (%s) with %s %s.", before.by(), before.path(), state, field, one)
           .then(
@@ -309,9 +309,8 @@ public final class ReplicaChecker implements Checker {
     private static Story older(String path, String position, Numbered before, Numbered later) {
       long first = before.number();
       return Story.of(
-              "%s went back to an older state: a read of the whole tree shows %s %d after an"
-                  + " earlier read showed %d",
-              path, position, later.number(), first)
+              "znode %s went back to an older state: its %s fell from %d to %d between two reads",
+              path, position, first, later.number())
           .then("%s, showed %s with %s %d.", before.operation(), path, position, first)
           .then(
               "However, %s, which began later, showed %s with %s %d, an older state.",

@@ -68,8 +68,7 @@ public final class SessionOrderChecker implements Checker {
       });
       tally.doubtIf(
           compared == 0,
-          "No session got answers to two requests on the same key, so there was no order to check"
-              + " (batches of requests answered: %d).".formatted(bursts));
+          "There was no order to check: no session got answers to two requests on the same key.");
       tally.add("bursts", bursts);
       tally.add("sessions", sessions.size());
       tally.add("keys", keys.size());
@@ -89,7 +88,7 @@ public final class SessionOrderChecker implements Checker {
     private void collect(OperationRecord operation) {
       String f = operation.f();
       if (!f.equals("burst") && !f.equals("init")) {
-        throw HistoryException.at(operation.invoke(), "expected init or burst, not %s", f);
+        throw HistoryException.unknown(operation.invoke(), "expected init or burst");
       }
       List<Step> own = Bursts.steps(operation);
       meter.hold(own.size() * STEP_BYTES);
@@ -289,7 +288,7 @@ public final class SessionOrderChecker implements Checker {
               case "sync", "move" -> null;
               default ->
                   throw HistoryException.at(
-                      line, "a request in a burst must be w, r, sync or move, not %s", request);
+                      line, "the request %s must begin with w, r, sync or move", request);
             };
         if (step != null) {
           steps.add(step);
@@ -374,14 +373,14 @@ public final class SessionOrderChecker implements Checker {
       if (at(line, request, place) instanceof String word) {
         return word;
       }
-      throw HistoryException.at(line, "item %d (from 0) of %s must be a string", place, request);
+      throw HistoryException.at(line, "item %d of request %s must be a string", place + 1, request);
     }
 
     private static long number(Entry line, List<?> request, int place) {
       if (at(line, request, place) instanceof Long number) {
         return number;
       }
-      throw HistoryException.at(line, "item %d (from 0) of %s must be a number", place, request);
+      throw HistoryException.at(line, "item %d of request %s must be a number", place + 1, request);
     }
   }
 

@@ -46,7 +46,7 @@ final class SetFindings {
   static Story phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
     return Story.of("%s appears in %s, but no client had added it", element, read)
-        .then("The %s appeared in %s, but no client had added it.", element, read)
+        .then("%s showed %s, which no client had added.", read, element)
         .broken(read, "this read shows %s, which no client added", text(value));
   }
 

@@ -75,8 +75,8 @@ public final class WatchChecker implements Checker {
               : "Every session was notified of a change before it saw that change";
       tally.doubtIf(
           looks == 0,
-          ("Too little was tested: no session read a znode again after its watch fired (watches"
-                  + " set: %d, notifications: %d).")
+          ("Too little was tested: no session was notified of a change and then read that znode"
+                  + " (watches set: %d, notifications: %d).")
               .formatted(registered, events));
       tally.add("registrations", registered);
       tally.add("events", events);

@@ -52,11 +52,10 @@ final class WatchFindings {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
-            "session %s was not notified that %s, although the response to %s reflected a later"
-                + " change",
+            "session %s saw a later change at %s, but had not yet been notified that %s",
             session(earlier),
-            change(earlier),
-            answered)
+            Words.end(answered),
+            change(earlier))
         .then("Then %s was changed by %s.", earlier.key(), missing.change())
         .then(
             shown.equals(answered)
@@ -66,8 +65,8 @@ final class WatchFindings {
             answered,
             shown)
         .then(
-            "However, %s began after the change of %s had completed, so the watch event had to"
-                + " arrive before that response. It did not.",
+            "However, the watch event for %2$s did not arrive before that response, although %2$s"
+                + " had changed before the start of %1$s.",
             shown, earlier.key())
         .showing(shown)
         .known(missing.change(), "the watch event is now due")

@@ -73,8 +73,7 @@ class BarrierCheckerTest {
         did(0, "pass"));
     assertThat(judge(did(0, "enter", "pass")).reason())
         .isEqualTo(
-            "Process 0 passed the barrier of r too early: the barrier waits for 2 parties, but only"
-                + " the parties numbered [0] had begun to enter.");
+            "Process 0 passed the barrier of r too early: only 1 of 2 parties had begun to enter.");
   }
 
   @Test

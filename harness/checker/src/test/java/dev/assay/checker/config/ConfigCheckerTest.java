@@ -68,9 +68,8 @@ class ConfigCheckerTest {
     Guarantee back = expect("went-back", WRITES + look(2, "b", "11", 1) + look(2, "b", "10", 0));
     assertThat(back.reason())
         .isEqualTo(
-            "The observe by process 2 on n1, from 6.0 ms to 7.0 ms, showed value 10"
-                + " (version 0) of k, after the observe by process 2 on n1, from 4.0 ms to 5.0"
-                + " ms, showed value 11 (version 1).");
+            "One operation on key k showed value 11 (version 1), and then another showed value 10"
+                + " (version 0), although session b had seen a newer version.");
     expect("", WRITES + look(2, "b", "11", 1) + look(2, "c", "10", 0));
     expect("went-back", WRITES + look(1, "a", "10", 0));
     expect("went-back", WRITES + look(1, "a", "null", -1));

@@ -116,10 +116,10 @@ class CounterCheckerTest {
     assertThat(guarantee.reason())
         .isEqualTo(
             "The read by process 3 on n3, from 4.0 ms to 5.0 ms, shows 1, "
-                + "but the counter of c must be at least 2 by then.");
+                + "but the counter on key c must be at least 2 by then.");
     assertThat(guarantee.story())
         .containsExactly(
-            "The counter of c started at 0.",
+            "The counter on key c started at 0.",
             "Then 2 increments began and were acknowledged; the last one ran from 2.0 ms to 3.0"
                 + " ms.",
             "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
@@ -230,6 +230,6 @@ class CounterCheckerTest {
     assertThat(judge("1 - invoke add -").reason())
         .contains("index 0: unknown operation add; expected increase or read");
     assertThat(judge("1 - invoke read -\n1 - ok read - 9999999999999").reason())
-        .contains("index 1: the count is out of range");
+        .contains("index 1: the read returned 9999999999999, outside -2^40 to 2^40");
   }
 }

@@ -233,8 +233,8 @@ class EphemeralCheckerTest {
                 + " at 11.0 ms.",
             "The session's client had stopped by 15000.0 ms, and the cluster was serving from"
                 + " 16000.0 ms on.",
-            "After the later of these two times, the session had 7000 ms to expire (twice its"
-                + " timeout + 3 s).",
+            "The session had to expire within 7000 ms (twice its timeout, plus 3 s) of the later of"
+                + " these two times.",
             "However, the listing by process 3 (from 23001.0 ms to 30000.0 ms) still showed znode"
                 + " a.");
     expectValid(finalPhase(acknowledged, 23_000));
@@ -304,8 +304,8 @@ class EphemeralCheckerTest {
             """);
     assertThat(nobodyLives.reason())
         .isEqualTo(
-            "Too little was tested: no client listed znodes while a session that owned a znode was"
-                + " known to be alive (znodes: 1, listings: 1).");
+            "Too little was tested: no listing ran between a znode's creation and a later"
+                + " successful request of its session (znodes: 1, listings: 1).");
     Guarantee nobodyEnds =
         judge(
             """
@@ -317,7 +317,7 @@ class EphemeralCheckerTest {
             1 0xa ok     list - ['a']
             """);
     assertThat(nobodyEnds.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(nobodyEnds.reason()).contains("known to have ended");
+    assertThat(nobodyEnds.reason()).contains("began after a znode's session was closed");
   }
 
   @Test
@@ -330,7 +330,7 @@ class EphemeralCheckerTest {
   @Test
   void refusesWhatItDoesNotKnow() {
     assertThat(judge("1 0xa invoke add - 'a'").reason())
-        .contains("index 0: unknown operation add; the operations on znodes are");
+        .contains("index 0: unknown operation add; expected one of: die, leave, list");
     assertThat(judge("1 0xa invoke own -").reason()).contains("index 0: own needs an id");
     assertThat(judge("1 0xa invoke own - 'a'\n2 0xb invoke own - 'a'").reason())
         .contains("index 1: the id a was used before");

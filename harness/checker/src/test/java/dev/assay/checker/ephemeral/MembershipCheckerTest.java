@@ -123,8 +123,7 @@ class MembershipCheckerTest {
   @Test
   void whatGroupsDoNotKnowIsUnknown() {
     assertThat(judge(GOOD + "1 a invoke own g 9").reason())
-        .contains(
-            "unknown operation own; the operations on members are die, join, leave, members, quit");
+        .contains("unknown operation own; expected one of: die, join, leave, members, quit");
   }
 
   /** The same history in other words. */

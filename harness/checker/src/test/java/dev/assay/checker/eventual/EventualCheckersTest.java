@@ -147,8 +147,8 @@ class EventualCheckersTest {
     expect(Verdict.VALID, COUNTER, adds + "; @9000 0 ok read 3; @9001 3 ok read 5");
     Guarantee wrong =
         expect(Verdict.INVALID, COUNTER, adds + "; @9000 2 ok read 0; @9001 0 ok read 5");
-    assertThat(wrong.reason()).isEqualTo("A final read returned 0 instead of 3 or 5.");
-    assertThat(wrong.story().getLast()).contains("with the delta 5, was lost");
+    assertThat(wrong.reason()).isEqualTo("A final read returned 0 (expected: 3 or 5).");
+    assertThat(wrong.story().getLast()).contains("which adds 5, was lost");
   }
 
   @Test

@@ -108,7 +108,7 @@ class KafkaCheckerTest {
     Guarantee result = check(SENT, C, "2 ok poll [[:poll]]");
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(result.reason()).contains("without a recorded result");
+    assertThat(result.reason()).contains("have no recorded result");
     assertThat(check(SENT, C, "2 info poll [[:poll]]").anomaly()).isEqualTo("lost-write");
   }
 

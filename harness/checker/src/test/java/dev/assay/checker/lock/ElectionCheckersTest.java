@@ -66,11 +66,11 @@ class ElectionCheckersTest {
     expect(table, Verdict.INVALID, "two-leaders");
     assertThat(judge(0, table).reason())
         .isEqualTo(
-            "Two clients are the leader of e at 7.0 ms: process 1 on n1 (since 5.0 ms) and process"
-                + " 2 on n2.");
+            "Two clients are the leader on key e at 7.0 ms: process 1 on n1 (since 5.0 ms) and"
+                + " process 2 on n2.");
     assertThat(judge(0, table).story().getLast())
         .isEqualTo(
-            "However, process 2 on n2 became the leader of e, from 6.0 ms to 7.0 ms, with"
+            "However, process 2 on n2 became the leader on key e, from 6.0 ms to 7.0 ms, with"
                 + " epoch 6 in session b, while process 1 was still the leader.");
   }
 
@@ -135,7 +135,7 @@ class ElectionCheckersTest {
     assertThat(stale.anomaly()).isEqualTo("stale-leader");
     assertThat(stale.reason())
         .isEqualTo(
-            "The resource of e accepted a request with epoch 5 after it had accepted one"
+            "The resource on key e accepted a request with epoch 5 after it had accepted one"
                 + " with epoch 6.");
     assertThat(judge(1, FIRST + FIRST_PUBLISHES.formatted("ok") + later).verdict())
         .isEqualTo(Verdict.VALID);

@@ -104,9 +104,9 @@ class LockCheckersTest {
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            "and that session was alive too: its work operation began at 3.0 ms and succeeded. So"
-                + " the turn of process 1 cannot have ended before 2.0 ms, and from then on process"
-                + " 2 was the holder.");
+            ". That session was alive too: its work operation began at 3.0 ms and succeeded. So"
+                + " process 1 cannot have finished as the holder before 2.0 ms, when process 2"
+                + " became the holder.");
   }
 
   @Test
@@ -290,7 +290,7 @@ class LockCheckersTest {
                     2 - ok acquire - {'token':6}
                     """)
                 .reason())
-        .contains("no holder completed a later operation");
+        .contains("no holder proved that its session was still alive");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
     assertThat(exclusion("1 - invoke read -").reason()).contains("expected acquire, work, release");

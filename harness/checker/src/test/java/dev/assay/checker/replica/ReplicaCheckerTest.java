@@ -86,8 +86,8 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "diverged");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Two servers disagree on the mtime of /a (last changed at zxid 7): one shows 120, the"
-                + " other 1.");
+            "Two servers disagree on znode /a (last changed at zxid 7): one shows mtime 120, the"
+                + " other mtime 1.");
     assertThat(guarantee.story())
         .containsExactly(
             "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a (last changed at zxid"

@@ -314,7 +314,7 @@ class SessionOrderCheckerTest {
             1 0xa ok     burst - [['w','x',5,'ok',4],['r','y',null,'ok',-1]]
             """);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("no order to check", "requests answered: 1)");
+    assertThat(guarantee.reason()).contains("no order to check", "two requests on the same key");
   }
 
   @Test
@@ -329,7 +329,8 @@ class SessionOrderCheckerTest {
         List.of("[['r','x',1,'ok']]", "[['r','x',1,'yes',2]]", "[['r','x',1,'ok','2']]")) {
       assertThat(judge(invocation + "1 0xa ok burst - " + value).reason()).contains("index 1");
     }
-    assertThat(judge("1 0xa invoke read x").reason()).contains("expected init or burst, not read");
+    assertThat(judge("1 0xa invoke read x").reason())
+        .contains("unknown operation read; expected init or burst");
   }
 
   @Test

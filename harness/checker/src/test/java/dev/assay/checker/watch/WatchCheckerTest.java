@@ -379,8 +379,8 @@ class WatchCheckerTest {
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
         .contains(
-            "no session read a znode again after its watch fired (watches set: 1, notifications:"
-                + " 1)");
+            "no session was notified of a change and then read that znode (watches set: 1,"
+                + " notifications: 1)");
   }
 
   @Test

@@ -137,8 +137,8 @@ class WatchOrderTest {
     Guarantee guarantee = expect("missed", changed + own);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was not notified that x was written, although the response to the write by"
-                + " process 1 on n1, from 11.0 ms to 12.0 ms, reflected a later change.");
+            "Session 0xa saw a later change at 12.0 ms, but had not yet been notified that x was"
+                + " written.");
     assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(6);
     expect("missed", changed + CONNECTED + own);
