@@ -15,7 +15,7 @@ public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys, bool
   public Limits {
     if (timeoutMillis <= 0 || memoryBytes <= 0) {
       throw new IllegalArgumentException(
-          "limits must be positive: " + timeoutMillis + " ms, " + memoryBytes + " bytes");
+          "the %s limit must be positive".formatted(timeoutMillis <= 0 ? "time" : "memory"));
     }
   }
 

@@ -120,8 +120,7 @@ public final class ExercisedChecker implements Checker {
     Map<String, Object> details = new TreeMap<>(Map.of("gaps", List.copyOf(gaps)));
     missed.ifPresent(cause -> details.put(MissedTraffic.DETAIL, cause));
     int more = gaps.size() - 1;
-    String others =
-        more == 0 ? "" : " (and " + count(more, "more gap", "more gaps") + " in testing)";
+    String others = more == 0 ? "" : " (and " + count(more, "more reason", "more reasons") + ")";
     String reason = missed.orElseGet(() -> Words.sentence(gaps.getFirst() + others));
     List<String> story = gaps.stream().map(Words::sentence).toList();
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, story, List.of(), details);

@@ -59,8 +59,8 @@ public final class ProgressChecker implements Checker {
         ? found
         : Guarantee.unknown(
             NAME,
-            ("Failover was not tested: there was no period in which a fault had provably removed %s"
-                    + " and the remaining majority served clients.")
+            ("Failover was not tested: the majority was never seen serving clients while a fault"
+                    + " had provably removed %s.")
                 .formatted(String.join(" or ", coverage.untested())));
   }
 
@@ -83,10 +83,7 @@ public final class ProgressChecker implements Checker {
     }
     return failover < 0
         ? Guarantee.valid(
-            NAME,
-            "Not tested: the history records no time limit for a failover, so Assay cannot check"
-                + " whether a majority served again in time.",
-            Map.of())
+            NAME, "Not tested: the history does not state how long a failover may take.", Map.of())
         : MajorityProgress.judge(history, faults, failover);
   }
 
@@ -124,7 +121,7 @@ public final class ProgressChecker implements Checker {
       AskedNode whereabouts = AskedNode.of(history);
       long slowest = -1;
       long judged = 0;
-      String why = "no such fault was started";
+      String why = "none was started";
       for (RecordedFault core : cores) {
         List<OperationRecord> onCore =
             operations.stream()
@@ -145,14 +142,12 @@ public final class ProgressChecker implements Checker {
       if (judged == 0) {
         return Guarantee.unknown(
             NAME,
-            ("Progress cannot be checked during any core fault, which leaves only a healthy"
-                    + " majority running (%d started): %s.")
-                .formatted(cores.size(), why));
+            "No core fault (a minority down, all else healed) could be checked%s: %s."
+                .formatted(cores.isEmpty() ? "" : " (" + cores.size() + " started)", why));
       }
       return Guarantee.valid(
           NAME,
-          ("With a minority dead, the majority served within %d ms (%d of %d faults of the kind"
-                  + " core were checked).")
+          "With a minority dead, the majority served within %d ms (%d of %d core faults checked)."
               .formatted(slowest, judged, cores.size()),
           Map.of("millis", slowest, "judged", judged, "faults", (long) cores.size()));
     }
@@ -164,7 +159,7 @@ public final class ProgressChecker implements Checker {
         return new Said.Nothing(
             proven == null
                 ? "the fault was never proven to take effect"
-                : "the history gives no deadline for serving");
+                : "the history gives no deadline for the majority to serve");
       }
       long deadline = proven.time() + core.deadlineMillis * NANOS_PER_MILLI;
       List<OperationRecord> asked =
@@ -195,7 +190,7 @@ public final class ProgressChecker implements Checker {
         long deadline) {
       Entry ending = core.ending;
       if (ending != null && ending.time() < deadline) {
-        return "the fault lasted only %d ms, but the majority has %d ms to serve"
+        return "the fault lasted only %d ms, less than the %d ms allowed for a failover"
             .formatted((ending.time() - proven.time()) / NANOS_PER_MILLI, core.deadlineMillis);
       }
       if (last.time() < deadline) {
@@ -220,8 +215,7 @@ public final class ProgressChecker implements Checker {
                   + " succeeded within %d ms",
               dead, asked.size(), core.deadlineMillis)
           .then(
-              "A fault left %s dead and the rest healthy, as a probe showed at %s.",
-              dead, proven.moment())
+              "A fault left %s dead and the rest healthy (confirmed at %s).", dead, proven.moment())
           .then(
               "Then %s invoked %s at %s, and %d more %s followed on live nodes.",
               Words.who(first),
@@ -325,10 +319,9 @@ public final class ProgressChecker implements Checker {
       long longest = Collections.max(others);
       String why =
           longest <= declared
-              ? ("Assay could observe the majority for at most %d ms, too briefly to expect an"
-                      + " answer")
+              ? "the longest testable period was %d ms, too short to expect a failover"
                   .formatted(longest)
-              : "the majority's clients sent requests too rarely or too late for a verdict";
+              : "clients sent the majority too few requests in time to measure the failover";
       return served.isEmpty()
           ? "Not tested: a minority was removed %s, but %s (failover limit: %d ms)."
               .formatted(times(others.size()), why, declared)
@@ -419,11 +412,11 @@ public final class ProgressChecker implements Checker {
       return Guarantee.invalid(
               NAME,
               "no-progress",
-              ("During %s, the nodes %s were up and reachable by each other and by clients, but"
+              ("During the %s, the nodes %s were up and reachable by each other and by clients, but"
                       + " answered none of %d operations for %d ms, the declared failover time.")
                   .formatted(wrong, majority, asked.size(), millis),
               List.of(
-                  "Only %s were healthy from %s on, during %s."
+                  "Only %s were healthy from %s on, during the %s."
                       .formatted(majority, window.from().moment(), wrong),
                   "Then their clients invoked %d %s within %d ms, starting at %d ms."
                       .formatted(

@@ -129,8 +129,7 @@ public final class RecoveryChecker implements Checker {
                 .formatted(node, atMillis(death), Events.fields(death).get("detail"))));
     evidence.add(healed);
     story.add("Everything was healed at %d ms.".formatted(atMillis(healed)));
-    story.add(
-        "However, there was no later moment when all nodes served and each answered an operation.");
+    story.add("However, the nodes were never again all ready and answering client operations.");
     Map<String, String> silent = lastAnswers(history);
     silent.forEach(
         (node, answer) -> story.add("The last response of %s: %.1500s.".formatted(node, answer)));

@@ -55,7 +55,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
           && run.get("found") instanceof Boolean found) {
         return new Run(bug, level.intValue(), seed, began, operations, faults, found);
       }
-      throw new HistoryException("malformed record of a run with a seeded bug: " + json);
+      throw new HistoryException("a field is missing or invalid in this run: " + json);
     }
   }
 
@@ -87,8 +87,7 @@ public record SeededRuns(Map<String, Object> about, List<Run> runs) {
       about.forEach((name, value) -> said.put(String.valueOf(name), value));
       return new SeededRuns(said, runs.stream().map(Run::of).toList());
     }
-    throw new HistoryException(
-        "expected the results of assay bugs worth: the fields about and runs");
+    throw new HistoryException("expected a JSON object with the fields \"about\" and \"runs\"");
   }
 
   /** The JSON form, with one run per line. */

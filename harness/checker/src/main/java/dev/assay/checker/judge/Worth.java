@@ -54,12 +54,12 @@ public record Worth(long density, OptionalInt found, int bugs) {
   public String text() {
     String operations = operations();
     if (found.isEmpty()) {
-      return ("Thin run: %s, fewer than is usual in the lightest runs that Assay was calibrated"
-              + " with, so a bug is easily missed.")
+      return ("Thin run: %s, fewer than Assay needs to estimate how many bugs such a run finds."
+              + " A bug is easily missed.")
           .formatted(operations);
     }
     return ("%s%s. By Assay's measurements, that is enough to find %d of the %d seeded bugs"
-            + " (deliberate bugs in the reference server that can occur outside the simulator),"
+            + " (deliberate bugs in the reference server, not counting simulator-only ones),"
             + " given the right workload and faults for each bug.")
         .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs);
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Call<I, O>(I input, @Nullable O output, long began, long ended) {
   public Call {
     if (ended < began) {
-      throw new IllegalArgumentException("the call " + input + " ends before it begins");
+      throw new IllegalArgumentException("the call with input " + input + " ends before it begins");
     }
   }
 

@@ -104,7 +104,7 @@ final class DeadEnds<S, C> {
     String left =
         kept.size() == places.size()
             ? ""
-            : " (showing %d of %d configurations: those on the longest paths)"
+            : " (showing %d of %d search states: those on the longest paths)"
                 .formatted(kept.size(), places.size());
     return new FailureGraph(title + left, nodes, edges);
   }
@@ -253,7 +253,7 @@ final class DeadEnds<S, C> {
             : "neither " + String.join(" nor ", blocked) + " can";
     return taken.isEmpty()
         ? "The initial state is %s, and %s come first.".formatted(state(end), stuck)
-        : "After %s the state is %s, and %s come next."
-            .formatted(String.join(", ", taken), state(end), stuck);
+        : "After %s, the state is %s, and %s come next."
+            .formatted(String.join(" then ", taken), state(end), stuck);
   }
 }

@@ -138,10 +138,10 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   private String reason(
       OrderChecker.KeyHistory key, List<NamedOperation<C>> shown, String anomaly, int invalidKeys) {
     NamedOperation<C> last = shown.getLast();
-    return "Not %s (%s)%s: no valid order allows %s%s."
+    return "Not %s%s%s: no valid order allows %s%s."
         .formatted(
             guarantee,
-            anomaly,
+            anomaly.equals("non-" + guarantee) ? "" : " (" + anomaly + ")",
             Words.on(key.key()),
             last.sentence(),
             invalidKeys == 1 ? "" : "; %d keys are affected".formatted(invalidKeys));
@@ -164,8 +164,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         at += left;
       }
       NamedOperation<C> each = shown.get(at);
-      String on =
-          at == 0 && key.key() != null ? " (all operations are on key " + key.key() + ")" : "";
+      String on = at == 0 && key.key() != null ? ". All operations are on key " + key.key() : "";
       story.add(
           "%s %s be %s%s."
               .formatted(at == 0 ? "Let" : "Then let", each.name(), each.sentence(), on));

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderChecker<S, C> implements Checker {
   /** The reason for the unknown verdict on a history with no operation to order. */
   public static final String NOTHING_SAID =
-      "Nothing to check: no operation is known to have taken effect or observed a value.";
+      "Nothing to check: no operation is known to have changed or read a value.";
 
   /** Detail of an invalid result: the number of keys with a violation. */
   public static final String KEYS_INVALID = "keysInvalid";
@@ -181,7 +181,7 @@ public final class OrderChecker<S, C> implements Checker {
         return decision;
       }
     }
-    throw new IllegalStateException("no decider reached a decision, not even the search");
+    throw new IllegalStateException("no checking algorithm returned a verdict");
   }
 
   /**
@@ -239,7 +239,7 @@ public final class OrderChecker<S, C> implements Checker {
     }
     if (!tally.gaveUp.isEmpty()) {
       long all = tally.keys + tally.gaveUp.size();
-      String share = " (%d of %d keys are undecided)".formatted(tally.gaveUp.size(), all);
+      String share = " (undecided keys: %d of %d)".formatted(tally.gaveUp.size(), all);
       return Guarantee.unknown(name, tally.gaveUp.getFirst() + (all == 1 ? "" : share) + ".");
     }
     if (tally.placed == 0) {

@@ -55,7 +55,7 @@ final class Search {
       case SearchResult.GaveUp stop when stop.why().equals(PAUSED) -> new Decision.Paused();
       case SearchResult.GaveUp(String why, int most, long configurations) ->
           new Decision.GaveUp(
-              "%s after %d configurations; the longest valid order found has %d of %d operations"
+              "%s after %d search states; the longest valid order found has %d of %d operations"
                   .formatted(why, configurations, most, problem.mandatory()));
     };
   }
@@ -187,7 +187,8 @@ final class Search {
     /** Adds the first {@code length} longs of {@code row}; false if already present. */
     boolean add(long[] row, int length) {
       if (length > LONGEST_ROW) {
-        throw new IllegalArgumentException("a row of %d longs is too long".formatted(length));
+        throw new IllegalArgumentException(
+            "a search state is too large: %d longs".formatted(length));
       }
       if (4L * size >= 3L * table.length) {
         grow();
@@ -222,7 +223,7 @@ final class Search {
         used = 0;
       }
       if (chunks.size() > Integer.MAX_VALUE >>> CHUNK_BITS) {
-        throw new IllegalStateException("the search holds more than 16 GiB of configurations");
+        throw new IllegalStateException("the search holds more than 16 GiB of states");
       }
       int at = ((chunks.size() - 1) << CHUNK_BITS) + used;
       long[] chunk = chunks.getLast();

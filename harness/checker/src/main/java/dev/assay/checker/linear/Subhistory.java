@@ -80,7 +80,7 @@ final class Subhistory<S, C> {
         Model<S, C> model, Order order, List<OperationRecord> all, int[] witness) {
       String fault = fault(model, order, all, witness);
       if (!fault.isEmpty()) {
-        throw new IllegalStateException("the order that the checker found is wrong " + fault);
+        throw new IllegalStateException("the order that the checker found is wrong: " + fault);
       }
     }
 
@@ -95,7 +95,7 @@ final class Subhistory<S, C> {
         OperationRecord operation = all.get(place);
         C call = model.interpret(operation);
         if (call == null || placed[place] || !walk.step(call)) {
-          return at(operation, "it is not legal there, or appears twice");
+          return at(operation, "is illegal in its position, or appears twice");
         }
         placed[place] = true;
         // Nothing ordered before it may have been invoked after it completed.
@@ -106,7 +106,7 @@ final class Subhistory<S, C> {
                 : Math.max(
                     lastOfAll, last.merge(Sessions.sessionOf(operation), invoked, Math::max));
         if (latest > operation.returnIndex()) {
-          return at(operation, "it follows an operation invoked after it completed");
+          return at(operation, "completed before an operation ordered ahead of it began");
         }
         if (order == Order.REAL_TIME || !model.readOnly(call)) {
           lastOfAll = Math.max(lastOfAll, invoked);
@@ -115,14 +115,14 @@ final class Subhistory<S, C> {
       for (int place = 0; place < placed.length; place++) {
         OperationRecord operation = placed[place] ? null : all.get(place);
         if (operation != null && !operation.indeterminate() && model.interpret(operation) != null) {
-          return at(operation, "it took effect and is missing");
+          return at(operation, "took effect but is missing");
         }
       }
       return "";
     }
 
     private static String at(OperationRecord operation, String why) {
-      return "at the operation at index %d: %s".formatted(operation.invokeIndex(), why);
+      return "the operation at index %d %s".formatted(operation.invokeIndex(), why);
     }
   }
 }

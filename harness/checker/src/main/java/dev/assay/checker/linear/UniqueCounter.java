@@ -120,7 +120,8 @@ public final class UniqueCounter {
   public static @Nullable Conflict conflict(List<OperationRecord> operations) {
     UniqueCounter counter = new UniqueCounter(new CounterModel(), operations);
     if (!counter.collect()) {
-      throw new IllegalArgumentException("every add must have the same amount");
+      throw new IllegalArgumentException(
+          "this counter check needs all adds to have the same amount");
     }
     return counter.place();
   }

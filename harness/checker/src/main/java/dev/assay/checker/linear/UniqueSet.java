@@ -198,7 +198,7 @@ record UniqueSet(
 
     private Finding tooSoon(OperationRecord read, OperationRecord add) {
       return Story.of("the element %s%s was read before its add began", element(add), of)
-          .then("%s was the add of %s.", add, element(add))
+          .then("%s added %s.", add, element(add))
           .then("However, %s completed before that add began, and showed the element.", read)
           .showing(add)
           .broken(read, "%s cannot be in the set yet", element(add))

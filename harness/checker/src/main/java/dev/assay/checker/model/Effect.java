@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public record Effect<S>(@Nullable S requires, @Nullable S excludes, @Nullable S produces) {
   public Effect {
     if (excludes != null && (requires != null || produces != null)) {
-      throw new IllegalArgumentException("a call that excludes a state must not change the state");
+      throw new IllegalArgumentException("a call that only rules out a state cannot also write");
     }
   }
 }

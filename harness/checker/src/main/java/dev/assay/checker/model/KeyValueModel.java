@@ -40,7 +40,7 @@ public record KeyValueModel() implements Model<String, KeyValueModel.Call> {
       case String text -> text;
       case Nil _ -> "";
       case null, default ->
-          throw HistoryException.at(entry, "the value is not a string: %s", entry.value());
+          throw HistoryException.at(entry, "a kv value must be a string, not %s", entry.value());
     };
   }
 

@@ -40,7 +40,8 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     boolean known = operation.ok() && last.value() != null && last.value() != Nil.NIL;
     Entry source = known ? last : operation.invoke();
     if (!(source.value() instanceof List<?> things)) {
-      throw HistoryException.at(source, "the value is not a list: %s", source.value());
+      throw HistoryException.at(
+          source, "expected a list of [f, key, value], not %s", source.value());
     }
     List<Part> parts = new ArrayList<>();
     for (Object thing : things) {
@@ -58,7 +59,7 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
         || triple.size() < 2
         || triple.get(1) == null
         || !(triple.get(0) instanceof String word)) {
-      throw HistoryException.at(entry, "not of the form [f, key, value]: %s", thing);
+      throw HistoryException.at(entry, "expected [f, key, value], not %s", thing);
     }
     Object value = triple.size() < 3 || triple.get(2) == null ? Nil.NIL : triple.get(2);
     return switch (word) {

@@ -199,6 +199,6 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
     String elements = EntryJson.valueText(state.elements());
     return state.doubtful() == 0
         ? elements
-        : "%s, of which %d may have been dequeued".formatted(elements, state.doubtful());
+        : "%s, with up to %d of these elements dequeued".formatted(elements, state.doubtful());
   }
 }

@@ -41,9 +41,9 @@ public record ClockDoubt(Checker checker) implements Checker {
   private static Guarantee doubt(Guarantee lines, Guarantee times) {
     return Guarantee.unknown(
         lines.name(),
-        "The line order and the timestamps (:time) give different verdicts: %s by the"
+        "The line order and the timestamps (:time) give different verdicts: %s in line"
                 .formatted(lines.verdict().word())
-            + " lines, %s by the timestamps. Write the lines in the order of the events."
+            + " order, %s in timestamp order. Write the lines in the order of the events."
                 .formatted(times.verdict().word()));
   }
 }

@@ -78,7 +78,7 @@ public final class Remarks {
     if (model.endsWith("queue") && history.stream().anyMatch(Dequeues::isEmptyPoll)) {
       return Optional.of(
           settings.emptyPolls()
-              ? "that the queue was empty if a dequeue failed with the error empty or exhausted"
+              ? "that the queue was empty if a dequeue failed with :empty or :exhausted"
                   + " (--failed-ops drop ignores such dequeues)"
               : "that a failed dequeue is ignored (--failed-ops)");
     }

@@ -320,9 +320,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
           .then(
               "Only a compare-and-set from %s, begun at line %d, could write that value.",
               expected, change.made + 1)
-          .then(
-              "However, the expected value had already been overwritten, or no client had tried to"
-                  + " write it.")
+          .then("However, %s had already been overwritten, or was not yet written.", expected)
           .showing(operation)
           .violation(anomaly(operation));
     }
@@ -333,7 +331,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       return Story.of(
               "two compare-and-sets replaced the value %s%s, although it was written only once",
               value, on)
-          .then("A compare-and-set replaced %s, and its effect was observed.", value)
+          .then("A client saw that one compare-and-set had replaced %s.", value)
           .then(
               "However, %s showed that another compare-and-set had replaced %s with %s, although"
                   + " %2$s had not been written again.",
@@ -360,20 +358,18 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       OperationRecord first = other.first;
       OperationRecord last = other.last;
       OperationRecord own = stage.block.first;
+      String value = text(stage.value);
       Story story = contradicted(operation, stage);
       if (first != null) {
-        story.then(
-            "By then the register had held another value, as shown by %s, which ended at %s.",
-            first, Words.end(first));
+        story.then("Earlier, %s showed that the register held another value.", first);
       }
       if (last != null && own != null) {
         story.then(
-            "However, %s showed that other value. It began at %s, when %s had already established"
-                + " the first value (or the start of its compare-and-set chain).",
-            last, Words.begin(last), own);
+            "However, %1$s is the older value: %2$s established %1$s (or a value that"
+                + " compare-and-sets turned into %1$s) before %3$s showed the other value.",
+            value, own, last);
       } else {
-        story.then(
-            "However, that other value was written later, and no client rewrote the first value.");
+        story.then("However, that other value replaced %s, which no client wrote again.", value);
       }
       return story.showing(first, last, own).violation(anomaly(operation));
     }
@@ -391,7 +387,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     private Story contradicted(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
       return Story.of("%s saw %s%s, but that value had already been replaced", operation, value, on)
-          .then("%s read or wrote the value %s.", operation, value)
+          .then("%s showed that the register held %s.", operation, value)
           .showing(operation);
     }
 
@@ -402,7 +398,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
               "a compare-and-set from %s%s was refused although the register held that value",
               value, on)
           .then(
-              "By line %2$d, the value was %1$s and a compare-and-set from %1$s had been refused.",
+              "By line %2$d, the register held %1$s, yet refused a compare-and-set from %1$s.",
               value, stage.heldUntil + 1)
           .then(
               "However, %s, which began later, showed that the value was still the same.",

@@ -103,7 +103,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
       case "add" ->
           beginAdd(invoke.index(), SetModel.element(invoke))
               ? null
-              : "The %s is added a second time at index %d: streaming needs unique elements."
+              : "The %s is added a second time at index %d: --follow needs unique elements."
                   .formatted(name(SetModel.element(invoke)), invoke.index());
       default -> throw HistoryException.unknown(invoke, "a set supports add and read");
     };
@@ -283,11 +283,11 @@ final class SetStream extends StreamingObjects.ObjectStream {
 
   private Violation turned(OperationRecord read, Object late, Object early) {
     return Story.of(
-            "%s shows %s but not %s, although %3$s was in the set before the add of %2$s began",
-            read, name(late), name(early))
+            "%s shows %s but not %s, which was in the set before the add of %s began",
+            read, name(late), text(early), text(late))
         .then("The add of %s was acknowledged, or a read showed the element.", name(early))
-        .then("Then the add of %s began.", name(late))
-        .then("However, %s showed %s but not %s.", read, name(late), name(early))
+        .then("Then the add of %s began.", text(late))
+        .then("However, %s showed %s but not %s.", read, text(late), text(early))
         .showing(read)
         .violation("turned");
   }
@@ -307,7 +307,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
 
   private Violation of(String anomaly, String sentence, OperationRecord operation, Object element) {
     return Story.of(sentence, operation, name(element))
-        .then("The " + sentence + ".", operation, name(element))
+        .then("A read showed %s, which no add can have put in the set.", name(element))
         .showing(operation)
         .violation(anomaly);
   }

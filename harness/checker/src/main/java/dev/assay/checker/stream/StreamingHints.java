@@ -221,7 +221,7 @@ public final class StreamingHints<S, C>
     /** Commits an operation that the walk has taken. */
     private void settle(HintedItem<C> one) {
       if (one.end() < lastBegin || !second.step(one.call())) {
-        throw new IllegalStateException("the hinted order is illegal at index " + one.start());
+        throw new IllegalStateException("the server's order fails at index " + one.start());
       }
       lastBegin = Math.max(lastBegin, one.start());
       placed++;
@@ -264,7 +264,7 @@ public final class StreamingHints<S, C>
         if (!inTime(several, taken) || !walk.step(one.call())) {
           for (; taken > 0; taken--) {
             if (!walk.back()) {
-              throw new IllegalStateException("the model cannot undo a step");
+              throw new IllegalStateException("the model cannot undo an operation");
             }
           }
           return false;

@@ -51,7 +51,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     Object made = made(asked);
     return register.begin(invoke.index(), expected, made)
         ? null
-        : "The value %s%s is written a second time at index %d: streaming needs unique values."
+        : "The value %s%s is written a second time at index %d: --follow needs unique values."
             .formatted(
                 EntryJson.valueText(made == null ? Nil.NIL : made), Words.on(key), invoke.index());
   }
@@ -96,9 +96,8 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
-            ("The streaming check cannot decide whether some compare-and-sets were right to report"
-                    + " a mismatch (expected values affected: %d). Check the history without"
-                    + " streaming.")
-                .formatted(undecided));
+            ("The streaming check cannot decide whether compare-and-sets from %d value%s were right"
+                    + " to report a mismatch. Check the history without --follow.")
+                .formatted(undecided, undecided == 1 ? "" : "s"));
   }
 }

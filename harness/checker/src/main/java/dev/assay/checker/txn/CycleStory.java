@@ -17,14 +17,11 @@ record CycleStory(TxnHistory history, boolean lists) {
   Anomaly tellOneOfMany(Cycles.Cycle cycle) {
     Anomaly anomaly = tell(cycle);
     List<String> story = new ArrayList<>();
-    story.add(
-        "The reads do not determine the version order, but every possible order has a cycle. This"
-            + " is the cycle of the likeliest order.");
+    story.add("The reads do not determine the version order, so one possible order is shown.");
     story.addAll(anomaly.story());
     return new Anomaly(
         anomaly.kind(),
-        "every possible version order has a dependency cycle: in the likeliest order, "
-            + anomaly.sentence(),
+        "every possible version order has a dependency cycle; in one order, " + anomaly.sentence(),
         story,
         anomaly.transactions(),
         anomaly.graph());
@@ -80,7 +77,7 @@ record CycleStory(TxnHistory history, boolean lists) {
     StringBuilder text = new StringBuilder("T1");
     for (int at = 0; at < cycle.types().length; at++) {
       int next = (at + 1) % cycle.types().length;
-      text.append(" %s T%d".formatted(word(cycle.types()[at]), next + 1));
+      text.append(" -%s-> T%d".formatted(word(cycle.types()[at]), next + 1));
     }
     return text.toString();
   }
@@ -150,18 +147,18 @@ record CycleStory(TxnHistory history, boolean lists) {
       case DependencyGraph.RW -> readWrite(from, to);
       case DependencyGraph.WW_REALTIME ->
           new Reason(
-              "T%1$d's write existed before T%2$d's write to the same key was last observed, so"
-                  + " T%2$d's version is newer",
+              "both wrote the same key, and T%2$d's version was still current after T%1$d's"
+                  + " version had been written, so T%2$d's is newer",
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.WW_FRACTURED ->
           new Reason(
-              "a transaction saw T%1$d's write to one key, but read T%2$d's version of another key"
-                  + " that both wrote, so T%2$d's version is newer",
+              "both wrote the same key, and a transaction that saw another write of T%1$d read"
+                  + " T%2$d's version of that key, so T%2$d's version is newer",
               onlyKey(from, TxnHistory.WRITE, to));
       case DependencyGraph.RW_REALTIME ->
           new Reason(
-              "the version that T%1$d read existed before T%2$d's write to the same key was last"
-                  + " observed, so T%2$d's version is newer",
+              "T%1$d read an older version of a key than T%2$d's: T%2$d's version was still"
+                  + " current after the version that T%1$d read had been written",
               onlyKey(from, TxnHistory.READ, to));
       case DependencyGraph.PROCESS ->
           new Reason(

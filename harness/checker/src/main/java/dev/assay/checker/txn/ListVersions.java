@@ -85,13 +85,13 @@ final class ListVersions {
     if (writer == TxnHistory.NONE) {
       anomalies.add(
           AnomalyKind.PHANTOM_READ,
-          "a read of the list %s shows %s, which no transaction appended"
+          "a read of key %s shows %s, which no transaction appended"
               .formatted(history.key(key), history.value(element)),
           who);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
-          "a read of the list %s shows %s, which only a failed transaction appended"
+          "a read of key %s shows %s, which only a failed transaction appended"
               .formatted(history.key(key), history.value(element)),
           writer,
           who);
@@ -109,7 +109,7 @@ final class ListVersions {
         int key = history.opKey[op];
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
-            ("a read of the list %1$s shows %2$s without %3$s before it, although one transaction"
+            ("a read of key %1$s shows %2$s without %3$s before it, although one transaction"
                     + " appended %3$s and then %2$s")
                 .formatted(history.key(key), history.written(op), history.written(before)),
             txn,
@@ -160,7 +160,7 @@ final class ListVersions {
     }
     anomalies.add(
         AnomalyKind.INCOMPATIBLE_ORDER,
-        "the list %s was read as %s and as %s, neither of which is a prefix of the other"
+        "key %s was read as %s and as %s, neither of which is a prefix of the other"
             .formatted(
                 history.key(key),
                 history.listText(from, history.opLength[op]),
@@ -173,7 +173,7 @@ final class ListVersions {
   private void duplicate(int txn, int key, int element) {
     anomalies.add(
         AnomalyKind.DUPLICATE_ELEMENTS,
-        "a read of the list %s shows %s twice".formatted(history.key(key), history.value(element)),
+        "a read of key %s shows %s twice".formatted(history.key(key), history.value(element)),
         txn);
   }
 
@@ -188,7 +188,7 @@ final class ListVersions {
         && !history.lastWriteOfKey(writer, history.writerOp[last])) {
       anomalies.add(
           AnomalyKind.G1B,
-          ("a read of the list %s shows an intermediate state: it ends with %s, but the"
+          ("a read of key %s shows an intermediate state: it ends with %s, but the"
                   + " transaction that appended that element went on to append more")
               .formatted(history.keyOf(op), history.value(last)),
           writer,
@@ -203,7 +203,7 @@ final class ListVersions {
           && shows(op, history.opElement[write], prefix)) {
         anomalies.add(
             AnomalyKind.FUTURE_READ,
-            "a transaction read the list %s and saw %s before it appended that element itself"
+            "a transaction read key %s and saw %s before it appended that element itself"
                 .formatted(history.keyOf(op), history.written(write)),
             txn);
         return;
@@ -247,7 +247,7 @@ final class ListVersions {
     if (!agrees) {
       anomalies.add(
           AnomalyKind.INTERNAL,
-          "a transaction read the list %s as %s, which contradicts its own earlier operations"
+          "a transaction read key %s as %s, which contradicts its own earlier operations"
               .formatted(history.key(key), history.readText(op, true)),
           txn);
     }

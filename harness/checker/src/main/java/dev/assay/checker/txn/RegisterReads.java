@@ -54,8 +54,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
   }
 
   private String what(int op, int shown) {
-    return "a read of the register %s returned %s"
-        .formatted(history.keyOf(op), history.value(shown));
+    return "a read of key %s returned %s".formatted(history.keyOf(op), history.value(shown));
   }
 
   private void checkInternal(int txn, int op, int shown) {
@@ -70,8 +69,7 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
       if (expected != shown) {
         anomalies.add(
             AnomalyKind.INTERNAL,
-            ("a transaction read the register %s as %s, although it had last written or read %s"
-                    + " there")
+            "a transaction read key %s as %s, although it had just written or read the value %s"
                 .formatted(history.keyOf(op), history.value(shown), history.value(expected)),
             txn);
       }

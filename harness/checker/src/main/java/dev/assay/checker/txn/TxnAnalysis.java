@@ -24,7 +24,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
 
   private static final String MANY_ORDERS =
       "The reads do not determine the order of each key's versions, and there are too many possible"
-          + " orders to check them all. No anomaly was found that occurs in every order.";
+          + " orders to check them all. Assay found no anomaly common to all orders.";
 
   static TxnAnalysis of(TxnHistory history, boolean lists, Consistency consistency, Meter meter) {
     Anomalies anomalies = new Anomalies();
@@ -103,7 +103,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         return graph.complete ? search(data, part, graph) : unknown(TOO_MANY);
       }
       return components.cyclic
-          ? unknown("A dependency cycle exists, but it matches no known anomaly.")
+          ? unknown("Assay found a dependency cycle that it cannot classify.")
           : witness(data, components, part, graph);
     }
 
@@ -211,7 +211,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         case NONE -> {
           CycleStory story = new CycleStory(history, lists);
           trial.violation(story).ifPresent(each -> anomalies.addOneOfMany(each, trial.broken()));
-          yield unknown("A dependency cycle exists, but it matches no known anomaly.");
+          yield unknown("Assay found a dependency cycle that it cannot classify.");
         }
       };
     }
@@ -385,25 +385,29 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       return new TxnReplay(history, lists).fault(order, level);
     }
 
+    private String name(int txn) {
+      return "the transaction at line " + (history.invoked[txn] + 1);
+    }
+
     private String fault(int[] order, AnomalyKind.Level level) {
       boolean[] placed = new boolean[history.size()];
       for (int txn : order) {
         if (placed[txn] || history.outcome[txn] == TxnHistory.FAIL) {
-          return "transaction %d appears twice, or had failed".formatted(txn);
+          return name(txn) + " is ordered twice, or is ordered although it failed";
         }
         placed[txn] = true;
         if (level != AnomalyKind.Level.PLAIN && tooLate(txn, level)) {
-          return "transaction %d is ordered after one that began after it completed".formatted(txn);
+          return name(txn) + " completed before a transaction ordered ahead of it began";
         }
         for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
           if (!step(op)) {
-            return "a read of transaction %d does not match the state at that point".formatted(txn);
+            return name(txn) + " has a read that contradicts the transactions ordered before it";
           }
         }
       }
       for (int txn = 0; txn < history.size(); txn++) {
         if (!placed[txn] && history.outcome[txn] == TxnHistory.OK) {
-          return "transaction %d is missing".formatted(txn);
+          return name(txn) + " is missing from the order";
         }
       }
       return "";

@@ -152,8 +152,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     Anomaly first = analysis.anomalies().first(against);
     List<Consistency> broken = analysis.anomalies().broken();
     List<String> notEven = words(Consistency.weakest(broken));
-    String weakest = String.join(" or ", notEven);
-    String weaker = weakest.equals(consistency.word()) ? "" : "; not even " + weakest + " holds";
+    String not = String.join(" or ", notEven);
+    String weaker = notEven.contains(consistency.word()) ? "" : "; not even " + not + " holds";
     List<String> story = new ArrayList<>(first.story());
     for (AnomalyKind kind : against) {
       for (Anomaly each : analysis.anomalies().of(kind)) {
@@ -163,7 +163,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       }
     }
     story.add(
-        "The weakest violated %s %s, so none of these models holds: %s."
+        "The weakest violated %s %s. All violated models: %s."
             .formatted(
                 notEven.size() == 1 ? "model is" : "models are",
                 String.join(" and ", notEven),
@@ -272,7 +272,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
             right
                 ? "has no value"
                 : "is not allowed in transactions on " + (lists ? "lists" : "registers");
-        throw HistoryException.at(entry, "%s %s", word, why);
+        throw HistoryException.at(entry, "the operation %s %s", word, why);
       }
       builder.write(key, builder.element(key, value));
     }

@@ -23,7 +23,7 @@ public final class Findings {
   /** Counts a violation, and builds its finding if it is the first of its anomaly. */
   public void note(String anomaly, Supplier<Finding> finding) {
     if (!anomalies.contains(anomaly)) {
-      throw new IllegalArgumentException("not an anomaly of this guarantee: " + anomaly);
+      throw new IllegalArgumentException(guarantee + " has no anomaly named " + anomaly);
     }
     counts.merge(anomaly, 1L, Long::sum);
     if (!first.containsKey(anomaly)) {
@@ -53,7 +53,7 @@ public final class Findings {
             .knowing(worst.known());
       }
     }
-    throw new IllegalStateException("no violation of " + guarantee + " was found");
+    throw new IllegalStateException("no violation of " + guarantee + " to explain");
   }
 
   /** Invalid if there is a violation, else unknown if there is a doubt, else valid. */

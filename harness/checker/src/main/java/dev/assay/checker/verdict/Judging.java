@@ -52,7 +52,7 @@ public final class Judging {
   /** Describes the nodes that were not read in the final phase. */
   public static List<String> unread(Set<String> nodes, Set<String> read) {
     return read.isEmpty()
-        ? List.of("no node was read in a final phase")
+        ? List.of("no node answered a read in the final phase")
         : nodes.stream()
             .filter(node -> !read.contains(node))
             .map("node %s was never read in the final phase"::formatted)

@@ -76,7 +76,7 @@ class MajorityProgressTest {
     assertThat(guarantee.anomaly()).isEqualTo("no-progress");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "During kill of n1, the nodes n2 and n3 were up and reachable by each other and by"
+            "During the kill of n1, the nodes n2 and n3 were up and reachable by each other and by"
                 + " clients, but answered none of 20 operations for 5000 ms, the declared failover"
                 + " time.");
     assertThat(guarantee.story()).hasSize(3);
@@ -104,8 +104,8 @@ class MajorityProgressTest {
     Guarantee guarantee = judge(5_000, KILLED, brief, asked("n2", 10_200, 17_900, "ok"));
     assertThat(guarantee.reason())
         .endsWith(
-            "Not checked: a minority was also removed once, but Assay could observe the majority"
-                + " for at most 1000 ms, too briefly to expect an answer.");
+            "Not checked: a minority was also removed once, but the longest testable period"
+                + " was 1000 ms, too short to expect a failover.");
   }
 
   @Test

@@ -38,7 +38,7 @@ class ProgressCheckerTest {
     Guarantee guarantee = judge(tables);
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .contains("Progress cannot be checked during any core fault", why);
+        .contains("No core fault (a minority down, all else healed) could be checked", why);
   }
 
   private static String read(int process, String node, long from, long to, String outcome) {
@@ -52,7 +52,7 @@ class ProgressCheckerTest {
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.reason())
-        .contains("Not tested: the history records no time limit for a failover");
+        .contains("Not tested: the history does not state how long a failover may take");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
   }
 
@@ -118,7 +118,7 @@ class ProgressCheckerTest {
   void aFaultThatWasShorterIsNotJudgedUnlessTheCoreServed() {
     String shorter = BACK.replace("@17000", "@15099");
     expectUnknown(
-        "the fault lasted only 4999 ms, but the majority has 5000 ms to serve",
+        "the fault lasted only 4999 ms, less than the 5000 ms allowed for a failover",
         RUN,
         DEAD,
         read(1, "n1", 10_200, 14_000, "info"),
@@ -159,7 +159,7 @@ class ProgressCheckerTest {
 
   @Test
   void aFaultThatWasNeverBegunOrNeverProvenIsNotJudged() {
-    expectUnknown("no such fault was started", RUN, read(1, "n1", 1, 2, "ok"));
+    expectUnknown("none was started", RUN, read(1, "n1", 1, 2, "ok"));
     expectUnknown(
         "the fault was never proven", RUN, DEAD.replace("'proven':true", "'proven':false"), BACK);
     expectUnknown("gives no deadline", RUN, DEAD.replace("'deadlineMillis'", "'deadline'"), BACK);
@@ -180,6 +180,6 @@ class ProgressCheckerTest {
             second,
             read(2, "n2", 20_200, 20_300, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.reason()).contains("within 200 ms (1 of 2 faults of the kind core");
+    assertThat(guarantee.reason()).contains("within 200 ms (1 of 2 core faults checked");
   }
 }

@@ -119,7 +119,7 @@ class RunCheckersTest {
     Guarantee guarantee = judge(new ExercisedChecker(), history);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
-        .isEqualTo("No client invoked the operation write (and 3 more gaps in testing).");
+        .isEqualTo("No client invoked the operation write (and 3 more reasons).");
     assertThat(guarantee.story()).hasSize(4).contains("No client invoked the operation cas.");
     assertThat((List<?>) guarantee.details().get("gaps")).hasSize(4);
   }

@@ -56,9 +56,9 @@ final class WorthTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "0 | Thin run: 0 operations succeeded under faults, fewer than is usual in the",
-        "1 | Thin run: 1 operation succeeded under faults, fewer than is usual in the",
-        "19 | Thin run: 19 operations succeeded under faults, fewer than is usual in the",
+        "0 | Thin run: 0 operations succeeded under faults, fewer than Assay needs to",
+        "1 | Thin run: 1 operation succeeded under faults, fewer than Assay needs to",
+        "19 | Thin run: 19 operations succeeded under faults, fewer than Assay needs to",
         "20 | Thin run: 20 operations succeeded under faults. By Assay's measurements,"
             + " that is enough to find 0 of the 3 seeded bugs",
         "1999 | Thin run: 1,999 operations succeeded under faults. By Assay's measurements,"

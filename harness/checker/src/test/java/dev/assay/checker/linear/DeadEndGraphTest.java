@@ -86,7 +86,7 @@ class DeadEndGraphTest {
     }
     FailureGraph graph = DeadEnds.of(register, Order.REAL_TIME, told).graph("why");
     assertThat(graph.title())
-        .matches("why \\(showing \\d+ of 449 configurations: those on the longest paths\\)");
+        .matches("why \\(showing \\d+ of 449 search states: those on the longest paths\\)");
     assertThat(graph.nodes()).hasSizeBetween(8, 60);
     assertThat(graph.nodes()).filteredOn(Node::end).hasSize(6);
     assertThat(graph.edges()).hasSizeGreaterThanOrEqualTo(graph.nodes().size() - 1);

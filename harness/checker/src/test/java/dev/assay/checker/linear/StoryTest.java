@@ -46,7 +46,7 @@ class StoryTest {
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
         .contains("However, w2 had been acknowledged at 163.0 ms, before r3 began at 164.0 ms")
-        .contains("After w1, w2 the state is 2, and r3 (read of 1) cannot come next.");
+        .contains("After w1 then w2, the state is 2, and r3 (read of 1) cannot come next.");
     assertThat(guarantee.reason()).contains("stale-read", "key x", "process 3 on n0");
     KnownSteps.lead(guarantee);
     assertThat(guarantee.known())

@@ -197,7 +197,7 @@ class RecordedChecksTest {
         .containsExactly("the timestamps (:time) run backwards, by up to 500 ns, first at line 5");
     Guarantee guarantee = judge("register", first.formatted(2) + second, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(guarantee.reason()).contains("invalid by the lines, valid by the timestamps");
+    assertThat(guarantee.reason()).contains("invalid in line order, valid in timestamp order");
     assertThat(verdict("register", second + first.formatted(7))).isEqualTo(Verdict.INVALID);
     assertThat(verdict("register", first.formatted(1) + second)).isEqualTo(Verdict.VALID);
   }

@@ -124,7 +124,7 @@ class StreamingLinearSetTest {
             .did(0, "add", 2L);
     isInvalid(
         lines.ok(3, "read", List.of(1L)).ok(2, "read", List.of(2L)),
-        "shows element 2 but not element 1, although element 1 was in the set before");
+        "shows element 2 but not 1, which was in the set before");
   }
 
   @Test
@@ -151,7 +151,7 @@ class StreamingLinearSetTest {
     Lines twice = new Lines().did(0, "add", "a").did(0, "add", "a");
     assertThat(judge(twice.entries()).guarantee().reason())
         .isEqualTo(
-            "The element \"a\" is added a second time at index 2: streaming needs unique"
+            "The element \"a\" is added a second time at index 2: --follow needs unique"
                 + " elements.");
     assertThat(judge(new Lines().did(0, "take", 1L).entries()).guarantee().reason())
         .contains("index 0: unknown operation take; a set supports add and read");

@@ -130,7 +130,7 @@ class StreamingRegisterTest {
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "The value 1 is written a second time at index 2: streaming needs unique values.");
+            "The value 1 is written a second time at index 2: --follow needs unique values.");
     Lines later = new Lines().did(0, "write", 1L).did(1, "write", 2L).did(1, "write", 3L);
     assertThat(judge(later.did(0, "write", 1L).did(0, "read", 1L)).verdict())
         .as("the first one is over for good")

@@ -32,7 +32,7 @@ class CycleGraphTest {
                             List.of(append("x", 1), read("y", 1L)),
                             List.of(append("y", 1), read("x", 1L)))))
             .graph();
-    assertThat(graph.title()).isEqualTo("G1c: 2 transactions form a cycle (T1 wr T2 wr T1)");
+    assertThat(graph.title()).isEqualTo("G1c: 2 transactions form a cycle (T1 -wr-> T2 -wr-> T1)");
     assertThat(graph.edges()).containsExactly(new Edge(0, 1, "wr on x"), new Edge(1, 0, "wr on y"));
     assertThat(graph.nodes().getFirst().lines())
         .containsExactly(

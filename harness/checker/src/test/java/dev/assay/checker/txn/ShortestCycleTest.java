@@ -44,7 +44,8 @@ class ShortestCycleTest {
     }
     txns.alone(51, read("x")).alone(52, read("x", appended.toArray(Long[]::new)));
     Guarantee guarantee = judge(txns.entries(), true, Consistency.STRICT_SERIALIZABLE);
-    assertThat(guarantee.reason()).contains("2 transactions form a cycle (T1 rw T2 realtime T1)");
+    assertThat(guarantee.reason())
+        .contains("2 transactions form a cycle (T1 -rw-> T2 -realtime-> T1)");
   }
 
   /** The third and the fourth are before each other by what they did to x and y alone. */
@@ -72,7 +73,8 @@ class ShortestCycleTest {
     }
     txns.alone(0, read("x")).alone(1, read("x", 1L));
     Guarantee guarantee = judge(txns.entries(), true, Consistency.STRONG_SESSION_SERIALIZABLE);
-    assertThat(guarantee.reason()).contains("2 transactions form a cycle (T1 rw T2 process T1)");
+    assertThat(guarantee.reason())
+        .contains("2 transactions form a cycle (T1 -rw-> T2 -process-> T1)");
   }
 
   @ParameterizedTest
