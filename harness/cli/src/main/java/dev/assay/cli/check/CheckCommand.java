@@ -379,7 +379,7 @@ public final class CheckCommand extends Subcommand.WithJson {
       boolean cutOff =
           Events.of(entries, Events.RUN).findAny().isPresent()
               && Events.of(entries, Events.END).findAny().isEmpty();
-      VerdictText.guarantees(judgement.guarantees(), cutOff, System.out, Screen.OUT);
+      VerdictText.guarantees(judgement.guarantees(), cutOff, CheckCommand::shown);
     } else {
       judgement.guarantees().stream()
           .filter(guarantee -> guarantee.verdict() != Verdict.VALID)

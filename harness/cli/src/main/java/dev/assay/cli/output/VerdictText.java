@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Prints the verdict of a run. */
 public final class VerdictText {
@@ -48,7 +49,7 @@ public final class VerdictText {
     judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
     for (Guarantee each : judgement.guarantees()) {
       boolean repeats = each.reason().equals(judgement.reason());
-      guarantee(each, repeats ? "(see above)" : firstLine(each), out, screen);
+      guarantee(each, repeats ? "(see above)" : firstLine(each), TerminalText::line, out, screen);
     }
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
@@ -82,25 +83,20 @@ public final class VerdictText {
     broken.forEach(each -> each.lines().forEach(line -> out.println(TerminalText.line(line))));
   }
 
-  /** Lists guarantees; with {@code cutOff}, the history ends early and "valid" is qualified. */
-  public static void guarantees(
-      List<Guarantee> guarantees, boolean cutOff, PrintStream out, Screen screen) {
-    for (Guarantee each : guarantees) {
+  /** Lists guarantees; {@code cutOff} qualifies "valid", and {@code shown} escapes each text. */
+  public static void guarantees(List<Guarantee> all, boolean cutOff, UnaryOperator<String> shown) {
+    for (Guarantee each : all) {
       boolean partial = cutOff && each.verdict() == Verdict.VALID;
-      String scope = partial ? "for the recorded part of this unfinished run: " : "";
-      guarantee(each, scope + firstLine(each), out, screen);
+      String scope = partial ? "Until the recording broke off: " : "";
+      guarantee(each, scope + firstLine(each), shown, System.out, Screen.OUT);
     }
   }
 
   private static void guarantee(
-      Guarantee guarantee, String reason, PrintStream out, Screen screen) {
-    String padded = "%-8s".formatted(guarantee.verdict().word());
-    out.printf(
-        "  %-12s %s %s%n",
-        TerminalText.line(guarantee.name()),
-        screen.coloured(guarantee.verdict(), padded),
-        TerminalText.line(reason));
-    guarantee.story().forEach(each -> out.println("      " + TerminalText.line(each)));
+      Guarantee row, String reason, UnaryOperator<String> shown, PrintStream out, Screen screen) {
+    String verdict = screen.coloured(row.verdict(), "%-8s".formatted(row.verdict().word()));
+    out.printf("  %-12s %s %s%n", TerminalText.line(row.name()), verdict, shown.apply(reason));
+    row.story().forEach(each -> out.println("      " + shown.apply(each)));
   }
 
   private static String firstLine(Guarantee guarantee) {

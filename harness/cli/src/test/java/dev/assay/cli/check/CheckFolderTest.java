@@ -243,6 +243,19 @@ final class CheckFolderTest {
   }
 
   @Test
+  void theHeadlineAndTheGuaranteeBelowItNameTheSameLine() throws IOException {
+    String noAccounts = "{:accounts [], :balance 1}";
+    Path file = Files.writeString(store.resolve("bank.edn"), ok("open", noAccounts, noAccounts));
+    String place = "line 1: an open operation needs";
+    Result result = assay("check", "--workload", "bank", file);
+    result.is(ExitCode.UNKNOWN, place);
+    assertThat(result.output().lines().filter(line -> line.contains(place)))
+        .anyMatch(line -> line.startsWith(file + ": unknown"))
+        .anyMatch(line -> line.startsWith("  atomic "));
+    assertThat(result.output()).doesNotContain("index 0");
+  }
+
+  @Test
   void namesThatWouldCheckNothingAreRefused() {
     assay("check", "--model", "echo", "h.edn").isOneLine(ExitCode.USAGE, "nothing to check");
     assay("check", "--model", "list-append", "--consistency", "PRAM", "h.edn")
