@@ -80,7 +80,7 @@ class BenchIT {
     assertThat(without.exitCode()).as(without.err()).isZero();
     assertThat(without.err()).containsOnlyOnce("skipping recorded histories: ");
     assertThat(without.out()).contains("checker.counter-1000").doesNotContain("recorded-");
-    assertThat(without.err()).contains("Whole commands", "Internal checker functions only");
+    assertThat(without.err()).contains("Whole commands", "Checkers alone");
     assertThat(without.out().lines()).allMatch(line -> line.contains("\"peer\":null"));
     assertThat(without.out())
         .as("a whole command takes at least 10 ms of CPU time")

@@ -69,7 +69,7 @@ public final class BenchCommand extends Subcommand {
       }
       text().println("Whole commands: assay check on a file, timed from launch to verdict");
       WholeCheckBench.run(bench);
-      text().println("Internal checker functions only: one thread, warmed up, history in memory");
+      text().println("Checkers alone, without launch or parsing: one thread, warmed up");
       bench.run();
       return ExitCode.VALID;
     }

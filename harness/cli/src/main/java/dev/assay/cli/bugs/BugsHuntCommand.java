@@ -95,9 +95,9 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     Stopwatch watch = new Stopwatch();
     List<Long> bases = HuntRunner.bases(from, count);
     System.err.printf(
-        "testing %d seeded bugs and negative controls; each gets one search (a series of runs)"
-            + " from each of the seeds %s, which are derived from --seed %d%n",
-        targets.size(), bases, from);
+        "testing %d seeded bugs and negative controls; searches (series of runs) for each: %d,"
+            + " with the base seeds %s (derived from --seed %d)%n",
+        targets.size(), count, bases, from);
     Path folder = ResultFiles.folder(results, "hunt", watch.began(), from);
     HuntRunner runner = HuntRunner.on(Backends.named(cluster), folder, new TerminalListener());
     int all = targets.size() * count;
@@ -124,9 +124,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
                 .filter(target ->
                     simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
                 .toList();
-    UsageException.refuse(
-        chosen.isEmpty(),
-        "nothing to test: --cluster, --quick or --paxos excludes every selected bug " + names);
+    String given = "--cluster " + cluster + (quick ? " --quick" : "") + (paxos ? " --paxos" : "");
+    UsageException.refuse(chosen.isEmpty(), "no selected bug can be tested with " + given);
     return chosen;
   }
 
@@ -185,6 +184,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
         .entrySet()
         .stream()
         .map(each -> each.getValue() + " " + each.getKey().word())
+        .map(count -> count.endsWith("visible") ? count + " to clients" : count)
         .collect(Collectors.joining(", ", scores.size() + (scores.isEmpty() ? "" : " ("), close));
   }
 }

@@ -89,8 +89,8 @@ final class PublishedCommand extends Subcommand.WithJson {
         bugs.stream().filter(bug -> bug.field("older").isEmpty()).toList();
     UsageException.refuse(
         searched.isEmpty(),
-        "the selected bugs occur only in an upgrade from an older release, which --explore cannot"
-            + " search; omit --explore to reproduce them with their fault schedules");
+        "--explore cannot test upgrades, and the selected bugs occur only in an upgrade; omit"
+            + " --explore to reproduce the bugs with their fault schedules");
     int code = ExitCode.VALID;
     for (PublishedBug bug : searched) {
       Trials trials =

@@ -443,7 +443,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     OutputException.unlessWritten(
         file, () -> Files.write(file, all.stream().map(JsonText::of).toList()));
     if (all.isEmpty()) {
-      System.err.println("the witness file " + file + " is empty: no check found a linearization");
+      System.err.println(file + " is empty: no valid order of operations was found as a witness");
     }
   }
 }

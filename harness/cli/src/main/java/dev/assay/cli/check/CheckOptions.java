@@ -161,7 +161,7 @@ final class CheckOptions implements Cloneable {
       taken.add(
           all.consistency != null
               ? "--consistency " + all.consistency
-              : "(strict-serializable, since the folder names no consistency model)");
+              : "--consistency strict-serializable (the default; the folder names none)");
     }
     all.fromFolder = String.join(" ", taken);
     all.historyInFolder = folder.history();
@@ -236,8 +236,8 @@ final class CheckOptions implements Cloneable {
     }
     if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
       throw new UsageException(
-          "--workload checks the consistency model that the history records, so it cannot be"
-              + " combined with --consistency; replace --workload with --model "
+          "--workload takes the consistency model from the history file; to choose one with"
+              + " --consistency, replace --workload with --model "
               + workload);
     }
     if ((total != null || negativeBalances) && !"bank".equals(workload)) {
@@ -362,7 +362,7 @@ final class CheckOptions implements Cloneable {
       return JsonValues.parse(text);
     } catch (HistoryException word) {
       if (text.isBlank() || "[{\"".indexOf(text.strip().charAt(0)) >= 0) {
-        throw new UsageException("--initial %s: %s".formatted(text, word.getMessage()));
+        throw new UsageException("--initial '%s': %s".formatted(text, word.getMessage()));
       }
       return text;
     }
@@ -376,7 +376,8 @@ final class CheckOptions implements Cloneable {
     public Long convert(String text) {
       Matcher matcher = FORM.matcher(text);
       if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
-        throw new TypeConversionException("'" + text + "' is not a size such as 512m or 2g");
+        throw new TypeConversionException(
+            "'" + text + "' is not a size: 1 to 999999, followed by k, m or g");
       }
       int shift = 10 * (1 + "kmg".indexOf(matcher.group(2)));
       return Long.parseLong(matcher.group(1)) << shift;

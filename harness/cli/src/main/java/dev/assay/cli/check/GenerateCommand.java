@@ -84,7 +84,7 @@ public final class GenerateCommand extends Subcommand {
   public Integer call() {
     Subject of = subject();
     List<String> files = workload != null ? arguments : arguments.stream().skip(1).toList();
-    refuse(files.size() > 1, "with --workload, give only the output file, not " + arguments);
+    refuse(files.size() > 1, "with --workload, give one output file and no model; got " + files);
     if (list || of == null) {
       Stream<Subject> all =
           Stream.concat(Stream.of(GeneratedModel.values()), Stream.of(GeneratedWorkload.values()));
@@ -159,7 +159,7 @@ public final class GenerateCommand extends Subcommand {
     Set<String> anomalies = new LinkedHashSet<>();
     for (Planted one : made.planted()) {
       System.out.printf(
-          "  inserted the violation %s in lines %d to %d%n",
+          "  planted a violation (%s) in lines %d to %d%n",
           one.name(), one.firstIndex() + 1, one.lastIndex() + 1);
       anomalies.add(of.anomaly(one.name()));
     }

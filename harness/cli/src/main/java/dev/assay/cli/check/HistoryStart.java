@@ -71,11 +71,12 @@ record HistoryStart(List<Entry> entries) {
     if (workload.isEmpty() && models.isEmpty()) {
       return CheckOptions.choices();
     }
-    String options =
+    String flags =
         workload
             .map(name -> "--workload " + name)
             .orElse("--model " + String.join("|", models) + (paired() ? " --independent" : ""));
-    return "no --model or --workload given; the operations in %s fit %s".formatted(file, options);
+    return "no --model or --workload given; for the operations in %s, try %s"
+        .formatted(file, flags);
   }
 
   /** The models that have these operations; empty if there is none. */

@@ -127,7 +127,7 @@ public final class RingCommand extends Subcommand.WithJson {
 
   private void print(View view, View next, PrintStream out) {
     out.printf(
-        "share of the paths per ensemble (view version %d, %d virtual nodes per unit of weight):%n",
+        "share of paths per ensemble (configuration version %d; weight 1 = %d virtual nodes):%n",
         view.version(), view.virtualNodes());
     SortedMap<String, Double> before = view.shares();
     SortedMap<String, Double> after = next.shares();

@@ -30,7 +30,7 @@ final class RingLoadCommand extends Subcommand {
     long millis = 1_000L * UsageException.within("--seconds", seconds, 1, MOST_SECONDS);
     sizes.forEach(size -> UsageException.within("--ensembles", size, 1, RingRuns.MOST_ENSEMBLES));
     System.out.println("seed " + seed);
-    System.out.println("the busiest ensemble's share of all requests, next to an even share:");
+    System.out.println("by ring size: all requests, the busiest ensemble's share, an even share");
     System.out.println("ensembles  requests   busiest      even");
     for (int size : sizes) {
       LongSummaryStatistics all = RingBench.load(size, millis, seed);

@@ -26,7 +26,7 @@ final class RingMeasureCommand extends Subcommand.WithJson {
   private static final int MOST_SETS = 10_000;
   private static final String LEGEND =
       """
-      sets within 10 %: rings in which each ensemble's share is within 10 % of even
+      rings within 10 %: the sampled rings in which each ensemble's share is within 10 % of even
       largest imbalance: the largest deviation of any share from an even share
       most moved: the most paths that a join moved, as a multiple of the ideal number
       strayed: paths that a join moved between two of the original ensembles
@@ -61,7 +61,7 @@ final class RingMeasureCommand extends Subcommand.WithJson {
         points -> RingBench.balance(from, ensembles, points, paths, sets);
     List<Balance> columns =
         UsageException.unlessGiven(() -> virtualNodes.stream().map(measure::apply).toList());
-    text().println("virtual nodes  sets within 10 %   largest imbalance  most moved  strayed");
+    text().println("virtual nodes  rings within 10 %  largest imbalance  most moved  strayed");
     for (Balance each : columns) {
       String worst = RingCommand.percent(each.furthestFromEven()).strip();
       text().printf("%13d  %8d of %4d", each.virtualNodes(), each.setsWithinTenth(), sets);

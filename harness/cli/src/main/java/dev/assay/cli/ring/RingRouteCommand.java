@@ -37,7 +37,7 @@ final class RingRouteCommand extends RingCommand.OnRunningRing {
     try (Interruption interruption = Interruption.watch();
         Router router = start(new RouterSettings(host, port, first, clients))) {
       System.out.printf(
-          "the ring (view version %d) has %d ensembles; the router listens for clients on %s:%d%n",
+          "the ring (configuration version %d) has %d ensembles; the router listens on %s:%d%n",
           view.version(), view.ensembles().size(), host, router.port());
       interruption.await();
     }

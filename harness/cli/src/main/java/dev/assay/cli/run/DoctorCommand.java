@@ -73,7 +73,7 @@ public final class DoctorCommand extends Subcommand.WithResults {
           Map.of("host", host.name(), "address", host.address(), "problem", host.problem()));
       printJson(fields);
       List<String> lacks = FaultKinds.lines(faults.lacking());
-      String but = ", but these faults are not available: " + String.join("; ", lacks);
+      String but = ", but Assay cannot inject " + String.join("; ", lacks);
       String state = lacks.isEmpty() ? "ready" : "ready" + but;
       String line = "host %s (%s): %s".formatted(host.name(), host.address(), state);
       text().println(TerminalText.line(host.problem().isEmpty() ? line : host.problem()));

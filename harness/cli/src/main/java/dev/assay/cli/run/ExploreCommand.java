@@ -68,7 +68,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
     int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
     UsageException.refuse(
         target.times().paced(),
-        "explore chooses the timing of faults: omit --fault-duration and --fault-interval");
+        "the search chooses the timing of faults: omit --fault-duration and --fault-interval");
     Shard.requireSeed(shard, seed);
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
@@ -139,7 +139,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
       text.printf("%nfinding %d: %s%n", each.number(), TerminalText.line(each.name()));
       text.printf("  %s%n", TerminalText.line(each.reason()));
       text.printf(
-          "  found after %d s by the trial \"%s\"; %s%n  again: %s%n",
+          "  found after %d s by the trial run named \"%s\"; %s%n  again: %s%n",
           each.foundMillis() / 1_000, each.foundBy(), each.state(), each.again());
     }
     table.notes().forEach(text::println);

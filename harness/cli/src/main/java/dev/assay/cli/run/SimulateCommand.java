@@ -100,7 +100,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
   private static Simulation.Result smallest(Simulation.Result failed)
       throws IOException, InterruptedException {
     System.err.printf(
-        "the run failed with %s; shrinking it from %d faults, %d nodes and %d clients%n",
+        "the run is invalid (%s); shrinking it (it has %d faults, %d nodes and %d clients)%n",
         SimulationBatch.seeded(failed).anomaly(),
         failed.plan().size(),
         failed.spec().nodes(),
@@ -141,7 +141,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
     text()
         .printf(
             "ran %d seeds: %d failed, %d had the verdict unknown; %d operations acknowledged%n"
-                + "took %.1f s; per CPU second: %.1f seeds, %.0f seconds of simulated time%n"
+                + "took %.1f s; each second of CPU time ran %.1f seeds and simulated %.0f s%n"
                 + "protocol events that occurred, with their counts: %s%n"
                 + "protocol events that never occurred: %s%n",
             summary.seeds(),

@@ -232,12 +232,12 @@ public final class SuiteCommand extends Subcommand.WithResults {
   }
 
   private String unused(Waiver waiver) {
-    return "%s, line %d: no run needed the waiver for %s"
+    return "%s, line %d: no run needed this waiver (%s)"
         .formatted(waiverFile, waiver.line(), waiver.subject());
   }
 
   private String expired(Waiver waiver) {
-    return "%s, line %d: the waiver for %s expired on %s and no longer applies (its reason: %s)"
+    return "%s, line %d: this waiver (%s) expired on %s and no longer applies; its reason: %s"
         .formatted(waiverFile, waiver.line(), waiver.subject(), waiver.until(), waiver.reason());
   }
 

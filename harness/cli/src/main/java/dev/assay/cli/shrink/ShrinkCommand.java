@@ -69,12 +69,12 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     JudgedRun judged = shrunk.run();
     if (judged == null) {
       text.printf(
-          "UNKNOWN: nothing was shrunk, because none of %d unchanged replays reproduced %s%n",
+          "UNKNOWN: nothing was shrunk: %d replays did not reproduce the violation (%s)%n",
           shrunk.runs(), shrunk.anomaly());
     } else {
       text.printf("INVALID: %s%n", shrunk.anomaly());
       text.printf(
-          "  the smallest failing run among the %d runs tried in %d s:%n",
+          "  tried %d runs in %d s; the smallest one with this violation has:%n",
           shrunk.runs(), millis / 1_000);
       describe(text, shrunk, judged);
     }
@@ -85,7 +85,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     RunSpec now = shrunk.smallest().spec();
     RunSpec was = shrunk.original().spec();
     List<PlannedFault> plan = shrunk.smallest().plan();
-    text.printf("  keeps %d of %d faults, ", plan.size(), shrunk.original().plan().size());
+    text.printf("  %d of the original %d faults, ", plan.size(), shrunk.original().plan().size());
     text.printf("%d of %d clients, ", now.concurrency(), was.concurrency());
     text.printf(
         "%s of the %s time limit",

@@ -123,19 +123,19 @@ final class CheckFolderTest {
     assay("check", two).isOneLine(ExitCode.USAGE, "read-committed, prefix", "--consistency");
     assay("check", two, "--consistency", "prefix").is(ExitCode.VALID, "prefix Assay looks only");
     assay("check", write("txn-list-append", LATE, "history.edn", LOST_UPDATE))
-        .is(ExitCode.INVALID, "strict-serializable, since the folder names no consistency model");
+        .is(ExitCode.INVALID, "strict-serializable (the default; the folder names none)");
   }
 
   @Test
   void theNameOfAJepsenTestIsNoWorkload() throws IOException {
     Path folder = write("kafka", EARLY, "history.edn", TWO_KEYS);
     assay("check", folder)
-        .isOneLine(ExitCode.USAGE, "fit --model register|cas-register --independent");
+        .isOneLine(ExitCode.USAGE, ", try --model register|cas-register --independent");
     Files.createDirectory(folder.resolve("independent"));
     assay("check", folder, "--model", "register").is(ExitCode.VALID, "folder: --independent");
     write("lin-kv", LATE, "jepsen.log", "{:name \"lin-kv\"}\n");
     assay("check", write("lin-kv", LATE, "history.edn", TWO_KEYS))
-        .isOneLine(ExitCode.USAGE, "fit --model");
+        .isOneLine(ExitCode.USAGE, ", try --model");
   }
 
   @Test
@@ -168,7 +168,7 @@ final class CheckFolderTest {
     Path history = run.resolve("history.jsonl");
     assay("generate", "--workload", "set", history).is(ExitCode.VALID, "set");
     assay("check", store).is(ExitCode.VALID, "from the folder: --workload set");
-    assay("check", history).isOneLine(ExitCode.USAGE, "fit --workload set");
+    assay("check", history).isOneLine(ExitCode.USAGE, ", try --workload set");
   }
 
   @ParameterizedTest
@@ -229,14 +229,14 @@ final class CheckFolderTest {
       throws IOException {
     Path file = store.resolve("h.edn");
     Files.writeString(file, ok(f, value, value) + ok("read", "nil", read));
-    assay("check", file).isOneLine(ExitCode.USAGE, "fit " + options + "\n");
+    assay("check", file).isOneLine(ExitCode.USAGE, ", try " + options + "\n");
   }
 
   @Test
   void aSuggestionNeedsOnlyTheStartOfAFile() throws IOException {
     String large = ok("write", "\"" + "x".repeat(10_000) + "\"", "nil").repeat(200) + "{:broken";
     assay("check", Files.writeString(store.resolve("large.edn"), large))
-        .isOneLine(ExitCode.USAGE, "fit --model register");
+        .isOneLine(ExitCode.USAGE, ", try --model register");
     assay("check", Files.writeString(store.resolve("prose.txt"), "no history"))
         .isOneLine(ExitCode.USAGE, "--workload", "--model");
     assay("check", store.resolve("absent.edn")).isOneLine(ExitCode.USAGE, "--workload", "--model");

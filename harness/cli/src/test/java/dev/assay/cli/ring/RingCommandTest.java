@@ -53,8 +53,8 @@ final class RingCommandTest {
         said("ring", "--ensembles", "east,north,south,west", "--join", "new", "--path", "/key-0");
     assertThat(said.exitCode()).isEqualTo(ExitCode.VALID);
     assertThat(said.out())
-        .startsWith("share of the paths per ensemble (view version 1, 1024 virtual nodes")
-        .contains(" per unit of weight):\n  east")
+        .startsWith("share of paths per ensemble (configuration version 1; weight 1 = 1024")
+        .contains(" virtual nodes):\n  east")
         .contains("  east -> new ", "  west -> new ", "paths moved")
         .containsPattern("/key-0: east( -> new)?\n");
   }
@@ -81,8 +81,8 @@ final class RingCommandTest {
         file, "ring 1\nversion 9\nvirtual-nodes 16\nensemble only weight 1 at 127.0.0.1:2181\n");
     assertThat(said("ring", "--view", file.toString()).out())
         .isEqualTo(
-            "share of the paths per ensemble (view version 9, 16 virtual nodes per unit of"
-                + " weight):\n  only         100.00 %\n");
+            "share of paths per ensemble (configuration version 9; weight 1 = 16 virtual"
+                + " nodes):\n  only         100.00 %\n");
     Files.writeString(file, "ring 1\nversion 9\n");
     refused(ExitCode.NO_INPUT, "line 1 must be 'ring 1'", "ring", "--view", file.toString());
     refused(ExitCode.NO_INPUT, "it does not exist", "ring", "--view", folder + "/none");

@@ -55,7 +55,7 @@ final class RunningRingIT {
         String[] join = {"ring", "join", "--at", first, "north", "127.0.0.1:" + north.clientPort()};
         assertThat(Main.execute(join)).isEqualTo(ExitCode.VALID);
         assertThat(Main.execute(join)).isEqualTo(ExitCode.USAGE);
-        assertThat(said("ring", "--at", first)).contains("(view version 3,", "  north ");
+        assertThat(said("ring", "--at", first)).contains("configuration version 3;", "  north ");
         assertThat(said("ring", "resume", "--at", first))
             .isEqualTo("nothing to resume: the ring has no unfinished join or leave\n");
         assertThat(said("ring", "abort", "--at", first)).isEqualTo("there was nothing to abort\n");

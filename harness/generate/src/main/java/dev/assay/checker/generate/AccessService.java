@@ -109,7 +109,7 @@ final class AccessService extends Store.Randomized implements Service {
   public List<Plant> plants() {
     return List.of(
         Plant.of("trespass", "a client reads another client's znode", this::trespass),
-        Plant.of("overheard", "a client is notified of another client's znode", this::overheard),
+        Plant.of("overheard", "a client's watch fires for another client's znode", this::overheard),
         Plant.of(
             "locked-out", "a client is denied access to its own znode", s -> own(s, "refused")),
         Plant.of(

@@ -115,7 +115,7 @@ final class BankService extends Service.OfSeveral {
         wrongRead("negative-balance", "an account is overdrawn", BankService::overdraw),
         Plant.of(
             "not-refused",
-            "a transfer with an unsatisfiable condition is acknowledged",
+            "a transfer that the server must refuse is acknowledged",
             script -> {
               Request transfer = transfer(any(), true);
               script.says(script.process(), transfer, transfer.ok());

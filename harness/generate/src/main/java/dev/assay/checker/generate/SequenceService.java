@@ -88,7 +88,7 @@ final class SequenceService extends Service.OfSeveral {
         new Plant(
             "given-again",
             "duplicated",
-            "a sequence number is issued again after it was dropped",
+            "a sequence number is issued again after its znode was deleted",
             script -> {
               String key = any();
               long number = given(script, key);

@@ -185,7 +185,7 @@ final class SessionService extends Store.Randomized implements Service {
         new Plant(
             "written-in-the-past",
             "went-back",
-            "a write gets an older version than its session has already seen",
+            "a session sees a version, and its next write gets a lower version",
             this::writtenInThePast),
         Plant.of("lost-own-write", "a session does not see its own write", this::lostOwnWrite),
         Plant.of("phantom", "a session reads a value that no client wrote", this::phantom));

@@ -152,7 +152,7 @@ abstract class Watched extends Store.Randomized implements Service {
         new Plant(
             "missed-before-another",
             "missed",
-            "a client misses a notification, yet sees a later change to another znode",
+            "a client is not notified of one change, although it can read a later change",
             this::missedBeforeAnother),
         Plant.of("ordered", "notifications arrive out of order", this::ordered),
         Plant.of("twice", "a client is notified again without setting a new watch", this::twice));

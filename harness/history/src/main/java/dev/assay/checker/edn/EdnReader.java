@@ -212,7 +212,7 @@ public final class EdnReader {
         key = new Edn.Keyword(own.isEmpty() ? namespace : own.equals("_") ? "" : own, name);
       }
       if (map.put(key, elements.get(at + 1)) != null) {
-        throw in.broken("a map has the key %s twice".formatted(key));
+        throw in.broken("the key '%s' appears twice in a map".formatted(key));
       }
     }
     return map;

@@ -160,7 +160,7 @@ final class EdnTokens {
     do {
       int unit = in.next();
       if (unit == EdnInput.END) {
-        throw in.broken("the #< on line %d is not closed".formatted(from));
+        throw in.broken("the #<...> object opened on line %d has no closing >".formatted(from));
       }
       boolean arrow = unit == '>' && before == '-'; // As in the name of a function.
       open += unit == '<' ? 1 : unit == '>' && !arrow ? -1 : 0;

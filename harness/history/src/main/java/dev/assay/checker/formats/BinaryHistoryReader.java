@@ -106,9 +106,9 @@ final class BinaryHistoryReader implements EntrySource {
     notices =
         List.of(
             offset == chunkOffset
-                ? "byte %d: the file ends without its end mark: the recorder was stopped"
+                ? "byte %d: the end-of-history mark is missing; the recorder was stopped early"
                     .formatted(offset)
-                : "byte %d: the truncated last chunk is ignored: the recorder was stopped"
+                : "byte %d: the truncated last chunk is ignored; the recorder was stopped early"
                     .formatted(chunkOffset));
     return null;
   }
@@ -147,12 +147,12 @@ final class BinaryHistoryReader implements EntrySource {
   private void end(byte[] content) throws IOException {
     if (content.length != BinaryForm.END_BYTES || ByteBuffer.wrap(content).getLong() != entries) {
       throw new HistoryException(
-          "the end mark does not match the %d entries before it".formatted(entries));
+          "the end-of-history mark must hold the number of entries, %d".formatted(entries));
     }
     ended = true;
     chunkOffset = offset;
     if (read(1).length > 0) {
-      throw new HistoryException("there is data after the end mark");
+      throw new HistoryException("there is data after the end-of-history mark");
     }
   }
 }

@@ -103,7 +103,7 @@ final class ChunkReader {
   private String known(BinaryInput in) {
     long number = in.number();
     if (number < 0 || number >= texts.length) {
-      throw new HistoryException("string %d is not in the string table".formatted(number));
+      throw new HistoryException("the chunk's string table has no entry %d".formatted(number));
     }
     return texts[(int) number];
   }
@@ -206,7 +206,7 @@ final class ChunkReader {
     int count() {
       long count = number();
       if (count < 0 || count > left()) {
-        throw new HistoryException("the chunk is too short for %d items".formatted(count));
+        throw new HistoryException("a length of %d exceeds the rest of the chunk".formatted(count));
       }
       return (int) count;
     }

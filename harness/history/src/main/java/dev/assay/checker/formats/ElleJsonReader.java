@@ -50,7 +50,7 @@ final class ElleJsonReader implements EntrySource {
   public List<String> notices() {
     return guessed
         ? List.of(
-            "the file is read as elle-cli's JSON, since it does not start like Assay's format")
+            "assuming --format elle-json, since the file does not start like Assay's own jsonl")
         : List.of();
   }
 

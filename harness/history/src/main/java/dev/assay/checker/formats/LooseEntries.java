@@ -158,7 +158,7 @@ final class LooseEntries {
     }
     if (asked != null && !asked.equals(named)) {
       throw new HistoryException(
-          "this line completes %s, but the open invocation is of %s".formatted(named, asked));
+          "this completion has :f %s, but its invocation has :f %s".formatted(named, asked));
     }
     return named;
   }
@@ -240,7 +240,7 @@ final class LooseEntries {
       case "info" -> EntryType.INFO;
       case "event" -> {
         if (own == null) {
-          throw new HistoryException("the type :event exists only in Assay's format");
+          throw new HistoryException("only histories written by Assay may use the type :event");
         }
         yield EntryType.EVENT;
       }

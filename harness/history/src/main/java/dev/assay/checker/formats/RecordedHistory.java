@@ -52,8 +52,8 @@ public record RecordedHistory(History history, Meaning meaning) {
     TimeOrder.broken(entries)
         .ifPresent(broken ->
             notices.add(
-                "the timestamps (:time) run backwards, by up to %d ns, first at line %d"
-                    .formatted(broken.backwards(), broken.line() + 1)));
+                "the timestamps (:time) first run backwards at line %d; the worst jump is %d ns"
+                    .formatted(broken.line() + 1, broken.backwards())));
     return new RecordedHistory(new History(entries, notices), meaning);
   }
 
@@ -110,8 +110,8 @@ public record RecordedHistory(History history, Meaning meaning) {
       return entries;
     }
     notices.add(
-        "the file has only completions and no invocations, so real-time order is not checked; each"
-            + " operation is reported as its own process, numbered by its position in the file");
+        "the file has only completions and no invocations, so real-time order is not checked; in"
+            + " this output, \"process N\" means the file's Nth entry");
     List<Entry> invoked = new ArrayList<>();
     for (EntryType type : List.of(EntryType.INVOKE, EntryType.OK)) {
       for (Entry entry : done) {

@@ -15,7 +15,8 @@ public record Disconnection(Entry event, long heardNanos) {
   /** The name of the node's event; value: {@code detail}. */
   public static final String EVENT = "disconnected";
 
-  private static final Pattern SILENT = Pattern.compile("last heard (\\d{1,12}) ms earlier$");
+  private static final Pattern SILENT =
+      Pattern.compile("(?:; )?last heard (\\d{1,12}) ms earlier$");
 
   /** The event's detail, for a host that has been silent for {@code millis}. */
   public static String detail(String host, String why, long millis) {
@@ -41,8 +42,9 @@ public record Disconnection(Entry event, long heardNanos) {
   }
 
   public String reason() {
-    return "The SSH connection to %s was lost (%s), so only the run's first %d ms were checked."
-        .formatted(
-            event.actor(), Events.fields(event).get("detail"), Math.max(0, heardNanos) / 1_000_000);
+    String why = SILENT.matcher(String.valueOf(Events.fields(event).get("detail"))).replaceAll("");
+    return ("The SSH connection to %s was lost (%s), so only the run's first %d ms were checked,"
+            + " up to the last contact.")
+        .formatted(event.actor(), why, Math.max(0, heardNanos) / 1_000_000);
   }
 }

@@ -187,7 +187,7 @@ public final class EntryJson {
     }
     throw process == null
         ? missing("process")
-        : new HistoryException("the field process is neither a number nor a name: " + process);
+        : new HistoryException("process must be a name or an integer from 0 to 2^31-1: " + process);
   }
 
   private static @Nullable Hint hint(@Nullable Object hint) {

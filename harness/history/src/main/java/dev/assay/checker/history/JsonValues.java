@@ -59,7 +59,7 @@ public final class JsonValues {
   public static Object read(JsonParser parser) {
     JsonToken token = parser.currentToken();
     if (token == null) {
-      throw new HistoryException("the JSON text ends early");
+      throw new HistoryException("the JSON text is empty or incomplete");
     }
     return switch (token) {
       case START_OBJECT -> readObject(parser);

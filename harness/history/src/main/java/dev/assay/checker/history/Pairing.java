@@ -91,7 +91,7 @@ final class Pairing {
     if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
       broken(
           entry,
-          "the completion (%s by %s) does not match its invocation (%s by %s) at index %d"
+          "the %s completed by process %s does not match the %s invoked by process %s at index %d"
               .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
     }
     completions.set(begun.operation(), position);

@@ -61,7 +61,7 @@ class BinaryFormTest {
     assertThat(noEnd.entries()).isEqualTo(entries);
     assertThat(noEnd.notices())
         .containsExactly(
-            "byte %d: the file ends without its end mark: the recorder was stopped"
+            "byte %d: the end-of-history mark is missing; the recorder was stopped early"
                 .formatted(bytes.length - end));
     History cut = read(Arrays.copyOf(bytes, bytes.length - end - 1));
     assertThat(cut.entries()).isEqualTo(entries.subList(0, 2 * BinaryForm.CHUNK_ENTRIES));
@@ -94,7 +94,7 @@ class BinaryFormTest {
     byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
     assertThatThrownBy(() -> read(longer))
         .isInstanceOf(HistoryException.class)
-        .hasMessage("byte %d: there is data after the end mark".formatted(bytes.length));
+        .hasMessage("byte %d: there is data after the end-of-history mark".formatted(bytes.length));
     byte[] later = bytes.clone();
     later[7] = 2;
     assertThatThrownBy(() -> read(later)).hasMessageContaining("version 2");

@@ -50,7 +50,7 @@ class ElleJsonTest {
   void aGuessIsTold() throws IOException {
     assertThat(Reading.history(FIRST, HistoryFormat.AUTO).notices())
         .containsExactly(
-            "the file is read as elle-cli's JSON, since it does not start like Assay's format");
+            "assuming --format elle-json, since the file does not start like Assay's own jsonl");
     assertThat(Reading.history(FIRST, HistoryFormat.ELLE_JSON).notices()).isEmpty();
   }
 

@@ -73,7 +73,7 @@ class LooseEntriesTest {
         "{:process 1 :type :invoke}{:process 2 :type :invoke :f :w} | this line has an :f",
         "{:process -1 :type :invoke :f :w} | the process number -1 is out of range",
         "{:process 1 :f :w} | the field :type is missing",
-        "{:process 1 :type :event :f :w} | exists only in Assay's format",
+        "{:process 1 :type :event :f :w} | only histories written by Assay may use the type",
         "{:f :w :type :invoke :value 1}{:f :w :type :invoke :value 1}"
             + "{:f :x :type :invoke}{:f :w :type :ok :value 1} | matches 2 open operations",
       })

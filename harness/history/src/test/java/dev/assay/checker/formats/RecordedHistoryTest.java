@@ -84,8 +84,8 @@ class RecordedHistoryTest {
         "{:process 9, :type :ok, :f :read} | this completion has no open invocation",
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :invoke, :f :read} | while"
             + " another",
-        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | this line completes"
-            + " w, but the open invocation is of read",
+        "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | this completion has"
+            + " :f w, but its invocation has :f read",
       })
   void whatContradictsItselfIsNamedWithItsLine(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(WRITTEN + "; a comment\n\n" + text))

@@ -125,7 +125,7 @@ class EntryJsonTest {
         "{\"index\":0,\"process\":1,\"f\":\"x\"} | type is missing",
         "{\"index\":0,\"type\":\"done\",\"process\":1,\"f\":\"x\"} | unknown type: done",
         "{\"index\":0,\"type\":\"ok\",\"f\":\"x\"} | process is missing",
-        "{\"index\":0,\"type\":\"ok\",\"process\":-1,\"f\":\"x\"} | process is neither",
+        "{\"index\":0,\"type\":\"ok\",\"process\":-1,\"f\":\"x\"} | process must be a name",
         "{\"index\":0,\"type\":\"ok\",\"process\":1} | f is missing",
         "{\"index\":-4,\"type\":\"ok\",\"process\":1,\"f\":\"x\"} | index is negative",
         "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"f\":\"y\"} | appears twice",

@@ -73,7 +73,8 @@ class OperationsTest {
     entries.clear();
     line(EntryType.INVOKE, 1, "read", 3).line(EntryType.OK, 1, "write", 3);
     assertThatThrownBy(() -> Operations.pair(entries))
-        .hasMessageContaining("(write by 1) does not match its invocation (read by 1)");
+        .hasMessageContaining(
+            "write completed by process 1 does not match the read invoked by process 1");
     entries.clear();
     line(EntryType.INVOKE, 1, "read", 3)
         .line(EntryType.OK, 1, "read", 3)
