@@ -302,7 +302,8 @@ public final class NodeClocks implements AutoCloseable {
         }
         boolean sees = wrong ? Deadline.in(LIMIT).poll(() -> sees(name)) : sees(name);
         boolean proven = reading.good(wrong) && (sees || !wrong);
-        String use = sees ? "" : wrong ? " (which it does not use)" : " (for its next start)";
+        String use =
+            sees ? "" : wrong ? " (not used by its server)" : " (unused until it restarts)";
         String seen = "the libfaketime clock of %s%s is %s".formatted(name, use, reading.words());
         parts.add(new Evidence(proven, seen, Map.of(name, reading.most())));
       }
@@ -354,7 +355,7 @@ public final class NodeClocks implements AutoCloseable {
       String words() {
         return String.format(
             Locale.ROOT,
-            "%.0f to %.0f ms ahead of this machine's clock (intended: %.0f ms)",
+            "offset from this machine's clock by between %+.0f and %+.0f ms (intended: %+.0f ms)",
             least,
             most,
             wanted);

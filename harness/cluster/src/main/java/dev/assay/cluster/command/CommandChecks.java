@@ -39,8 +39,8 @@ public final class CommandChecks {
           new Check(
               PKILL,
               SSH + ONE_PROCESS,
-              "pkill signals every match, so there must be exactly one process named NAME",
-              "give a --fault-command that selects the server alone"),
+              "there must be exactly one process named NAME, because pkill signals all of them",
+              "give a --fault-command that signals only the server"),
           new Check(
               PKILL,
               SSH + " pkill -0 -x NAME",
@@ -49,18 +49,17 @@ public final class CommandChecks {
           new Check(
               SYSTEMCTL,
               SSH + " systemctl is-active NAME",
-              "the systemd unit NAME is not active, so starting it would not restart this server",
+              "the systemd unit NAME is not active, so systemd cannot restart this server",
               "give --fault-command kill.heal=COMMAND and stop.heal=COMMAND"),
           new Check(
               "docker (?:kill|stop) \\{node}",
               "s=$(docker inspect -f '{{.HostConfig.AutoRemove}}' {node}) && [ $s = false ]",
-              "the container must not use --rm, or stopping it would delete it and its"
-                  + " anonymous volumes",
+              "the container must not use --rm, which deletes it and its anonymous volumes on exit",
               "start it without --rm"),
           new Check(
               FaultCommands.DELETE_POD + ".*",
               RECREATED,
-              "a deleted pod would not be restarted under its name",
+              "once deleted, this pod would not be recreated with the same name",
               "use the pods of a StatefulSet"),
           new Check(
               SYSTEMCTL,
@@ -113,8 +112,8 @@ public final class CommandChecks {
         ShellCommand result = ShellCommand.run(line, limit);
         EnvironmentException.refuse(
             result.status() != 0,
-            "no fault was injected: on %s, %s; the check %s; %s"
-                .formatted(name, check.problem(), result.outcome(), check.remedy()));
+            "cannot inject faults on %s: %s; %s. Assay's test command %s"
+                .formatted(name, check.problem(), check.remedy(), result.outcome()));
       }
     }
   }
@@ -125,7 +124,7 @@ public final class CommandChecks {
       ShellCommand result = ShellCommand.run(proof, limit);
       EnvironmentException.refuse(
           result.status() != FaultCommands.NOT_IN_EFFECT,
-          "no fault was injected: on %s, %s.proof must exit with 1 while the node runs, but %s"
+          "cannot inject faults on %s: the command %s.proof must exit with 1 (no fault), but %s"
               .formatted(name, kind, result.text()));
     }
   }

@@ -106,7 +106,7 @@ public final class CommandFaults implements FaultFamily {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
         return Evidence.unproven(
-            "not injected: before the fault, the proof command must exit with 1, but %s"
+            "not injected: the proof command must first exit with 1 (no fault), but %s"
                 .formatted(before.text()));
       }
     }
@@ -136,7 +136,9 @@ public final class CommandFaults implements FaultFamily {
       }
       Evidence seen = await(node, NOT_IN_EFFECT, "", deadline);
       if (!seen.proven() && has(node, PROOF)) {
-        return failed(node, done + seen.proof() + "; if healing is slow, raise --fault-timeout");
+        String hint =
+            ", but must exit with 1 (no fault); if healing is slow, raise --fault-timeout";
+        return failed(node, done + seen.proof() + hint);
       }
       String refused = awaitEndpoint(node, deadline);
       if (!refused.isEmpty()) {
@@ -184,15 +186,15 @@ public final class CommandFaults implements FaultFamily {
       throws IOException, InterruptedException {
     if (!has(node, PROOF)) {
       return Evidence.unproven(
-          "no --fault-command %s.proof is given to verify the fault".formatted(node.kind()));
+          "nothing was verified: give --fault-command %s.proof=COMMAND".formatted(node.kind()));
     }
     ShellCommand proof = run(node, PROOF, deadline);
     while (proof.status() != expected) {
       String id = idBefore.isEmpty() ? "" : id(node, deadline);
       if (!id.isEmpty() && !id.equals(idBefore)) {
         String text =
-            "%s was restarted at once: its id changed from %s to %s"
-                .formatted(node.name(), idBefore, id);
+            "%s was restarted at once: the output of its %s.id command changed from %s to %s"
+                .formatted(node.name(), node.kind(), idBefore, id);
         return new Evidence(true, text, Map.of());
       }
       if (!pause(deadline)) {
@@ -281,6 +283,6 @@ public final class CommandFaults implements FaultFamily {
     if (!line(node, HEAL).equals("true")) {
       return line(node, HEAL);
     }
-    return "# no command: its controller must restart " + node.name();
+    return "# nothing to run: wait for " + node.name() + " to be restarted automatically";
   }
 }

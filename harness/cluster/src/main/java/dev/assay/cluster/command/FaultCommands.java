@@ -125,7 +125,7 @@ public record FaultCommands(Map<String, String> commands) {
     Map<ActionKind, String> lacking = new TreeMap<>();
     POSSIBLE.stream()
         .filter(kind -> !commands.containsKey(kind.word()))
-        .forEach(kind -> lacking.put(kind, "no --fault-command is given for this fault"));
+        .forEach(kind -> lacking.put(kind, "it needs its own --fault-command"));
     if (deletesPods()) {
       lacking.replace(
           ActionKind.KILL,

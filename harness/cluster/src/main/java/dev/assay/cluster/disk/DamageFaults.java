@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class DamageFaults implements FaultFamily {
   static final Set<ActionKind> KINDS = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
 
-  private static final String NOTHING = " has no file whose corruption the server must detect";
+  private static final String NOTHING =
+      " has no data to damage (Assay damages only data that the server must verify)";
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
@@ -58,7 +59,7 @@ final class DamageFaults implements FaultFamily {
       Set<Integer> holders = processes.holders(name, action.id());
       NodeDisk disk = Objects.requireNonNull(disks.get(name), name);
       if (!holders.isEmpty()) {
-        return Evidence.unproven(name + " is kept down by fault " + holders);
+        return Evidence.unproven(name + " is kept down by other faults, with ids " + holders);
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
       if (Damage.places(disk, system.durableFiles(disk.files()), flip).isEmpty()) {
@@ -82,7 +83,7 @@ final class DamageFaults implements FaultFamily {
             : Optional.empty();
     boolean there = damage.isPresent() && damage.get().sign().holds();
     Map<String, Object> details = damage.map(Damage::details).orElse(Map.of());
-    seen.add(damage.map(own -> "on " + name + " " + own.what()).orElse(name + NOTHING));
+    seen.add(damage.map(own -> "on " + name + ", " + own.what()).orElse(name + NOTHING));
     NodeFaults.Tried tried = processes.tryStart(name, action.id());
     if (damage.isPresent() && tried == NodeFaults.Tried.HELD) {
       var _ = damage.get().undo();
@@ -97,7 +98,7 @@ final class DamageFaults implements FaultFamily {
               case DOES_NOT_ANSWER -> " does not respond after a restart with the damaged file";
               case HELD -> " is kept down by another fault and has not read the file";
             });
-    return new Evidence(there && tried != NodeFaults.Tried.HELD, String.join(", ", seen), details);
+    return new Evidence(there && tried != NodeFaults.Tried.HELD, String.join("; ", seen), details);
   }
 
   @Override
@@ -116,7 +117,7 @@ final class DamageFaults implements FaultFamily {
             case SHOWN -> "the file of " + each.getKey() + " is restored";
             case REPLACED -> each.getKey() + " has replaced the damaged data itself";
             case CONTINUED ->
-                each.getKey() + " has written to the damaged file, so the file cannot be restored";
+                each.getKey() + " has written to the damaged file, so Assay cannot undo the damage";
           });
     }
     for (String name : action.nodes()) {
@@ -131,7 +132,7 @@ final class DamageFaults implements FaultFamily {
     if (!left.isEmpty()) {
       details.put(Events.HARNESS_FAILED, true);
     }
-    return new Evidence(left.isEmpty() && again.proven(), String.join(", ", seen), details);
+    return new Evidence(left.isEmpty() && again.proven(), String.join("; ", seen), details);
   }
 
   /**
@@ -197,7 +198,7 @@ final class DamageFaults implements FaultFamily {
       return new Damage(
           disk,
           action.id(),
-          "bit %d of byte %d of %s is flipped".formatted(bit, offset, name),
+          "bit %d of byte %d of the file %s is flipped".formatted(bit, offset, name),
           place.details(),
           () -> !Arrays.equals(before, disk.access().read(name, offset, 1)));
     }
@@ -209,7 +210,7 @@ final class DamageFaults implements FaultFamily {
       return new Damage(
           disk,
           action.id(),
-          "%s is truncated to %d bytes (from %d)".formatted(name, end, before),
+          "the file %s is truncated to %d bytes (from %d)".formatted(name, end, before),
           Map.of(),
           () -> disk.access().size(name) == end && end < before);
     }

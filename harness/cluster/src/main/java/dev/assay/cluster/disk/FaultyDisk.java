@@ -120,7 +120,7 @@ final class FaultyDisk implements FuseOperations {
     } catch (NotDirectoryException _) {
       return -errno.enotdir();
     } catch (IOException | RuntimeException e) {
-      LOG.warn("a call to the disk failed", e);
+      LOG.warn("a node's file operation failed in Assay's FUSE file system; returning EIO", e);
       return -errno.eio();
     }
   }

@@ -44,7 +44,7 @@ final class NamedCalls {
       String[] parts = text.split(":", 2);
       if (parts.length != 2 || !CALLS.contains(parts[0]) || parts[1].isEmpty()) {
         throw new IllegalArgumentException(
-            "%s must be CALL:FILE, where CALL is one of %s".formatted(text, CALLS));
+            "the disk call %s must be CALL:FILE, with CALL one of %s".formatted(text, CALLS));
       }
       return new Pattern(parts[0], FileSystems.getDefault().getPathMatcher("glob:" + parts[1]));
     }

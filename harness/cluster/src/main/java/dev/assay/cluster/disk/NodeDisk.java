@@ -187,9 +187,9 @@ public final class NodeDisk implements AutoCloseable {
       putBack(mount);
     } catch (IOException | TimeoutException e) {
       LOG.warn(
-          "cannot move the node's data back to {} from the sibling folder {}: {}",
+          "cannot move the node's data from {} back to {}: {}",
+          mount.resolveSibling(BACKING),
           mount,
-          BACKING,
           e.toString());
     }
   }

@@ -161,7 +161,7 @@ public final class NodeDisks implements AutoCloseable {
       }
       for (String name : action.nodes()) {
         if (!disk(name).calls().used()) {
-          return Evidence.unproven(name + " has no file in its folder " + NodeDisk.DATA);
+          return Evidence.unproven(name + " has no file in its " + NodeDisk.DATA + "/ folder");
         }
       }
       return switch (action.kind()) {
@@ -231,15 +231,15 @@ public final class NodeDisks implements AutoCloseable {
       Map<String, Object> details = new TreeMap<>(killed.details());
       for (String name : action.nodes()) {
         if (processes.node(name).running().isPresent()) {
-          return new Evidence(false, killed.proof() + "; so its disk was not changed", details);
+          return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
         }
         FileNames.Loss loss = disk(name).calls().lose(dice);
         details.put(name + " bytes lost", loss.bytes());
         seen.add(
             loss.bytes() + loss.names() == 0
                 ? "all data on the disk of " + name + " had been synced"
-                : "%d unsynced bytes in %d files and %d unsynced directory changes were lost on %s"
-                    .formatted(loss.bytes(), loss.files(), loss.names(), name));
+                : "%s lost %d unsynced bytes (files affected: %d; directory changes lost: %d)"
+                    .formatted(name, loss.bytes(), loss.files(), loss.names()));
       }
       return new Evidence(
           killed.proven(), killed.proof() + "; " + String.join(", ", seen), details);
@@ -310,7 +310,7 @@ public final class NodeDisks implements AutoCloseable {
         throws IOException, InterruptedException {
       boolean holds = action.kind() == ActionKind.DISK_SLOW;
       if (!holds && action.kind() != ActionKind.DISK_ERROR) {
-        return Evidence.unproven(action.kind() + " cannot be triggered by a disk call (at=)");
+        return Evidence.unproven("at= needs disk-slow or disk-error, not " + action.kind());
       }
       if (!holds) {
         excuse(action);

@@ -124,13 +124,14 @@ final class BorrowedContainers implements NodeContainers {
     InspectContainerResponse seen = engine.inspect(id);
     Map<String, ContainerNetwork> networks = seen.getNetworkSettings().getNetworks();
     String policy = seen.getHostConfig().getRestartPolicy().getName();
+    String container = "the container " + seen.getName().replaceFirst("^/", "");
     Arguments.refuse(
         networks.size() != 1 || networks.containsKey("host") || networks.containsKey("none"),
-        seen.getName() + " must be on one bridge network, so that its links can be cut");
+        container + " must be on exactly one bridge network, so that Assay can cut its links");
     Arguments.refuse(
         Boolean.TRUE.equals(seen.getHostConfig().getAutoRemove())
             || !Set.of("", "no").contains(policy),
-        seen.getName()
+        container
             + " must stay down when killed, until Assay restarts it: turn off its restart"
             + " policy and automatic removal");
     return networks.values().iterator().next();

@@ -99,7 +99,7 @@ public record ComposeFile(List<String> compose, JsonNode project) {
     }
     if (ports.size() != 1 || !ports.iterator().next().matches("\\d{1,5}")) {
       throw new IllegalArgumentException(
-          "the services %s must list the same client port first in ports or expose, not %s;"
+          "the services %s need the same first port under ports: or expose:, but have %s;"
                   .formatted(nodeServices(), ports)
               + " if only some services are nodes, give those the label "
               + NODE_LABEL);
@@ -116,9 +116,8 @@ public record ComposeFile(List<String> compose, JsonNode project) {
           .forEachEntry((name, each) -> {
             if (each.path("external").asBoolean(false)) {
               throw new IllegalArgumentException(
-                  name
-                      + " is declared external, and a run must not change shared resources: let the"
-                      + " Compose file create it");
+                  "%s.%s is external, so a run must not change it: let Compose create it"
+                      .formatted(kind, name));
             }
             labels.forEach(((ObjectNode) each).withObjectProperty("labels")::put);
             ((ObjectNode) each).remove("name");

@@ -170,7 +170,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   @Override
   public synchronized Life start() throws IOException {
     if (retired) {
-      throw new IOException("the cluster is being closed");
+      throw new IOException("Assay is already stopping the nodes");
     }
     if (running().isPresent()) {
       throw new IllegalStateException(name() + " is already running");

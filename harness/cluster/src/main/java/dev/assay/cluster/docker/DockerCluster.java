@@ -179,7 +179,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     String missing = system.missing(settings);
     return new EnvironmentException(
         missing.isEmpty()
-            ? system.name() + " has no container image: use --cluster process"
+            ? "the system " + system.name() + " has no container image: use --cluster process"
             : missing);
   }
 
@@ -231,7 +231,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   private static String networkLacks() {
     List<String> lacks = new ArrayList<>();
     if (new UnixSystem().getUid() != 0) {
-      lacks.add("root, to enter the network namespaces of nodes");
+      lacks.add("root privileges (to enter the network namespaces of nodes)");
     }
     if (!Program.isThere("nsenter") || !Program.isThere("unshare")) {
       lacks.add("the programs nsenter and unshare (package util-linux)");
@@ -239,7 +239,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     if (!Program.isThere("iptables-restore")) {
       lacks.add("the program iptables-restore (package iptables)");
     }
-    return lacks.isEmpty() ? "" : "it needs " + String.join(", and ", lacks);
+    return lacks.isEmpty() ? "" : "it needs " + String.join(" and ", lacks);
   }
 
   /**

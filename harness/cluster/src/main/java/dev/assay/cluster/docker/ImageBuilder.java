@@ -64,7 +64,7 @@ public final class ImageBuilder {
     }
     if (image.empty()) {
       throw new IOException(
-          "an image of " + image.name() + " needs jars or a program, but none is given");
+          "cannot build the image " + image.name() + ": the system names no jars or program");
     }
     String tag = tag(image, System.getProperty("java.runtime.version", ""));
     String name = image.name() + ":" + tag;
@@ -341,7 +341,7 @@ public final class ImageBuilder {
           long header = first + (long) i * size;
           if (header < 0 || header > file.limit() - Integer.BYTES) {
             throw new IOException(
-                program + ": the ELF program headers are not at the start of the file");
+                program + " cannot go into an image: Assay cannot find its ELF program headers");
           }
           if (file.getInt((int) header) == LOADER) {
             return true;

@@ -49,7 +49,7 @@ public final class EvidenceText {
   /** Describes the control probes over the links that were not cut. */
   public static String control(List<? extends Timed> control) {
     if (control.isEmpty()) {
-      return "; no uncut link was available for comparison";
+      return "; there was no uncut link to test as a control";
     }
     List<Link> dead = control.stream().filter(r -> !r.arrived()).map(Timed::link).toList();
     return dead.isEmpty()

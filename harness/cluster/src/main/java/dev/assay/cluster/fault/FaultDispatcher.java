@@ -29,7 +29,7 @@ public final class FaultDispatcher implements AutoCloseable {
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
   private static final Evidence HALTED =
-      Evidence.unproven("skipped, because an earlier fault could not be healed");
+      Evidence.unproven("not injected, because an earlier fault could not be healed");
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

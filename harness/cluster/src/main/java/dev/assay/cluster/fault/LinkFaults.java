@@ -145,7 +145,7 @@ public final class LinkFaults implements FaultFamily {
       boolean silent = dead.stream().noneMatch(LinkProbes.Result::arrived);
       boolean alive = control.stream().allMatch(LinkProbes.Result::arrived);
       String proof =
-          "%s on the cut links (%s) for %d ms, with %d test and %d server connections open%s"
+          "%s on the cut links (%s) for %d ms (open connections: %d of Assay, %d of the system)%s"
               .formatted(
                   silent && moved == 0 ? "no bytes passed" : "data passed (" + moved + " bytes)",
                   EvidenceText.links(action.links()),
@@ -217,8 +217,8 @@ public final class LinkFaults implements FaultFamily {
       boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
       return new Evidence(
           gone && !ends.isEmpty() && seen == probes.size(),
-          ("%d connections on the links (%s) were reset, and %d of their sockets remain open; %d of"
-                  + " Assay's %d test connections were reset")
+          ("%d connections of the system on the links (%s) were reset (sockets still open: %d); %d"
+                  + " of Assay's %d test connections were reset")
               .formatted(
                   ends.size(),
                   EvidenceText.links(action.links()),
@@ -293,15 +293,15 @@ public final class LinkFaults implements FaultFamily {
       long stalls = seen.stream().filter(LinkProbes.Watch::late).count();
       boolean calm = LinkProbes.below(before, _ -> late);
       String proof =
-          ("on the links (%s) with %d %% loss, Assay sent %d test messages: %d were over 200 ms"
-                  + " late, and %d test connections were reset%s; before the fault, %s")
+          ("on the links (%s) with %d %% loss, Assay sent %d test messages: %d came over 200 ms"
+                  + " late (a sign of loss; connections reset: %d)%s; before the fault, %s")
               .formatted(
                   EvidenceText.links(open),
                   loss.percent(),
                   seen.stream().mapToInt(LinkProbes.Watch::tokens).sum(),
                   stalls,
                   seen.stream().filter(LinkProbes.Watch::reset).count(),
-                  each ? "" : ", but some links lost nothing",
+                  each ? "" : ", but some links showed no loss",
                   (calm ? "none was late" : "some were late too") + EvidenceText.slowest(before));
       return new Evidence(each && calm, proof, details(proxy.lost(action.id())));
     }
@@ -320,7 +320,7 @@ public final class LinkFaults implements FaultFamily {
         calm = seen.stream().allMatch(watch -> !watch.lost() && watch.tokens() == CALM);
       } while (!calm && !deadline.passed());
       String proof =
-          "%s; the fault dropped %d TCP segments and reset %d connections"
+          "%s; while active, the fault dropped %d TCP segments (connections reset: %d)"
               .formatted(
                   sound.isEmpty()
                       ? "not measured: another fault keeps the same links cut or lossy"
@@ -373,9 +373,9 @@ public final class LinkFaults implements FaultFamily {
       List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
       long fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min().orElse(-1);
       String proof =
-          "with %d bytes per message and a limit of %d bytes/s, %s"
+          "%s (message size: %d bytes; bandwidth limit: %d bytes/s)"
               .formatted(
-                  size(action), rate(action), EvidenceText.times(open, before, after, "now"));
+                  EvidenceText.times(open, before, after, "during it"), size(action), rate(action));
       long delayed =
           open.stream().mapToLong(link -> proxy.gate(link).leastDelayNanos()).min().orElse(0);
       boolean proven = fastest >= least(action) + delayed && LinkProbes.below(before, most);

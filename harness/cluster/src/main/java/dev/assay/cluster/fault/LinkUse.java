@@ -34,14 +34,14 @@ public final class LinkUse {
       return with(
           probes, false, "the system never used the cut links", Events.IDLE, Events.IDLE_CUT);
     }
-    String why =
-        "no link %s ever carried a byte".formatted(peers ? "between nodes" : "of a client");
+    String why = "Assay never saw traffic %s".formatted(peers ? "between nodes" : "from clients");
     return with(probes, false, why, Events.IDLE, Events.IDLE_ALL);
   }
 
   private static Evidence with(
       Evidence probes, boolean proven, String why, String field, String value) {
-    return new Evidence(proven, why + "; Assay's own test: " + probes.proof(), probes.details())
+    return new Evidence(
+            proven, why + ", so the cut tested nothing; " + probes.proof(), probes.details())
         .with(field, value);
   }
 }

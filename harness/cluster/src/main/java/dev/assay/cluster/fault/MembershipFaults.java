@@ -113,7 +113,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
     List<String> now = askOthers(name, LIST_LIMIT, other -> complete(other, name));
     processes.node(name).endExcuse(action.id());
     String list =
-        now == null ? "no member list has the node" : "the members are " + String.join(", ", now);
+        now == null ? "no node lists it as a member" : "the members are " + String.join(", ", now);
     return new Evidence(
         now != null && started.proven() && processes.node(name).running().isPresent(),
         started.proof().isEmpty() ? list : started.proof() + "; " + list,

@@ -307,7 +307,7 @@ public final class NodeFaults implements FaultFamily {
               + switch (came) {
                 case ANSWERS -> " and responded after " + millis + " ms";
                 case ALONE -> " and cannot respond until a majority is running";
-                case STALLED -> " and is blocked in a disk call";
+                case STALLED -> ", but a disk fault is blocking it";
                 case NOT -> fate(node, life);
               });
       details.put(node.name(), came == NodeHealth.Started.ANSWERS ? millis : -1L);
@@ -322,9 +322,9 @@ public final class NodeFaults implements FaultFamily {
     for (FaultyNode node : named(action)) {
       Set<Integer> others = holders(node.name(), action.id());
       if (!faults(killed, node.name()).remove(action.id())) {
-        seen.add(node.name() + " was not killed by this fault");
+        seen.add(node.name() + " needs no restart: this fault did not kill it");
       } else if (!others.isEmpty()) {
-        seen.add(node.name() + " stays down due to fault " + others);
+        seen.add(node.name() + " stays down due to other faults, with ids " + others);
       } else {
         try {
           if (!ended(node)) {

@@ -20,8 +20,7 @@ public record NodeHealth(SystemUnderTest system) {
   private static final int LOG_BYTES = 1_000;
 
   private static final String FOREGROUND = ": run the server in the foreground";
-  private static final String LEFT =
-      "; the server has detached from its original process" + FOREGROUND;
+  private static final String LEFT = "; it had daemonized" + FOREGROUND;
 
   public NodeStatus status(FaultyNode node) {
     return node.listens()
@@ -74,7 +73,7 @@ public record NodeHealth(SystemUnderTest system) {
   }
 
   private static String withLog(FaultyNode node) {
-    return "; " + node.log() + " ends: " + logEnd(node);
+    return "; last lines of " + node.log() + ": " + logEnd(node);
   }
 
   private static String ended(FaultyNode.Life life) {
@@ -82,7 +81,8 @@ public record NodeHealth(SystemUnderTest system) {
     if (exit.isEmpty()) {
       return "ended" + LEFT;
     }
-    return "exited with status " + exit.getAsInt() + (exit.getAsInt() == 0 ? FOREGROUND : "");
+    String hint = exit.getAsInt() == 0 ? " and may have daemonized" + FOREGROUND : "";
+    return "exited with status " + exit.getAsInt() + hint;
   }
 
   /** The outcome of a node's start. */

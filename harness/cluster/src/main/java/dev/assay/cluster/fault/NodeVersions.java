@@ -26,7 +26,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     Map<String, String> present = new TreeMap<>();
     Map<String, String> named = new TreeMap<>();
     settings.forEach((name, value) -> {
-      Arguments.refuse(name.equals(OLDER), "the setting " + OLDER + " needs a key after the dot");
+      Arguments.refuse(name.equals(OLDER), "--set older. needs a key: use --set older.KEY=VALUE");
       if (name.startsWith(OLDER)) {
         named.put(name.substring(OLDER.length()), value);
       } else {

@@ -93,7 +93,7 @@ public final class ProxyBypass {
       }
       if (untraced(seen).contains(listener)) {
         return Optional.of(
-            "%s accepts short-lived connections on TCP port %d, probably from another node"
+            "another node probably makes short-lived connections to %s on TCP port %d"
                 .formatted(seen.owner(listener), listener.local().getPort()));
       }
     }

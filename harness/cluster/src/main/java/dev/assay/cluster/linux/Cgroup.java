@@ -113,13 +113,13 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
       List<String> handed =
           List.of(Files.readString(ROOT.resolve("cgroup.subtree_control")).strip().split(" "));
       if (!handed.containsAll(List.of(CPU, MEMORY))) {
-        return "it needs the controllers cpu and memory enabled in "
+        return "it needs the cpu and memory cgroup controllers enabled in "
             + ROOT.resolve("cgroup.subtree_control");
       }
     }
     return parents().stream().allMatch(Files::isWritable)
         ? ""
-        : "it needs root to create a cgroup in " + ROOT;
+        : "it needs root privileges to create a cgroup in " + ROOT;
   }
 
   /** Creates an empty cgroup. */

@@ -50,7 +50,7 @@ public final class NetworkNamespace {
     } catch (TimeoutException late) {
       answer.cancel(false);
       throw new IOException(
-          "a call timed out in the network namespace of process %d".formatted(pid), late);
+          "Assay timed out in the network namespace of node process " + pid, late);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failed) {
         throw failed;

@@ -25,7 +25,7 @@ public final class PacketQueue implements AutoCloseable {
 
   private PacketQueue() throws IOException {
     if (!socket.isOpen()) {
-      throw new IOException("the kernel has no netfilter socket");
+      throw new IOException("cannot open a netfilter socket to delay packets");
     }
     // A smaller buffer works too: packets that do not fit pass.
     socket.growReceiveBuffer(RECEIVE_BUFFER_BYTES);

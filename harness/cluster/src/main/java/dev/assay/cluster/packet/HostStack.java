@@ -100,7 +100,7 @@ public final class HostStack extends LocalStack {
   @Override
   void filter(long pid, List<PacketRule> rules) throws IOException, InterruptedException {
     if (closed) {
-      throw new IOException("the host is being cleaned up");
+      throw new IOException("cannot change packet rules: the run is ending on this host");
     }
     List<PacketRule> queued =
         rules.stream().filter(rule -> rule.kind() == PacketRule.Kind.QUEUE).toList();

@@ -125,7 +125,7 @@ public final class NetworkFaults implements FaultFamily {
               ("%s on the cut links (%s) for %d ms, with %d test connections; the packet filter"
                       + " dropped %d packets, %d of them sent by the servers%s")
                   .formatted(
-                      silent ? "nothing passed" : "Assay could not confirm that nothing passed",
+                      silent ? "nothing passed" : dead.isEmpty() ? "no test ran" : "data passed",
                       EvidenceText.links(links),
                       SILENCE.toMillis(),
                       dead.size(),
@@ -156,12 +156,12 @@ public final class NetworkFaults implements FaultFamily {
           boolean alive = seen.stream().allMatch(LinkProbe::arrived);
           String proof =
               seen.isEmpty()
-                  ? "packet rules removed; no link was tested: each is still cut or has a node down"
+                  ? "cut removed; no link was tested, since each has another cut or a node down"
                   : EvidenceText.reachable(seen.stream().map(LinkProbe::link).toList(), seen);
           Map<String, Object> details = EvidenceText.matrix(seen);
           details.put(OF_SERVERS, dropped);
           return new Evidence(
-              alive, proof + "; the cut dropped " + dropped + " packets of the servers", details);
+              alive, proof + "; the cut had dropped " + dropped + " server packets", details);
         });
   }
 
@@ -349,8 +349,12 @@ public final class NetworkFaults implements FaultFamily {
                   EvidenceText.millis(least),
                   before.probes().isEmpty()
                       ? ""
-                      : ", compared with those before the fault"
-                          + EvidenceText.slowest(before.probes()),
+                      : "; before the fault, at most "
+                          + EvidenceText.millis(
+                              before.probes().stream()
+                                  .mapToLong(LinkProbe::nanos)
+                                  .max()
+                                  .orElse(-1)),
                   held);
       Map<String, Object> details = EvidenceText.matrix(seen);
       details.put("held", held);
@@ -390,7 +394,7 @@ public final class NetworkFaults implements FaultFamily {
                       EvidenceText.links(looked),
                       sound ? "arrive normally again" : "are still late or lost",
                       EvidenceText.slowest(seen),
-                      lossy ? " (" + DatagramLossProbe.SENT + " datagrams per link)" : "");
+                      lossy ? " (" + DatagramLossProbe.SENT + " were sent per link)" : "");
       Map<String, Object> details = lossy ? arrivals(volleys) : EvidenceText.matrix(seen);
       return new Evidence(sound, proof, details);
     }

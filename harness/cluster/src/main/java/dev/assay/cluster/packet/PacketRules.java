@@ -114,7 +114,7 @@ public final class PacketRules {
       return "it needs " + what + " in the kernel";
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "interrupted while checking whether the kernel has " + what;
+      return "Assay was interrupted while checking the kernel for " + what;
     }
   }
 

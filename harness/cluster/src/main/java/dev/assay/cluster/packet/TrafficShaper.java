@@ -74,7 +74,7 @@ final class TrafficShaper implements AutoCloseable {
       }
       step();
     } catch (RuntimeException e) {
-      LOG.error("packet delaying failed for pid {}, so its packets now pass at once", pid, e);
+      LOG.error("cannot delay the packets of node process {}; they now pass undelayed", pid, e);
     } finally {
       release();
     }

@@ -135,7 +135,7 @@ final class NodeProcess implements FaultyNode {
   @Override
   public synchronized ServerLifetime start() throws IOException, InterruptedException {
     if (retired) {
-      throw new IOException("the cluster is being closed");
+      throw new IOException("Assay is already stopping the nodes");
     }
     if (life != null && life.running()) {
       throw new IllegalStateException(name() + " is already running");

@@ -151,7 +151,7 @@ public final class LinkProxy implements AutoCloseable {
           RouteListener entrance = bySource.get(socket.getInetAddress().getHostAddress());
           if (entrance == null) {
             socket.close();
-            throw new IOException(socket.getInetAddress() + " is not the address of a node");
+            throw new IOException("no node has the IP " + socket.getInetAddress().getHostAddress());
           }
           entrance.serve(socket);
         };

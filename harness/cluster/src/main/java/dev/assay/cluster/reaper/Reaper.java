@@ -176,8 +176,8 @@ public final class Reaper {
     long pid = process.pid();
     var _ = Signal.KILL.to(pid);
     boolean gone = Deadline.in(LIMIT).poll(() -> !ProcessTable.lives(pid, process.startTicks()));
-    String what = "process " + pid + " (" + name + ") of the dead run recorded in " + file;
-    done.add(gone ? "killed " + what : what + " could not be killed");
+    String what = "leftover process " + pid + " (" + name + ") of a dead run (see " + file + ")";
+    done.add(gone ? "killed " + what : "could not kill " + what);
     return gone;
   }
 }

@@ -162,7 +162,7 @@ public final class ResourceFaults implements FaultFamily {
               }
             });
     return felt.evidence((name, times) ->
-        "%s is limited to %d %% of one core, and the kernel throttled it in %d periods of 100 ms"
+        "%s is limited to %d %% of one core, and the kernel throttled it %d times"
             .formatted(name, percents.get(name), times));
   }
 
@@ -184,7 +184,7 @@ public final class ResourceFaults implements FaultFamily {
                 limits.computeIfPresent(
                     name, (_, limit) -> tighter(action.id(), name, group, limit)));
     return felt.evidence((name, times) ->
-        "%s is limited to %s of memory, and hit the limit %s"
+        "the memory of %s is limited to %s, and it hit the limit %s"
             .formatted(
                 name,
                 limits.get(name),

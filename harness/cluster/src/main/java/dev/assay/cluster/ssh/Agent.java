@@ -181,7 +181,7 @@ final class Agent implements AgentCalls {
       hosted().reporter().flush();
       return evidence;
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the fault timed out on this host", e);
+      throw new IOException("injecting or healing the fault failed or timed out on the host", e);
     }
   }
 

@@ -204,7 +204,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
                 () -> {
                   boolean silent = tunnel.errors().contains("not responding");
                   Duration since = silent ? SSH_SILENCE : Duration.ofSeconds(1);
-                  lost(node, "the SSH tunnel for its clients has closed", since);
+                  lost(node, "the tunnel for client requests closed", since);
                 },
                 Thread::startVirtualThread);
   }

@@ -170,7 +170,7 @@ final class HostConnection {
     for (int count = 0; !line.toString().endsWith(AgentMain.GREETING); count++) {
       int next = ssh.process().getInputStream().read();
       if (next < 0 || count > MOST_BANNER_BYTES) {
-        throw new IOException("it never reported that it was ready");
+        throw new IOException("no ready message arrived from it over SSH");
       }
       line.append((char) next).delete(0, Math.max(0, line.length() - AgentMain.GREETING.length()));
     }

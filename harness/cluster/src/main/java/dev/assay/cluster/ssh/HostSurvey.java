@@ -68,7 +68,7 @@ record HostSurvey(
     }
     if (!address.matches("(?!127\\.)[\\d.]{7,15}")) {
       throw host.problem(
-          "the other hosts cannot reach it at '%s': give its IPv4 address, as in %s=10.0.0.1"
+          "other hosts cannot reach it at '%s': give its IPv4 address with --hosts %s=ADDRESS"
               .formatted(address, host.name()));
     }
     if (!directory.matches("/[\\w./@+-]+")) {

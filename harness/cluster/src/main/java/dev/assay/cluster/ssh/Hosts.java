@@ -40,7 +40,7 @@ public final class Hosts {
           .forEach((kind, why) ->
               lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
-    lacking.put(ActionKind.MEMBERSHIP, "membership changes are not supported with --hosts");
+    lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
     return connected.getFirst().capabilities.without(lacking);
   }
 
@@ -107,8 +107,8 @@ public final class Hosts {
           } catch (IOException e) {
             Path runs = each.survey.directory().resolve(Agent.RUNS);
             left.add(
-                "cannot collect files from host %s; they stay in %s until its next run: %s"
-                    .formatted(each.host().name(), runs, e.getMessage()));
+                "cannot collect files from host %s: %s; they stay in %s until the next run there"
+                    .formatted(each.host().name(), e.getMessage(), runs));
           }
         });
     return List.copyOf(left);
@@ -153,7 +153,7 @@ public final class Hosts {
           for (HostConnection from : hosts) {
             if (!from.equals(to) && !end(from).reaches(end(to))) {
               String why =
-                  ("%s cannot reach this host at %s: open ports 61000-61199 in the firewall, or"
+                  ("host %s cannot reach it at %s: open ports 61000-61199 in the firewall, or"
                           + " give another address with --hosts %s=ADDRESS")
                       .formatted(from.host().name(), to.survey.address(), to.host().name());
               problems.put(to.host(), to.host().problem(why));

@@ -102,7 +102,7 @@ final class NodeMirror {
   void write(String name, long offset, byte[] gzipped) throws IOException {
     Path file = folder.resolve(name).normalize();
     if (!NodeReporter.LOGS.contains(name) && !file.startsWith(folder.resolve(NodeDisk.DATA))) {
-      throw new IOException("a host sent a file that is neither a log nor node data: " + name);
+      throw new IOException("the host sent " + name + ", which is neither a log nor node data");
     }
     byte[] bytes;
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzipped))) {

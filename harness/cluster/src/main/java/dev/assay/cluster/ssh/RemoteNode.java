@@ -184,12 +184,12 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public String program() {
-    throw new UnsupportedOperationException("only the host's agent can upgrade " + name());
+    throw new UnsupportedOperationException("Assay bug: local upgrade of remote " + name());
   }
 
   @Override
   public void upgrade() {
-    throw new UnsupportedOperationException("only the host's agent can upgrade " + name());
+    throw new UnsupportedOperationException("Assay bug: local upgrade of remote " + name());
   }
 
   @Override

@@ -108,6 +108,6 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness) implements Sys
 
   @Override
   public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    throw new UnsupportedOperationException("clients run in the harness");
+    throw new UnsupportedOperationException("Assay bug: a client was opened on a remote host");
   }
 }

@@ -194,7 +194,7 @@ final class RpcChannel {
         }
       }
     } catch (IOException | RuntimeException e) {
-      close(e instanceof EOFException ? "it was closed" : e.toString());
+      close(e instanceof EOFException ? "the other end closed it" : e.toString());
     }
   }
 
@@ -216,7 +216,7 @@ final class RpcChannel {
       }
     } catch (IOException | InterruptedException e) {
       LOG.debug("cannot write to the SSH connection: {}", e.toString());
-      close("it was closed");
+      close("a write to it failed");
     }
   }
 

@@ -61,9 +61,9 @@ class CommandFaultsTest {
       delimiter = '|',
       textBlock =
           """
-          touch {node}        | true     | must exit with 1, but `true` exited with 0
-          touch {node}        | exit 255 | must exit with 1, but `exit 255` exited with 255
-          touch {node}        | ''       | no --fault-command kill.proof is given
+          touch {node}        | true     | exit with 1 (no fault), but `true` exited with 0
+          touch {node}        | exit 255 | exit with 1 (no fault), but `exit 255` exited with 255
+          touch {node}        | ''       | nothing was verified: give --fault-command kill.proof
           true                | false    | then `false` exited with 1
           echo denied; exit 3 | false    | exited with 3
           sleep 60            | false    | timed out

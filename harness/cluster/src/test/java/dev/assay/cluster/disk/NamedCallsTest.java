@@ -98,6 +98,6 @@ final class NamedCallsTest {
   @Test
   void whatNamesNoCallIsRefused() {
     assertThatThrownBy(() -> new NamedCalls().await(1, List.of("read:log.*"), false))
-        .hasMessageStartingWith("read:log.* must be CALL:FILE");
+        .hasMessageStartingWith("the disk call read:log.* must be CALL:FILE");
   }
 }

@@ -61,6 +61,6 @@ final class ComposeFileTest {
         .hasMessageStartingWith("web uses the host");
     ComposeFile file = of(PROJECT.replace("\"name\": \"precious\"", "\"external\": true"));
     assertThatThrownBy(() -> file.privateCopy(Map.of()))
-        .hasMessageStartingWith("data is declared external");
+        .hasMessageStartingWith("volumes.data is external");
   }
 }

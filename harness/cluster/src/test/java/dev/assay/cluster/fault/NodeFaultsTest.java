@@ -67,7 +67,7 @@ class NodeFaultsTest {
     assertThat(evidence.proven()).as(evidence.proof()).isFalse();
     assertThat(evidence.proof()).contains("n1 was already down");
     assertThat(impatient.heal(on(1, ActionKind.KILL, "n1")).proof())
-        .contains("stays down due to fault");
+        .contains("stays down due to other faults");
     assertThat(runs("n1")).isFalse();
   }
 

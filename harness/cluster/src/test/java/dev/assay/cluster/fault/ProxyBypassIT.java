@@ -81,7 +81,7 @@ final class ProxyBypassIT {
   @CsvSource({
     "tcp, lasting, n2 reaches n1 on TCP port %d",
     "tcp, short, n2 reaches n1 on TCP port %d",
-    "tcp, once, 'n1 accepts short-lived connections on TCP port %d, probably from another node'",
+    "tcp, once, 'another node probably makes short-lived connections to n1 on TCP port %d'",
     "udp, lasting, n2 reaches n1 on UDP port %d",
     "udp, once, datagrams reach n1 on UDP port %d",
     "unix, lasting, n2 reaches n1 on the Unix socket @talker-%d",

@@ -152,7 +152,7 @@ final class LeftServerIT {
     try (ProcessCluster cluster =
         ProcessCluster.open(quitting, 1, run, Map.of(), Set.of(), OptionalInt.empty())) {
       assertThat(LeftServerIT.<String>await(cluster::start))
-          .contains("n1", "detached from its original process: run the server in the foreground");
+          .contains("n1", "it had daemonized: run the server in the foreground");
     }
     assertThat(run.resolve("run.pid")).doesNotExist();
   }

@@ -46,6 +46,6 @@ final class ShipmentTest {
   void aHostCanWriteOnlyLogsAndData(String name) {
     NodeMirror mirror = new NodeMirror(folder.resolve("n1"), text -> text);
     assertThatThrownBy(() -> mirror.write(name, 0, new byte[0]))
-        .hasMessageStartingWith("a host sent a file that is neither a log nor node data");
+        .hasMessageMatching("the host sent .*, which is neither a log nor node data");
   }
 }

@@ -197,8 +197,8 @@ public final class EtcdSystem implements SystemUnderTest {
     for (String name : settings.keySet()) {
 
       if (flags.containsKey(name) || !FLAG.matcher(name).matches()) {
-        throw new IllegalArgumentException(
-            "cannot set etcd's flag " + name + ": Assay sets it, or the name is malformed");
+        String why = flags.containsKey(name) ? "Assay sets it" : "it is not a valid flag name";
+        throw new IllegalArgumentException("cannot set etcd's flag --" + name + ": " + why);
       }
     }
     USUAL.forEach(flags::put);
@@ -322,8 +322,8 @@ public final class EtcdSystem implements SystemUnderTest {
         Map.of(4, List.of(20, 42), 5, List.of(0, 28), 6, List.of(0, 9));
 
     private static final String KNOWN =
-        "etcd 3.4.20 to 3.4.41, 3.5.0 to 3.5.27 and 3.6.0 to 3.6.8 may answer a linearizable read"
-            + " with stale data when a leader is paused (etcd issue 20418)";
+        "Versions 3.4.20 to 3.4.41, 3.5.0 to 3.5.27 and 3.6.0 to 3.6.8 may answer a linearizable"
+            + " read with stale data when a leader is paused (etcd issue 20418)";
 
     private StaleReads() {}
 
@@ -338,7 +338,7 @@ public final class EtcdSystem implements SystemUnderTest {
           return KNOWN + ".";
         }
       }
-      return unread ? KNOWN + "; the version in this run is unknown." : "";
+      return unread ? KNOWN + ". Assay could not determine this run's version." : "";
     }
 
     /** A pre-release of the fixed version counts as affected. */

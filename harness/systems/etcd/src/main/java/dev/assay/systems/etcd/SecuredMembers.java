@@ -70,7 +70,7 @@ final class SecuredMembers {
   /** Logs in to every member, and reads a key. */
   void check() throws IOException {
     if (security.user().isEmpty() && !security.password().isEmpty()) {
-      throw new IllegalArgumentException("etcd needs --connect user=NAME with a password");
+      throw new IllegalArgumentException("a password for etcd also needs --connect user=NAME");
     }
     RangeRequest read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/assay")).build();
     for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {

@@ -105,7 +105,7 @@ final class EtcdSystemTest {
   void whatTheClusterDecidesCannotBeSet() {
     assertThatThrownBy(() -> new EtcdSystem().command(plan(Map.of("name", "x"))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("etcd's flag name");
+        .hasMessageContaining("etcd's flag --name");
     assertThatThrownBy(() -> new EtcdSystem().command(plan(Map.of("a b", "x"))))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -185,7 +185,7 @@ final class EtcdSystemTest {
   void whereNobodyKnowsTheVersionThatIsSaid(String version) {
     assertThat(cause(version, "pause"))
         .contains("3.5.0 to 3.5.27")
-        .contains("the version in this run is unknown");
+        .contains("could not determine this run's version");
   }
 
   @Test

@@ -95,7 +95,7 @@ public final class NatsSystem extends InstalledSystem {
     if (!syncsAlways) {
       unsupported.put(
           ActionKind.DISK_ERROR.word(),
-          "the fault may target a sync, and JetStream rarely syncs without --set "
+          "it can make fsync fail, but JetStream rarely calls fsync unless you add --set "
               + SYNC_INTERVAL
               + "=always");
     }
@@ -157,7 +157,8 @@ public final class NatsSystem extends InstalledSystem {
   @Override
   protected List<String> configure(NodePlan plan, String host) throws IOException {
     if (plan.numbers().size() > MOST_REPLICAS) {
-      throw new IllegalArgumentException("a stream has at most 5 replicas: give fewer --nodes");
+      throw new IllegalArgumentException(
+          "--nodes must be at most 5, the most replicas that a NATS stream can have");
     }
     replicas = plan.numbers().size();
     StringBuilder text = new StringBuilder(serverLines(plan.name(), host, plan.clientPort()));

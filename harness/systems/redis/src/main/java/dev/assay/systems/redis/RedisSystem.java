@@ -151,7 +151,7 @@ public final class RedisSystem extends InstalledSystem {
     String wait = Objects.requireNonNullElse(settings.remove(WAIT), Integer.toString(majority - 1));
     if (!wait.matches("[0-8]") || Integer.parseInt(wait) > plan.peers().size()) {
       throw new IllegalArgumentException(
-          "--set wait must be between 0 and the number of replicas, not " + wait);
+          "--set wait must be 0 to " + plan.peers().size() + " (the replica count), not " + wait);
     }
     awaited = Integer.parseInt(wait);
     plan.hosts().forEach((node, announced) -> nodes.put(announced, node));

@@ -35,13 +35,13 @@ record RunningRedis(RunningCluster cluster) {
     }
     if (masters != 1) {
       throw new IOException(
-          "--endpoints must name one Redis master and its replicas, but %d endpoints are masters"
+          "--endpoints must name one Redis master and its replicas, but names %d masters"
               .formatted(masters));
     }
     if (cluster.nodeFaults() && replicas >= cluster.nodes().size()) {
       throw new IllegalArgumentException(
-          "a fault may promote a Redis replica that is not among the --endpoints: name the master"
-              + " and all %d of its replicas".formatted(replicas));
+          "a fault may promote any Redis replica, so --endpoints must name all %d replicas"
+              .formatted(replicas));
     }
   }
 

@@ -109,7 +109,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   @Override
   public String knownCause(Violation violation) {
     if (violation.of("linearizable") && violation.mayBeReadFromOldLeader()) {
-      return "ZooKeeper's sync is not a quorum operation (ZOOKEEPER-1675): a leader that does not"
+      return "The sync request is not a quorum operation (ZOOKEEPER-1675): a leader that does not"
           + " yet know that it was deposed answers from its own data, so a read after a sync may be"
           + " stale.";
     }
@@ -119,7 +119,7 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     List<String> causes = new ArrayList<>();
     if (violation.after("power-loss")) {
       causes.add(
-          "ZooKeeper does not sync the snapshot that it writes when it begins to serve, so after a"
+          "A node does not fsync the snapshot that it writes when it begins to serve, so after a"
               + " power loss it may fail to start with \"No snapshot found, but there are log"
               + " entries\" (see ZOOKEEPER-3056).");
     }

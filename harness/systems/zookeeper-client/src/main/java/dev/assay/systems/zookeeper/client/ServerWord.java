@@ -52,7 +52,7 @@ public final class ServerWord {
 
   static NodeStatus parse(String answer) {
     if (answer.isBlank()) {
-      return new NodeStatus(false, "", -1, "an empty answer to srvr");
+      return new NodeStatus(false, "", -1, "its answer to the srvr command is empty");
     }
     // A server without a quorum prints no mode.
     String otherwise = answer.contains("not currently serving") ? "looking" : "";

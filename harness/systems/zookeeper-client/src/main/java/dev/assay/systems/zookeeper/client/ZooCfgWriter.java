@@ -39,7 +39,7 @@ public final class ZooCfgWriter {
       Map<String, String> decided, Map<String, String> usual, Map<String, String> settings) {
     for (String key : settings.keySet()) {
       Arguments.refuse(
-          decided.containsKey(key), key + " cannot be set: Assay sets it for the cluster");
+          decided.containsKey(key), "--set " + key + " is not allowed: Assay sets this key");
     }
     Map<String, String> keys = new LinkedHashMap<>(decided);
     keys.putAll(new TreeMap<>(usual));
