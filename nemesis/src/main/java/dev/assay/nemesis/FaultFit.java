@@ -81,19 +81,19 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     List<String> notes = new ArrayList<>();
     if (policy.paced()) {
       notes.add(
-          "faults last %s, with pauses of %s, in a run of %s"
+          "each fault lasts %s, with %s between faults; the run lasts %s"
               .formatted(
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
     } else if (usual.duration().leastMillis() > DURATION.mostMillis() && !spec.faults().isEmpty()) {
       int named = (int) spec.faults().stream().filter(run.faultWords()::contains).count();
       notes.add(
-          "faults are shorter than the declared failover time, because "
+          "faults were shortened and may end before the system fails over: "
               + noRoom(usual, spec, named));
     }
     if (!policy.keepsData() && !spec.faults().isEmpty()) {
       notes.add(
-          "limited: the system keeps no data across restarts, so each fault restarts at most a"
-              + " minority of the nodes, and begins only when all nodes serve");
+          "the system keeps no data across restarts, so a fault restarts at most a minority of the"
+              + " nodes, and begins only when all nodes are serving");
     }
     long flapping =
         run.plan().stream()
@@ -108,7 +108,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   }
 
   private static String noRoom(FaultPolicy policy, RunSpec spec, int named) {
-    return "a run of %s is too short for %s lasting %s, with pauses of %s: use --time-limit %s"
+    return "a run of %s is too short for %s lasting %s, spaced %s apart: use --time-limit %s"
         .formatted(
             TimeRange.text(spec.timeLimitMillis()),
             named > 1 ? named + " faults" : "a fault",

@@ -128,7 +128,7 @@ public final class FaultKinds {
       }
       // A reset is proven by the clients' connections too.
       if (!clients && (kind == FaultKind.ISOLATE_CLIENTS || kind == FaultKind.RESET)) {
-        return "the clients follow the leader over links that faults do not affect";
+        return "the clients follow the leader directly, bypassing the links that Assay can cut";
       }
       if (kind.cutsPeers() && !peers) {
         return "faults can affect only client links here, not links between nodes";
@@ -168,7 +168,7 @@ public final class FaultKinds {
     for (FaultKind kind : FaultKind.values()) {
       String lack =
           kind.leastNodes() > nodes
-              ? "it needs at least %d nodes".formatted(kind.leastNodes())
+              ? "at least %d nodes are needed".formatted(kind.leastNodes())
               : means.lack(kind, nodes).isEmpty() && !had.contains(kind.word())
                   ? why
                   : means.lack(kind, nodes);
@@ -199,7 +199,7 @@ public final class FaultKinds {
                 () -> new IllegalArgumentException(KnownNames.unknown("fault", word, known())));
     Arguments.refuse(
         kind.leastNodes() > nodes,
-        "the fault %s needs at least %d nodes, but there are %d"
+        "the fault %s needs at least %d nodes, but the cluster has %d"
             .formatted(word, kind.leastNodes(), nodes));
     String lack = means.lack(kind, nodes);
     Arguments.refuse(

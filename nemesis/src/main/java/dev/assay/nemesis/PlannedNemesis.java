@@ -157,7 +157,7 @@ public final class PlannedNemesis implements Nemesis {
             driver.post(() -> {
               if (node.isEmpty()) {
                 queue(begun.kind).release(begun.fault.id());
-                String why = "the trigger " + trigger.moment() + " did not occur within ";
+                String why = "the trigger '" + trigger.moment() + "' did not occur within ";
                 begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
               } else {
                 String hit = trigger.hitsMomentNode() ? node : "";
@@ -273,7 +273,7 @@ public final class PlannedNemesis implements Nemesis {
   public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
     @Nullable Active ended = active.remove(fault.id());
     if (ended == null) {
-      done.accept(notApplied(fault, "end", "the fault was not active"));
+      done.accept(notApplied(fault, "end", "nothing to heal: the fault was not active"));
       return;
     }
     ended.ending = true;
@@ -284,7 +284,7 @@ public final class PlannedNemesis implements Nemesis {
     }
     ended.answer(
         ended.action == null || ended.failed == null
-            ? notApplied(fault, "begin", "the fault ended before it took effect")
+            ? notApplied(fault, "begin", "the fault's time ran out before it took effect")
             : report(fault, "begin", ended.action, ended.failed));
     finish(ended, done);
   }

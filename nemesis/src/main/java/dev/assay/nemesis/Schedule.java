@@ -154,8 +154,8 @@ public final class Schedule {
       FaultPolicy policy) {
     if (timeLimit.isNegative() || timeLimit.isZero() || nodes.isEmpty()) {
       throw new IllegalArgumentException(
-          "a fault plan needs a positive time limit and nodes, not %s and %s"
-              .formatted(timeLimit, nodes));
+          "a fault plan needs a positive time limit (got %d ms) and at least one node (got %s)"
+              .formatted(timeLimit.toMillis(), nodes));
     }
     List<FaultKind> known =
         new ArrayList<>(kinds.stream().map(FaultKind::named).distinct().toList());
@@ -198,7 +198,8 @@ public final class Schedule {
       Seed seed) {
     if (lasts.compareTo(deadline) <= 0) {
       throw new IllegalArgumentException(
-          "a core fault of %s must outlast its deadline of %s".formatted(lasts, deadline));
+          "the fault 'core' lasts %d ms, but must last longer than its deadline of %d ms"
+              .formatted(lasts.toMillis(), deadline.toMillis()));
     }
     Map<String, Object> parameters = Parameters.draw(FaultKind.CORE, voters, seed.random());
     parameters.computeIfPresent(

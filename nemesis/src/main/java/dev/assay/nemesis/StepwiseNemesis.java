@@ -63,7 +63,7 @@ public final class StepwiseNemesis implements Nemesis {
   private void awaitTrigger(PlannedFault fault, Consumer<Map<String, Object>> done) {
     List<String> hit = nodes(fault, PlanStep.ROLES);
     if (hit.size() < fault.texts(PlanStep.ROLES).size()) {
-      inject(fault, "no nodes have the roles " + fault.texts(PlanStep.ROLES), done);
+      inject(fault, "no node was found for one of the roles " + fault.texts(PlanStep.ROLES), done);
     } else if (fault.parameters().get(PlanStep.WHEN) instanceof String when && !hit.isEmpty()) {
       cluster.awaitMoment(
           hit.getFirst() + " " + when,
@@ -90,7 +90,8 @@ public final class StepwiseNemesis implements Nemesis {
   public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
     PlannedNemesis own = nemeses.remove(fault.id());
     if (own == null) {
-      done.accept(PlannedNemesis.notApplied(fault, "end", "the fault was not active"));
+      done.accept(
+          PlannedNemesis.notApplied(fault, "end", "nothing to heal: the fault was not active"));
     } else {
       own.end(fault, whenServing(fault, PlanStep.REJOIN, done));
     }

@@ -102,7 +102,7 @@ final class Targets {
         return order;
       }
       throw new IllegalArgumentException(
-          "fault %d was planned for the nodes %s, but the cluster has %s"
+          "the fault with id %d was planned for the nodes %s, but the cluster has %s"
               .formatted(fault.id(), order, nodes));
     }
     return nodes;

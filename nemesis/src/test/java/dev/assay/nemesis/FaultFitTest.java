@@ -99,12 +99,12 @@ class FaultFitTest {
         .singleElement()
         .asString()
         .endsWith(
-            "is too short for a fault lasting 66s-90s, with pauses of 12s-24s: use --time-limit"
+            "is too short for a fault lasting 66s-90s, spaced 12s-24s apart: use --time-limit"
                 + " 289s");
     assertThatThrownBy(
             () -> fitted(new FaultFit(ASKED, true), usual, List.of("kill", "pause"), 3, 5, 1))
         .hasMessage(
-            "a run of 5s is too short for 2 faults lasting 2s-8s, with pauses of 500ms: use"
+            "a run of 5s is too short for 2 faults lasting 2s-8s, spaced 500ms apart: use"
                 + " --time-limit 18s");
   }
 

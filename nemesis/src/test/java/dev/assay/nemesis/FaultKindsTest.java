@@ -80,7 +80,7 @@ class FaultKindsTest {
   @Test
   void aKindThatIsNamedMustBePossible() {
     assertThatThrownBy(() -> FaultKinds.expand(List.of("partition-ring"), 2, ALL))
-        .hasMessage("the fault partition-ring needs at least 3 nodes, but there are 2");
+        .hasMessage("the fault partition-ring needs at least 3 nodes, but the cluster has 2");
     assertThatThrownBy(() -> FaultKinds.expand(List.of("pause"), 3, Set.of(ActionKind.KILL)))
         .hasMessage("the fault pause is not possible here: this cluster does not support it");
   }

@@ -244,6 +244,7 @@ class PlanOfAllKindsTest {
                 Duration.ofSeconds(9),
                 Duration.ofSeconds(10),
                 seed))
-        .hasMessage("a core fault of PT9S must outlast its deadline of PT10S");
+        .hasMessage(
+            "the fault 'core' lasts 9000 ms, but must last longer than its deadline of 10000 ms");
   }
 }

@@ -101,7 +101,7 @@ class TriggerTest {
     assertThat(answers.getFirst())
         .containsEntry("applied", false)
         .containsEntry("proven", false)
-        .containsEntry("proof", "the trigger acked did not occur within 2000 ms");
+        .containsEntry("proof", "the trigger 'acked' did not occur within 2000 ms");
     assertThat(cluster.asked).containsExactly("inject 1");
     cluster.passes("n1", "acked");
     end(waits);

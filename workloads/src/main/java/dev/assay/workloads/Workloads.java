@@ -59,7 +59,7 @@ public final class Workloads {
   public static String simulated(String name) {
     if (transactional().contains(name)) {
       throw new IllegalArgumentException(
-          "the reference server lacks the transactions for the workload " + name);
+          "the workload " + name + " needs transactions that the reference server lacks");
     }
     return named(name).name();
   }
