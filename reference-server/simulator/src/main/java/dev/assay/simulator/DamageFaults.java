@@ -60,9 +60,9 @@ final class DamageFaults extends WorldFaults {
 
   private void inEffect(String node, @Nullable Done done, Findings findings) {
     if (done == null) {
-      findings.expect(false, node + " has a file in which it must detect damage");
+      findings.expect(false, node + " has a file that is suitable for this damage");
     } else {
-      findings.expect(done.there(), "on %s %s".formatted(node, done.damage().what()));
+      findings.expect(done.there(), "on %s, %s".formatted(node, done.damage().what()));
       findings.mention(
           node + (down.down(node) ? " is down" : " is running") + " with the damaged file");
     }

@@ -62,7 +62,8 @@ final class DownNodes {
       findings.expect(!down(node), node + " is running again");
     } else {
       findings.expect(
-          !others.contains(fault), "%s is still kept down by faults %s".formatted(node, others));
+          !others.contains(fault),
+          "%s is still kept down by other faults: ids %s".formatted(node, others));
     }
   }
 

@@ -211,7 +211,7 @@ final class DurableHistory implements SimDisk.Watcher {
           floor = lastZxid;
         } else if (lastZxid != last() && excused < 0) {
           broken.accept(
-              "%s: a log segment continues from 0x%x, but the previous segment ends at 0x%x"
+              "%s: a log segment begins after zxid 0x%x, but the previous segment ends at 0x%x"
                   .formatted(node, lastZxid, last()));
         }
       }
@@ -271,8 +271,8 @@ final class DurableHistory implements SimDisk.Watcher {
     }
     if (floor > snapshot) {
       broken.accept(
-          ("a power loss now would leave %s with a gap: its log begins after 0x%x, but its newest"
-                  + " snapshot ends at 0x%x")
+          ("a power loss now would leave %s with a gap: its log begins after zxid 0x%x, but its"
+                  + " newest snapshot ends at 0x%x")
               .formatted(node, floor, snapshot));
     }
   }
@@ -330,7 +330,7 @@ final class DurableHistory implements SimDisk.Watcher {
         case LogRecord.Entry entry -> {
           if (!Zxid.follows(last, entry.zxid())) {
             broken.accept(
-                "%s: entry 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), last));
+                "%s: zxid 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), last));
           }
           marks.add(mark(entry));
           last = entry.zxid();
@@ -361,7 +361,7 @@ final class DurableHistory implements SimDisk.Watcher {
     private void committed(long zxid) {
       if (zxid > last) {
         broken.accept(
-            "%s: entry 0x%x is marked committed, but the log ends at 0x%x"
+            "%s: zxid 0x%x is marked committed, but the log ends at 0x%x"
                 .formatted(name, zxid, last));
       }
     }
@@ -382,8 +382,8 @@ final class DurableHistory implements SimDisk.Watcher {
       }
       if (nowAccepted < accepted || nowCurrent < current) {
         broken.accept(
-            "%s: the epochs go back from %d (accepted) and %d (current) to %d and %d"
-                .formatted(name, accepted, current, nowAccepted, nowCurrent));
+            "%s: an epoch decreases: accepted epoch from %d to %d, current epoch from %d to %d"
+                .formatted(name, accepted, nowAccepted, current, nowCurrent));
       }
       accepted = nowAccepted;
       current = nowCurrent;

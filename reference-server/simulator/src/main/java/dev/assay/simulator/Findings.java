@@ -30,7 +30,7 @@ final class Findings {
     if (!wrong.isEmpty()) {
       return new Evidence(false, "expected but not observed: " + String.join(", ", wrong), figures);
     }
-    String proof = seen.isEmpty() ? "there was nothing to check" : String.join(", ", seen);
+    String proof = seen.isEmpty() ? "the fault had no effect to observe" : String.join("; ", seen);
     return new Evidence(!seen.isEmpty(), proof, figures);
   }
 }

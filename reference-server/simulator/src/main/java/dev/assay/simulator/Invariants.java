@@ -49,7 +49,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     ensemble.observe(this);
     for (String node : on ? ensemble.names() : List.<String>of()) {
       boolean votes = ensemble.voters().contains(node);
-      Runnable lost = votes ? () -> requireQuorum(node, " has lost durable data") : () -> {};
+      Runnable lost = votes ? () -> requireQuorum(node, " lost durable data") : () -> {};
       var history = new DurableHistory(ensemble.node(node).simDisk(), node, this::broken, lost);
       if (votes) {
         voters.add(history);
@@ -66,7 +66,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     long holders = voters.stream().filter(each -> each.holds(newest, order.lastContent())).count();
     if (newest > 0 && holders <= voters.size() / 2) {
       broken(
-          "applied entry 0x%x is durable on only %d of %d voters when %s%s"
+          "applied zxid 0x%x is durable on only %d of %d voters after %s%s"
               .formatted(newest, holders, voters.size(), node, event));
     }
   }
@@ -77,7 +77,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       long bytes = ensemble.node(name).simDisk().log().delayOfLog();
       if (on && bytes > 0) {
         broken(
-            "a log sync on %s had to wait for %d bytes of snapshot writes".formatted(name, bytes));
+            "a log fsync on %s was blocked by %d bytes of snapshot writes".formatted(name, bytes));
       }
     }
     programs.forEach((node, program) -> {
@@ -109,7 +109,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
   @Override
   public void delivered(int node, long position, byte[] entry) {
     if (on && order.delivered(node, position, DurableHistory.checksum(entry))) {
-      requireQuorum(Ensemble.name(node), " applies it");
+      requireQuorum(Ensemble.name(node), " applied it");
     }
   }
 
@@ -250,7 +250,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     void sampled(int node, long position, Program program) {
       compare(digests, "state", node, position, program.digest());
       for (String wrong : program.inconsistencies()) {
-        broken("n%d at 0x%x: %s".formatted(node, position, wrong));
+        broken("n%d at zxid 0x%x: %s".formatted(node, position, wrong));
       }
     }
 
@@ -263,7 +263,7 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       Known before = known.putIfAbsent(position, new Known(sum, node));
       if (before != null && before.sum() != sum) {
         broken(
-            "at 0x%x the %s of n%d differs from that of n%d"
+            "at zxid 0x%x the %s of n%d differs from that of n%d"
                 .formatted(position, what, node, before.node()));
       }
     }
@@ -329,13 +329,13 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
     private void follow(int node, Cursor cursor, long position, int content) {
       if (cursor.next >= size || positions[cursor.next] != position) {
         broken.accept(
-            "n%d applies entry 0x%x where another node applied %s"
+            "n%d applies zxid 0x%x, but the next zxid that other nodes applied is %s"
                 .formatted(node, position, at(cursor.next)));
         cursor.next = countThrough(position);
       } else {
         if (contents[cursor.next] != content) {
           broken.accept(
-              "n%d applies a different entry at 0x%x than another node did"
+              "n%d applies a different entry at zxid 0x%x than another node did"
                   .formatted(node, position));
         }
         cursor.next++;
@@ -347,19 +347,20 @@ public final class Invariants implements DeliveryListener, Ensemble.Observer {
       Cursor cursor = cursors.computeIfAbsent(node, _ -> new Cursor());
       if (position < cursor.applied) {
         broken.accept(
-            "n%d goes back from 0x%x to a snapshot at 0x%x"
+            "n%d has applied zxid 0x%x, but restores an older snapshot, at zxid 0x%x"
                 .formatted(node, cursor.applied, position));
       }
       if (Arrays.binarySearch(positions, 0, size, position) < 0) {
         broken.accept(
-            "n%d restores a snapshot at 0x%x, which no node has applied".formatted(node, position));
+            "n%d restores a snapshot at zxid 0x%x, which no node applied"
+                .formatted(node, position));
       }
       cursor.applied = position;
       cursor.next = countThrough(position);
     }
 
     private String at(int index) {
-      return index < size ? "0x%x".formatted(positions[index]) : "nothing yet";
+      return index < size ? "0x%x".formatted(positions[index]) : "none";
     }
 
     private void add(long position, int content) {

@@ -47,7 +47,8 @@ final class SimClock {
   private void change(double otherRate, double otherDrift) {
     double product = otherRate * otherDrift;
     if (!(product >= LEAST_RATE && product <= MOST_RATE)) {
-      throw new IllegalArgumentException("a clock cannot run at the rate " + product);
+      throw new IllegalArgumentException(
+          "clock rate " + product + " is not 0.1 to 10 times real time");
     }
     base = nanos();
     since = world.now();

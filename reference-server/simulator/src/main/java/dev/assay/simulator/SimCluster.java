@@ -143,7 +143,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private Optional<WorldFaults> family(FaultAction action, Consumer<Evidence> done) {
     WorldFaults family = faults.get(action.kind());
     if (family == null) {
-      done.accept(new Evidence(false, "the simulator does not support " + action.kind(), Map.of()));
+      done.accept(new Evidence(false, "the simulator lacks the fault " + action.kind(), Map.of()));
     }
     return Optional.ofNullable(family);
   }

@@ -418,8 +418,8 @@ final class SimNode implements Env {
       long bytes = history + log + snapshots + unread;
       return bytes <= most
           ? ""
-          : ("%d bytes over the limit; bytes in use: %d of log entries, %d of unwritten log, %d"
-                  + " of unwritten snapshots, %d of unread messages")
+          : ("%d bytes over the limit; bytes in use: cached log entries %d, pending log writes"
+                  + " %d, pending snapshot writes %d, unread messages %d")
               .formatted(bytes - most, history, log, snapshots, unread);
     }
   }

@@ -43,7 +43,7 @@ class ClusterFaultsTest {
             ActionKind.TRUNCATE,
             ActionKind.UPGRADE);
     assertThat(site.inject(site.nodes("membership", Map.of(), "n1")).proof())
-        .isEqualTo("the simulator does not support membership");
+        .isEqualTo("the simulator lacks the fault membership");
   }
 
   @Test
@@ -93,7 +93,7 @@ class ClusterFaultsTest {
     assertThat(site.node("n1").up()).isFalse();
     Evidence healed = site.heal(second);
     assertProven(healed);
-    assertThat(healed.proof()).isEqualTo("n1 is running again, n2 is running again");
+    assertThat(healed.proof()).isEqualTo("n1 is running again; n2 is running again");
     assertThat(site.lifeOf("n1")).containsExactly("died", "started");
     site.assertWell();
   }

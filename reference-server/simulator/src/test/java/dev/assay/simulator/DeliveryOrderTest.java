@@ -43,7 +43,8 @@ class DeliveryOrderTest {
   void anotherContentIsTold() {
     fill(1, 1);
     order.delivered(2, 1, 99);
-    assertThat(broken).containsExactly("n2 applies a different entry at 0x1 than another node did");
+    assertThat(broken)
+        .containsExactly("n2 applies a different entry at zxid 0x1 than another node did");
   }
 
   @Test
@@ -52,7 +53,8 @@ class DeliveryOrderTest {
     order.begun(1);
     order.delivered(1, 1, 1);
     order.delivered(1, 2, 99);
-    assertThat(broken).containsExactly("n1 applies a different entry at 0x2 than another node did");
+    assertThat(broken)
+        .containsExactly("n1 applies a different entry at zxid 0x2 than another node did");
   }
 
   @Test
@@ -60,7 +62,8 @@ class DeliveryOrderTest {
     fill(1, 3);
     order.delivered(2, 1, 1);
     order.delivered(2, 3, 3);
-    assertThat(broken).containsExactly("n2 applies entry 0x3 where another node applied 0x2");
+    assertThat(broken)
+        .containsExactly("n2 applies zxid 0x3, but the next zxid that other nodes applied is 0x2");
   }
 
   @Test
@@ -74,21 +77,23 @@ class DeliveryOrderTest {
   void aPositionThatWasPassedByIsTold() {
     order.delivered(1, 5, 5);
     order.delivered(2, 4, 4);
-    assertThat(broken).containsExactly("n2 applies entry 0x4 where another node applied 0x5");
+    assertThat(broken)
+        .containsExactly("n2 applies zxid 0x4, but the next zxid that other nodes applied is 0x5");
   }
 
   @Test
   void goingBackToASnapshotIsTold() {
     fill(1, 3);
     order.restored(1, 2);
-    assertThat(broken).containsExactly("n1 goes back from 0x3 to a snapshot at 0x2");
+    assertThat(broken)
+        .containsExactly("n1 has applied zxid 0x3, but restores an older snapshot, at zxid 0x2");
   }
 
   @Test
   void aSnapshotOfNoKnownPositionIsTold() {
     fill(1, 3);
     order.restored(2, 9);
-    assertThat(broken).containsExactly("n2 restores a snapshot at 0x9, which no node has applied");
+    assertThat(broken).containsExactly("n2 restores a snapshot at zxid 0x9, which no node applied");
   }
 
   private void fill(int node, int last) {

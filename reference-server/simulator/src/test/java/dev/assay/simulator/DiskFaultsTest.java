@@ -55,7 +55,7 @@ class DiskFaultsTest {
     assertProven(site.inject(again));
     Evidence healed = site.heal(again);
     assertProven(healed);
-    assertThat(healed.proof()).contains("n1 is still kept down by faults");
+    assertThat(healed.proof()).contains("n1 is still kept down by other faults");
     assertThat(site.node("n1").up()).isFalse();
     assertProven(site.heal(full));
     site.assertWell();

@@ -197,7 +197,7 @@ class DurableHistoryTest {
     world.settle();
     world.node(1).storage().acceptEpoch(3);
     world.settle();
-    assertThat(broken).anyMatch(what -> what.contains("go back from 4"));
+    assertThat(broken).anyMatch(what -> what.contains("accepted epoch from 4"));
   }
 
   @Test

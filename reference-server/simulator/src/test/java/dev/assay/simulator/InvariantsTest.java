@@ -36,7 +36,7 @@ class InvariantsTest {
     deliver(1, 1);
     assertThat(world.broken())
         .containsExactly(
-            "applied entry 0x100000001 is durable on only 1 of 3 voters when n1 applies it");
+            "applied zxid 0x100000001 is durable on only 1 of 3 voters after n1 applied it");
   }
 
   @Test
@@ -68,7 +68,7 @@ class InvariantsTest {
     world.settle();
     assertThat(world.broken())
         .contains(
-            "applied entry 0x100000002 is durable on only 1 of 3 voters when n2 has lost durable"
+            "applied zxid 0x100000002 is durable on only 1 of 3 voters after n2 lost durable"
                 + " data");
   }
 
@@ -124,7 +124,7 @@ class InvariantsTest {
       deliver(2, counter);
     }
     assertThat(world.broken())
-        .containsExactly("at 0x100000200 the state of n2 differs from that of n1");
+        .containsExactly("at zxid 0x100000200 the state of n2 differs from that of n1");
   }
 
   @Test
@@ -137,7 +137,7 @@ class InvariantsTest {
       deliver(2, counter);
     }
     assertThat(world.broken())
-        .containsExactly("at 0x100000600 the state of n2 differs from that of n1");
+        .containsExactly("at zxid 0x100000600 the state of n2 differs from that of n1");
   }
 
   @Test
@@ -151,8 +151,8 @@ class InvariantsTest {
     invariants.restored(3, position, 6);
     assertThat(world.broken())
         .containsExactly(
-            "at 0x100000003 the snapshot of n3 differs from that of n1",
-            "at 0x100000003 the state of n3 differs from that of n2");
+            "at zxid 0x100000003 the snapshot of n3 differs from that of n1",
+            "at zxid 0x100000003 the state of n3 differs from that of n2");
   }
 
   @Test
@@ -163,7 +163,7 @@ class InvariantsTest {
     world.node(2).digest(99);
     invariants.end(world.ensemble);
     assertThat(world.broken())
-        .containsExactly("at 0x100000003 the state of n2 differs from that of n1");
+        .containsExactly("at zxid 0x100000003 the state of n2 differs from that of n1");
   }
 
   @Test
@@ -172,7 +172,7 @@ class InvariantsTest {
     world.node(1).inconsistent("a watch of a connection that is gone");
     invariants.end(world.ensemble);
     assertThat(world.broken())
-        .containsExactly("n1 at 0x100000001: a watch of a connection that is gone");
+        .containsExactly("n1 at zxid 0x100000001: a watch of a connection that is gone");
   }
 
   @Test

@@ -70,7 +70,7 @@ class MemoryTest {
     assertThat(disk.log().delayOfLog()).isEqualTo(500);
     world.invariants.end(world.ensemble);
     assertThat(world.broken())
-        .containsExactly("a log sync on n1 had to wait for 500 bytes of snapshot writes");
+        .containsExactly("a log fsync on n1 was blocked by 500 bytes of snapshot writes");
   }
 
   @Test

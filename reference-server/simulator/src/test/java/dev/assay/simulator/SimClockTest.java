@@ -68,7 +68,8 @@ class SimClockTest {
 
   @Test
   void aRateThatNoClockHasIsRefused() {
-    assertThatThrownBy(() -> clock.drift(0)).hasMessage("a clock cannot run at the rate 0.0");
+    assertThatThrownBy(() -> clock.drift(0))
+        .hasMessage("clock rate 0.0 is not 0.1 to 10 times real time");
     assertThatThrownBy(() -> clock.rate(Double.NaN)).isInstanceOf(RuntimeException.class);
   }
 

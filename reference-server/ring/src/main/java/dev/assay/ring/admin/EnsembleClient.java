@@ -99,10 +99,10 @@ final class EnsembleClient {
   RingException failed(String what, int error) {
     String hint =
         error == Code.NO_AUTH.number()
-            ? ": denied by an ACL; pass --auth with a superuser's credentials"
-            : error == Code.BAD_ARGUMENTS.number() ? ": its data tree may be full" : "";
+            ? "; pass --auth with a superuser's credentials"
+            : error == Code.BAD_ARGUMENTS.number() ? "; its data tree may be full" : "";
     return new RingException(
-        "ensemble %s cannot %s: error %d%s".formatted(ensemble, what, error, hint));
+        "ensemble %s cannot %s: %s%s".formatted(ensemble, what, Code.describe(error), hint));
   }
 
   void prove(byte[] proof) {

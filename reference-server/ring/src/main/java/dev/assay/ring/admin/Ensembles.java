@@ -39,8 +39,7 @@ class Ensembles implements AutoCloseable {
 
   /** The command's own session at the first ensemble, of which only the servers are known. */
   EnsembleClient first(List<String> servers) {
-    return own.computeIfAbsent(
-        "", _ -> open("that stores the view", servers, Login.fresh(TIMEOUT_MILLIS)));
+    return own.computeIfAbsent("", _ -> open("#1", servers, Login.fresh(TIMEOUT_MILLIS)));
   }
 
   /** Resumes or opens a session on a client's behalf; it stays open after the command ends. */

@@ -69,7 +69,7 @@ final class Ephemerals {
       }
     }
     throw new RingException(
-        "another command took over this join or leave, or keeps modifying " + path);
+        "cannot update " + path + ": it keeps changing, or another ring command has taken over");
   }
 
   /** Copies nothing if the node's session has ended. */

@@ -137,9 +137,7 @@ final class KeyCopies {
     for (int attempt = 1; !deleted(top, client, version); attempt++) {
       if (attempt == ATTEMPTS) {
         throw new RingException(
-            top
-                + " has a leftover copy on an ensemble that does not own it; the copy keeps"
-                + " changing, so it cannot be deleted");
+            "cannot delete a leftover copy of " + top + ", because the copy keeps changing");
       }
     }
   }

@@ -54,8 +54,8 @@ record Preflight(Ensembles ensembles, View view, Set<Checked> checked) {
     int error = Outcome.of(client.ask(changes.frame())).error();
     if (error == Code.UNIMPLEMENTED.number() || error == Code.MARSHALLING_ERROR.number()) {
       throw new RingException(
-          ("ensemble %s cannot import znodes, because some of its servers have not reported support"
-                  + " for feature level 4: upgrade and start all its servers")
+          ("ensemble %s cannot import znodes, because some of its servers are down or too old"
+                  + " (below feature level 4): upgrade and start all its servers")
               .formatted(ensemble.name()));
     }
   }

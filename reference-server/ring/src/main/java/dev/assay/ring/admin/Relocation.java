@@ -126,7 +126,7 @@ final class Relocation {
       }
       return "";
     } catch (RingException failed) {
-      return "%s; erase the data of %s before it joins a ring"
+      return "cleanup failed (%s); erase the data of ensemble %s before it joins a ring"
           .formatted(failed.getMessage(), joining.name());
     }
   }
@@ -148,7 +148,7 @@ final class Relocation {
     List<String> keys = client.children("its top-level znodes", "/");
     if (keys.size() > 1) {
       throw new RingException(
-          "ensemble %s already holds %d top-level znodes, but must be empty to join"
+          "ensemble %s must be empty to join, but holds data (top-level znodes: %d)"
               .formatted(added.name(), keys.size() - 1));
     }
     return next;
@@ -161,7 +161,7 @@ final class Relocation {
 
   private static Change.Phase phase(View view) {
     return view.change()
-        .orElseThrow(() -> new RingException("another command has finished this join or leave"))
+        .orElseThrow(() -> new RingException("another command already finished the join or leave"))
         .phase();
   }
 
@@ -198,7 +198,7 @@ final class Relocation {
       }
       // A delayed attempt must not install an old view at an ensemble that has left.
       if (phase(view) != Change.Phase.JOINING || view().version() != view.version()) {
-        throw new RingException("ensemble " + ensemble.name() + " has since left the ring");
+        throw new RingException("ensemble " + ensemble.name() + " is no longer in the ring");
       }
     }
     RingAdministration.ensure(client, RingNodes.ALL);

@@ -86,8 +86,8 @@ public final class RingAdministration {
           } catch (RingException stopped) {
             String advice =
                 relocation.changing()
-                    ? "run 'ring resume' to continue the join or leave, or 'ring abort' to undo it"
-                        + " (possible only until the moved znodes belong to their new ensemble)"
+                    ? "the join or leave is unfinished: unless another command is completing it,"
+                        + " run 'ring resume' to continue or 'ring abort' to try to undo it"
                     : "this command has changed nothing";
             throw new RingException(stopped.getMessage() + "; " + advice);
           }
@@ -98,7 +98,7 @@ public final class RingAdministration {
   public static void create(View view) {
     for (Ensemble each : view.ensembles()) {
       if (each.servers().isEmpty()) {
-        throw new RingException("the view has no address for ensemble " + each.name());
+        throw new RingException("the file gives no server address for ensemble " + each.name());
       }
     }
     var _ =

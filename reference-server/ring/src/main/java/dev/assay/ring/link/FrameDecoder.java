@@ -106,7 +106,8 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     int bytes = ByteBuffer.wrap(length).getInt();
     if (bytes < 0 || bytes > limit) {
       throw new CorruptedFrameException(
-          "a frame of %d bytes exceeds the limit of %d".formatted(bytes, limit));
+          "a frame of %d bytes exceeds the limit of %d bytes (wrong protocol?)"
+              .formatted(bytes, limit));
     }
     return reading && admits.test(bytes) ? new byte[bytes] : null;
   }

@@ -189,7 +189,7 @@ public final class Link {
 
   private void ended() {
     open = false;
-    IOException why = new IOException("the connection to " + ensemble + " was closed");
+    IOException why = new IOException("lost the connection to ensemble " + ensemble);
     // Notify the listener first, so that it does not take the failures below for replies.
     listener.lost(this);
     List.copyOf(expected).forEach(each -> each.completeExceptionally(why));

@@ -106,7 +106,7 @@ public final class RingNode {
     String outcome =
         SocketTransport.with(
             this::address, transport -> ring.change(transport, known, bugs, LOG::debug));
-    LOG.info("change of view {}: {}", known, outcome);
+    LOG.info("join or leave requested at ring version {}; result: {}", known, outcome);
     return outcome;
   }
 

@@ -74,7 +74,7 @@ public record Gathering(Asked asked, View view, Positions positions, Predicate<S
   public byte[] merged(SortedMap<String, byte[]> answers) {
     byte[] first = answers.get(view.first().name());
     if (first == null) {
-      throw new IllegalArgumentException("no response from the first ensemble");
+      throw new IllegalArgumentException("no response from the ring's first ensemble");
     }
     boolean oneSuffices =
         asked.operation() == Operation.CHECK_WATCHES

@@ -29,7 +29,7 @@ public final class SessionEntry {
       } else if (words.length == WORDS - 1 && words[0].equals("seen")) {
         entry.positions.read(words);
       } else {
-        throw new IllegalArgumentException("invalid line in a session entry: " + line);
+        throw new IllegalArgumentException("a stored session has an invalid line: " + line);
       }
     }
     return entry;

@@ -79,7 +79,7 @@ final class FlowControl {
   /** The same for responses. */
   boolean admitResponses(long total) {
     if (total > MAX_BYTES) {
-      close.accept("more than " + MAX_BYTES + " bytes of responses are unread");
+      close.accept("the client has more than " + (MAX_BYTES >> 20) + " MiB of unread responses");
       return false;
     }
     return admit(responses, total);

@@ -97,7 +97,7 @@ final class Links {
 
   /** Opens or resumes the client's session and its backing sessions; session 0 if expired. */
   CompletableFuture<Login> login(Login asked) {
-    return open("that stores the view", routing.firstServers, asked)
+    return open("#1", routing.firstServers, asked)
         .thenCompose(link -> {
           if (link.expired()) {
             return gone(asked);
@@ -187,9 +187,9 @@ final class Links {
    * client that is notified of expiry relies on its ephemeral nodes being gone.
    */
   private CompletableFuture<Login> gone(Login session) {
-    return glance("that stores the view", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
+    return glance("#1", routing.firstServers, OwnRequests.getData(RingNodes.VIEW))
         .thenCompose(stored -> {
-          require(stored.error(), "cannot read the ring's view from its first ensemble");
+          require(stored.error(), "cannot read the ring's configuration from its first ensemble");
           List<Ensemble> all = routing.view(Data.of(stored.body()).text()).participants();
           return Link.all(all.stream().skip(1).map(each -> gone(session, each)));
         })
@@ -236,7 +236,7 @@ final class Links {
         .thenCompose(_ -> home.ask(OwnRequests.delete(path, entryVersion)))
         .thenCompose(answer -> {
           if (Frames.error(answer) != Code.NO_NODE.number()) {
-            require(answer, "the session was extended to another ensemble while it was closing");
+            require(answer, "cannot close a session: a join or leave may be copying its znodes");
           }
           return ended(home);
         });
@@ -346,7 +346,7 @@ final class Links {
                 result.complete(view());
               } else if (left == 0 || closed) {
                 result.completeExceptionally(
-                    new IOException("some ensembles lack the ring's current view"));
+                    new IOException("some ensembles lack the ring's current configuration"));
               } else {
                 transport.after(PAUSE_MILLIS, () -> renew(result, left - 1));
               }
@@ -358,7 +358,7 @@ final class Links {
     return first()
         .ask(OwnRequests.getData(RingNodes.VIEW))
         .thenApply(frame -> {
-          require(frame, "cannot read the ring's view from its first ensemble");
+          require(frame, "cannot read the ring's configuration from its first ensemble");
           return routing.view(Data.of(Answer.of(frame).body()).text());
         });
   }
@@ -396,7 +396,7 @@ final class Links {
 
   private static void require(int error, String otherwise) {
     if (error != 0) {
-      throw new IllegalStateException("%s: error %d".formatted(otherwise, error));
+      throw new IllegalStateException(otherwise + ": " + Code.describe(error));
     }
   }
 

@@ -311,7 +311,7 @@ final class RoutedSession implements Link.Listener {
       link.outdated(true);
       turnedAway.add(asked);
     } else if (link.outdated() && asked.operation() == Operation.SET_ACL) {
-      close("the ring's view changed during a setACL request, so the request's outcome is unknown");
+      close("the ring changed during a setACL request, so the request's outcome is unknown");
     } else {
       byte[] own = answer.get();
       release(asked, own);
@@ -376,7 +376,7 @@ final class RoutedSession implements Link.Listener {
           if (after.version() > before.version() + 1
               || !Movement.between(before, after).isEmpty()) {
             // Its watches may be at former owners; it sets them again when it reconnects.
-            close("the ring's view has changed, so the client must set its watches again");
+            close("the ring has changed, so the client must set its watches again");
             return;
           }
           turnedAway.reversed().forEach(waiting::addFirst);
@@ -451,7 +451,7 @@ final class RoutedSession implements Link.Listener {
           boolean outdated = links.all().stream().anyMatch(Link::outdated);
           if (outdated && asked.watches()) {
             // Setting them again would make them fire twice.
-            close("the ring's view changed while the client was setting watches");
+            close("the ring changed while the client was setting watches");
           } else if (outdated) {
             turnedAway.add(asked);
             goOn();
@@ -496,7 +496,7 @@ final class RoutedSession implements Link.Listener {
         tell(link, Notification.of(frame), frame);
       });
     } else {
-      close("too many watch events arrived while the ring's view was changing");
+      close("too many watch events arrived while the ring was changing");
     }
     readOn();
   }

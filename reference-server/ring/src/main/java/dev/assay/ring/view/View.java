@@ -65,8 +65,8 @@ public final class View {
     long points = all.stream().mapToLong(each -> (long) virtualNodes * each.weight()).sum();
     if (virtualNodes < FEWEST_VIRTUAL_NODES || points > MOST_VIRTUAL_NODES) {
       throw new IllegalArgumentException(
-          ("the number of virtual nodes (%d per unit of weight) is out of range: it must be at"
-                  + " least %d per unit of weight, and at most %d in the whole ring")
+          ("the number of virtual nodes is %d, but must be at least %d; multiplied by the"
+                  + " ensembles' total weight, it must be at most %d")
               .formatted(virtualNodes, FEWEST_VIRTUAL_NODES, MOST_VIRTUAL_NODES));
     }
     for (Ensemble each : all) {
@@ -194,7 +194,7 @@ public final class View {
   private View changing(Change begun) {
     if (change != null) {
       throw new IllegalArgumentException(
-          "ensemble %s is still in the phase '%s': finish that join or leave first"
+          "the join or leave of ensemble %s is unfinished (phase '%s'): run 'ring resume' first"
               .formatted(change.ensemble().name(), change.phase().word()));
     }
     return new View(version + 1, virtualNodes, ensembles, begun);

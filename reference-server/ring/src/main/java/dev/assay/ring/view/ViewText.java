@@ -46,7 +46,7 @@ public final class ViewText {
   public static View read(String text) {
     List<String> lines = text.lines().toList();
     if (lines.size() < HEAD || !lines.getFirst().equals(FORMAT)) {
-      throw new IllegalArgumentException("not a ring view: line 1 must be '" + FORMAT + "'");
+      throw new IllegalArgumentException("line 1 must be '" + FORMAT + "' (the format's header)");
     }
     long version = number(lines, 1, "version");
     long virtualNodes = number(lines, 2, "virtual-nodes");

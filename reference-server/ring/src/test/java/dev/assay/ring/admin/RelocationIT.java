@@ -298,7 +298,7 @@ final class RelocationIT {
                   late.carryOut(late.view().leaving("c"));
                   return true;
                 }))
-        .hasMessageContaining("c has since left the ring");
+        .hasMessageContaining("c is no longer in the ring");
     assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
   }
 

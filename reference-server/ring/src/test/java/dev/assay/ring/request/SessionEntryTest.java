@@ -24,7 +24,7 @@ final class SessionEntryTest {
     assertThat(read.at("west").orElseThrow().session()).isEqualTo(-2);
     assertThat(read.at("west").orElseThrow().password()).containsExactly(2, -1);
     assertThatThrownBy(() -> SessionEntry.read("session east"))
-        .hasMessageContaining("invalid line in a session entry");
+        .hasMessageContaining("a stored session has an invalid line");
   }
 
   /** The last answers may not have reached the client. */

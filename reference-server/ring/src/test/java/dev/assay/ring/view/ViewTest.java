@@ -116,7 +116,8 @@ final class ViewTest {
     refused("ring 1\nversion 0\nvirtual-nodes 4\nensemble a weight 1 at -\n", "must be at least 1");
     refused("ring 1\nversion 1\nvirtual-nodes 1\nensemble a weight 1 at -\n", "be at least");
     refused(
-        "ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n", "and at most");
+        "ring 1\nversion 1\nvirtual-nodes 999999999\nensemble a weight 9 at -\n",
+        "total weight, it must be at most");
   }
 
   @Test
@@ -156,9 +157,9 @@ final class ViewTest {
   void oneChangeIsFinishedBeforeTheNext() {
     View joining = view("a", "b").joining(new Ensemble("c", 1, List.of()));
     assertThatThrownBy(() -> joining.leaving("b"))
-        .hasMessageContaining("c is still in the phase 'joining'");
+        .hasMessageContaining("c is unfinished (phase 'joining')");
     assertThatThrownBy(() -> joining.moved().leaving("b"))
-        .hasMessageContaining("still in the phase 'joined'");
+        .hasMessageContaining("is unfinished (phase 'joined')");
     assertThatThrownBy(() -> view("a").joining(new Ensemble("a", 1, List.of())))
         .hasMessageContaining("two ensembles have the name a");
     assertThatThrownBy(() -> view("a", "b").leaving("a")).hasMessageContaining("first ensemble");

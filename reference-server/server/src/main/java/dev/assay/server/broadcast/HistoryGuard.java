@@ -119,7 +119,7 @@ public final class HistoryGuard {
     String own = application.lineage().identity();
     String problem =
         own.equals(theirs.identity())
-            ? ("this server has committed transactions (up to 0x%x) that are missing from the"
+            ? ("this server has committed transactions (up to zxid 0x%x) that are missing from the"
                     + " history of %s")
                 .formatted(application.committed(), others)
             : "this server's data belongs to ensemble %s, but the data of %s belongs to ensemble %s"

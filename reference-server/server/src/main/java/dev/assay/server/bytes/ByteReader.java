@@ -64,7 +64,7 @@ public final class ByteReader {
               .toString();
     } catch (CharacterCodingException malformed) {
       throw new IllegalArgumentException(
-          "invalid UTF-8 in the " + length + " bytes at " + at, malformed);
+          "invalid UTF-8 in the " + length + " bytes at offset " + at, malformed);
     }
   }
 
@@ -81,7 +81,7 @@ public final class ByteReader {
     int count = int32();
     if (count < 0 || (long) count * smallest > remaining()) {
       throw new IllegalArgumentException(
-          "invalid %s %d at offset %d, with %d bytes left".formatted(what, count, at, remaining()));
+          "invalid %s %d at offset %d (%d bytes remain)".formatted(what, count, at, remaining()));
     }
     return count;
   }
@@ -93,7 +93,7 @@ public final class ByteReader {
   /** Throws if bytes remain. */
   public void expectEnd() {
     if (remaining() > 0) {
-      throw new IllegalArgumentException(remaining() + " bytes left over at offset " + offset);
+      throw new IllegalArgumentException(remaining() + " unexpected bytes at offset " + offset);
     }
   }
 
@@ -105,7 +105,7 @@ public final class ByteReader {
   private int take(int length, String what) {
     if (length > remaining()) {
       throw new IllegalArgumentException(
-          "input ends at offset %d, inside %s at offset %d".formatted(source.length, what, offset));
+          "too few bytes (%d) to read %s at offset %d".formatted(source.length, what, offset));
     }
     int at = offset;
     offset += length;

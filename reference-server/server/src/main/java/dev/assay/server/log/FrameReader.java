@@ -51,8 +51,8 @@ final class FrameReader {
       Frame later = frameAt(offset);
       if (later != null && later.durable() > sound) {
         throw new CorruptionException(
-            ("%s is corrupt at byte %s; this is not a torn write, because a later record shows that"
-                    + " the first %s bytes had been synced")
+            ("%s has a bad record at byte %s (not a torn write: a later record shows that the"
+                    + " first %s bytes had been synced)")
                 .formatted(name, sound, later.durable()));
       }
     }
@@ -76,7 +76,7 @@ final class FrameReader {
         return null;
       }
       throw new CorruptionException(
-          "%s has a record with a valid checksum but an unknown format at byte %s: %s"
+          "%s has a record at byte %s with a valid checksum but an unknown format (in it: %s)"
               .formatted(name, offset, unknown.getMessage()));
     }
   }

@@ -65,7 +65,7 @@ public final class History {
   KeptEntry append(LogEntry entry) {
     if (!accepts(entry.zxid())) {
       throw new IllegalArgumentException(
-          "entry 0x%x cannot follow the last entry, 0x%x".formatted(entry.zxid(), last()));
+          "zxid 0x%x cannot follow the log's last zxid, 0x%x".formatted(entry.zxid(), last()));
     }
     return recovered(entry);
   }

@@ -67,9 +67,8 @@ final class LogRecovery {
       long before = segments.getFirst().lastZxid();
       if (before > snapshot) {
         throw new CorruptionException(
-            ("the log begins after entry 0x%x, but the newest snapshot ends at 0x%x: the entries in"
-                    + " between are missing")
-                .formatted(before, snapshot));
+            "entries are missing: the newest snapshot ends at zxid 0x%x, the log begins after 0x%x"
+                .formatted(snapshot, before));
       }
     }
   }
@@ -118,20 +117,18 @@ final class LogRecovery {
     reader.expectOnlyTorn();
     if (!last && reader.tornBytes() > 0 && checks.tails()) {
       throw new CorruptionException(
-          name
-              + " is corrupt at byte "
-              + reader.soundBytes()
-              + "; this is not a torn write, because newer log segments exist");
+          "%s has a bad record at byte %d (not a torn write: newer log segments exist)"
+              .formatted(name, reader.soundBytes()));
     }
   }
 
   private void begin(String name, long number, LogRecord first) throws CorruptionException {
     if (!(first instanceof LogRecord.Segment header) || header.number() != number) {
-      throw new CorruptionException(name + " does not begin with a matching segment header");
+      throw new CorruptionException(name + " has no header that matches its file name");
     }
     if (!segments.isEmpty() && header.lastZxid() != standing.lastZxid() && checks.tails()) {
       throw new CorruptionException(
-          "%s begins after 0x%x, but the previous log segment ends at 0x%x: entries are missing"
+          "%s begins after zxid 0x%x, but the previous segment ends at 0x%x: entries are missing"
               .formatted(name, header.lastZxid(), standing.lastZxid()));
     }
     segments.add(new Wal.Segment(number, header.lastZxid()));
@@ -147,7 +144,7 @@ final class LogRecovery {
       case LogRecord.Entry entry -> {
         if (!History.follows(before, entry.zxid(), !checks.order())) {
           throw new CorruptionException(
-              "%s: entry 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), before));
+              "%s: zxid 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), before));
         }
         if (entry.zxid() > snapshot) {
           KeptEntry kept = history.recovered(new LogEntry(entry.zxid(), entry.payload()));
@@ -160,7 +157,7 @@ final class LogRecovery {
       case LogRecord.Base base -> {
         if (base.zxid() > snapshot) {
           throw new CorruptionException(
-              "%s depends on a snapshot at 0x%x, which is missing".formatted(name, base.zxid()));
+              "%s needs the missing snapshot at zxid 0x%x".formatted(name, base.zxid()));
         }
         history.reset(snapshot);
       }

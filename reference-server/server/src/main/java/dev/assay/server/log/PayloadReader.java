@@ -30,7 +30,7 @@ final class PayloadReader {
     }
     if (payload == null) {
       throw new IllegalStateException(
-          "%s is corrupt at byte %s, the offset of entry 0x%x"
+          "%s is corrupt at byte %s, where the entry with zxid 0x%x should be"
               .formatted(Wal.file(inSegment), offset, zxid));
     }
     return payload;

@@ -47,7 +47,7 @@ final class SnapshotFile {
             && reader.next() == null;
     reader.expectOnlyTorn();
     if (reader.tornBytes() > 0) {
-      throw new CorruptionException(name + " is corrupt at byte " + reader.soundBytes());
+      throw new CorruptionException(name + " has a bad record at byte " + reader.soundBytes());
     }
     if (!whole) {
       throw new CorruptionException(name + " is incomplete or does not match the zxid in its name");

@@ -24,7 +24,7 @@ public record ClientLimits(
   public ClientLimits {
     if (connections < 1 || pendingPerConnection < 1 || watchBytes < 1) {
       throw new IllegalArgumentException(
-          "limits must be at least 1, but are %s connections, %s requests and %s bytes of watches"
+          "each client limit must be positive: connections=%s, pending requests=%s, watch bytes=%s"
               .formatted(connections, pendingPerConnection, watchBytes));
     }
   }

@@ -129,7 +129,7 @@ final class Connection {
     }
     if (waiting != syncs || held != writesHeld) {
       found.add(
-          " has counted %s syncs and %s held-back writes, but its queue has %s and %s"
+          " counts %s syncs and %s held-back writes, but has queued %s syncs and %s such writes"
               .formatted(syncs, writesHeld, waiting, held));
     }
     PendingRequest head = pending.peek();

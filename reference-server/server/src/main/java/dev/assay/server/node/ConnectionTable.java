@@ -119,12 +119,12 @@ final class ConnectionTable {
         check(connection, name, state, found);
       }
       if (waits == connection.open() || connection.ended()) {
-        found.add(name + " must be either open or waiting for its session");
+        found.add(name + " must be open or awaiting its session, but not both and not ended");
       }
       connection.miscounts().forEach(what -> found.add(name + what));
     }
     if (byAttachment.size() != open.size() || byNonce.size() != connections.size() - open.size()) {
-      found.add("a session or a pending connect refers to an unknown connection");
+      found.add("a session or a pending connect request refers to an unknown connection");
     }
     found.addAll(watches.inconsistencies(open));
     return found;
@@ -132,7 +132,7 @@ final class ConnectionTable {
 
   private void check(Connection connection, String name, State state, List<String> found) {
     if (ofSession(connection.session()) != connection) {
-      found.add(name + " is open, but is not its session's connection");
+      found.add(name + " is open, but its session is not attached to it");
     }
     Session session = state.sessions().get(connection.session());
     if (session == null || session.attachment() != connection.attachment()) {

@@ -34,7 +34,7 @@ class PendingRequest {
 
   Result result() {
     if (result == null) {
-      throw new IllegalStateException("no result yet for request: " + xid);
+      throw new IllegalStateException("the request with xid " + xid + " has no result yet");
     }
     return result.get();
   }

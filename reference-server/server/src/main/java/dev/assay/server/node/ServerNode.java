@@ -194,7 +194,7 @@ public final class ServerNode implements Node {
 
   /** Decodes an entry; null if the node must stop there and apply nothing further. */
   private @Nullable Envelope understood(long position, byte[] entry) {
-    String where = "the log entry at position " + position;
+    String where = "the log entry at zxid 0x" + Long.toHexString(position);
     try {
       int needed = EnvelopeCodec.level(entry);
       if (needed > level) {

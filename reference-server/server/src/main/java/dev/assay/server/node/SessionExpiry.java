@@ -71,12 +71,12 @@ class SessionExpiry {
     List<String> found = new ArrayList<>();
     for (long session : deadlines.keySet()) {
       if (!state.sessions().containsKey(session)) {
-        found.add("session " + session + " has ended, but still has a deadline");
+        found.add("session " + session + " has ended, but still has an expiry time");
       }
     }
     for (long session : state.sessions().keySet()) {
       if (leading && !deadlines.containsKey(session)) {
-        found.add("session " + session + " has no deadline at the leader");
+        found.add("session " + session + " has no expiry time on the leader");
       }
     }
     return found;

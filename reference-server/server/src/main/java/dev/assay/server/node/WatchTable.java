@@ -175,7 +175,7 @@ final class WatchTable {
         }
       });
       if (!other.equals(paths)) {
-        found.add("the " + kind + " watches by path differ from those by connection");
+        found.add("the by-path and by-connection indexes of " + kind + " watches disagree");
       }
       for (long connection : paths.keySet()) {
         if (!open.contains(connection)) {

@@ -290,7 +290,7 @@ class Leading implements Role {
       last++;
       undecided.put(last, new Learner(quorum()));
       if (!slots.accept(number, last, value)) {
-        throw new IllegalStateException("the leader promised a proposal number above " + number);
+        throw new IllegalStateException("the leader rejected its own Paxos proposal " + number);
       }
     }
     proposed.add(from, batch);

@@ -73,11 +73,11 @@ public class Paxos implements AtomicBroadcast {
       });
     } catch (CorruptionException | IllegalArgumentException damaged) {
       env.halt(
-          "the data is corrupt: %s; if the other servers are serving without this one, move the"
+          "the data is corrupt: %s; if the other servers are serving clients, move the"
                   .formatted(damaged.getMessage())
-              + " 'state' folder out of this data directory and restart this server while they"
-              + " serve. If they are not serving, restore the data directory from a copy instead,"
-              + " because moving the folder could then lose acknowledged writes");
+              + " 'state' folder out of this server's data directory and restart this server while"
+              + " they serve. If they are not serving, moving the folder could lose acknowledged"
+              + " writes: restore the data directory from a backup instead");
     }
   }
 

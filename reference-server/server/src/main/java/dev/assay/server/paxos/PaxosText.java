@@ -21,7 +21,7 @@ public final class PaxosText {
   public static String ofDatagram(byte[] bytes) {
     try {
       Call call = Call.of(bytes);
-      return "%s, number %s, chosen up to slot %s"
+      return "%s, proposal %s, values chosen up to slot %s"
           .formatted(call.kind(), call.number(), call.chosen());
     } catch (IllegalArgumentException unknown) {
       return bytes.length + " bytes";
@@ -31,7 +31,7 @@ public final class PaxosText {
   private static String text(Message message) {
     return switch (message) {
       case Message.Promise m ->
-          "PROMISE for number %s, with values for %s undecided slots"
+          "PROMISE for proposal %s, undecided slots with a value: %s"
               .formatted(m.number(), m.accepted().size());
       case Message.Accept m when m.values().isEmpty() -> "CHOSEN to " + m.chosen();
       case Message.Accept m ->

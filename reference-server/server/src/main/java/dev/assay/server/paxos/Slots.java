@@ -90,7 +90,7 @@ class Slots {
     openBytes += place.bytes() - (before == null ? 0 : before.value().bytes());
     if (!acceptor.accept(new Proposal<>(vote.number(), place))) {
       throw new IllegalArgumentException(
-          "slot %s has a vote for proposal number %s after a vote for a higher number"
+          "in Paxos slot %s, a vote for proposal %s follows a vote for a higher-numbered proposal"
               .formatted(vote.slot(), vote.number()));
     }
   }

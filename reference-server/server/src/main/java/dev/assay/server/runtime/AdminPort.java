@@ -42,7 +42,8 @@ record AdminPort(Monitor monitor) {
                 OK,
                 Monitor.lines(monitor.metrics(seen), "# TYPE %1$s gauge%n%1$s %2$s%n"));
         case "/commands/ruok" -> answer(exchange, OK, "{\"command\":\"ruok\",\"error\":null}");
-        default -> answer(exchange, 404, "try /health, /ready, /metrics, /commands/ruok");
+        default ->
+            answer(exchange, 404, "no such path; try /health, /ready, /metrics, /commands/ruok");
       }
     } catch (CompletionException | RejectedExecutionException late) {
       answer(exchange, UNAVAILABLE, "the node is not responding");

@@ -125,7 +125,8 @@ final class DatagramSender implements PeerHandler.Receiver {
   private void checkReceipts(Outbox to, long before) {
     watched = false;
     if (to.equals(channel) && received == before) {
-      LOG.debug("closing {}: no acknowledgement within {} ms", to, RECEIPT_MILLIS);
+      LOG.debug(
+          "closing election connection {}: no acknowledgement within {} ms", to, RECEIPT_MILLIS);
       to.close();
     } else if (channel != null) {
       watchReceipts(channel);

@@ -116,7 +116,7 @@ final class FileDisk implements Disk, AutoCloseable {
 
   private Task write(String file, byte[] bytes) {
     if (backlog.addAndGet(bytes.length) > backlogLimit) {
-      fail("the disk is too slow: %d MiB are waiting to be written".formatted(backlogLimit >> 20));
+      fail("it is too slow: %d MiB are waiting to be written".formatted(backlogLimit >> 20));
     }
     Step write =
         () -> {
@@ -133,7 +133,7 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public void truncate(String file, long size) {
     change(
-        "truncate of",
+        "truncation of",
         checked(file),
         () -> {
           FileChannel channel = channel(file);
@@ -245,7 +245,7 @@ final class FileDisk implements Disk, AutoCloseable {
     LockSupport.unpark(thread);
     try {
       if (!thread.join(Duration.ofSeconds(10))) {
-        events.accept(new Event.DiskFailed("the disk did not respond within 10 s at shutdown"));
+        events.accept(new Event.DiskFailed("it did not respond within 10 s at shutdown"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

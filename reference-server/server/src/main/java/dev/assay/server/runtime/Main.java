@@ -58,7 +58,7 @@ public final class Main {
     String line = "*".repeat(72);
     System.err.println(line);
     System.err.printf("* SEEDED BUG ON: %s%n* %s%n", bug.word(), bug.change());
-    System.err.printf("* This server deliberately violates a guarantee: %s.%n", bug.promise());
+    System.err.printf("* This server deliberately breaks the guarantee \"%s\".%n", bug.promise());
     System.err.println(line);
   }
 }

@@ -93,8 +93,9 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     if (hello.isEmpty()) {
       complain(
           context,
-          "expected a %s handshake from a server in %s to server %d"
-              .formatted(peers.purpose(), from, peers.node()));
+          "invalid %s handshake: the sender must be one of servers %s, and the recipient server %d"
+              .formatted(
+                  peers.purpose() == Purpose.LINK ? "quorum" : "election", from, peers.node()));
       in.close();
       var _ = context.close();
       return;

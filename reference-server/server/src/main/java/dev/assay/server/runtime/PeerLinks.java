@@ -130,7 +130,8 @@ final class PeerLinks {
       }
       out.add(message);
       if (out.behind(maxUnsentBytes)) {
-        LOG.warn("closing {}: more than {} bytes unsent", out, maxUnsentBytes);
+        LOG.warn(
+            "closing peer connection {}: its send queue exceeds {} bytes", out, maxUnsentBytes);
         close();
       }
     }

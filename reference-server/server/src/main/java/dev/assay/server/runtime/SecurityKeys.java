@@ -50,6 +50,6 @@ final class SecurityKeys {
     if (!sasl && (enforced || line.matches("(?i).*(x509|digest|\\." + SCHEMES + "(=|Auth)).*"))) {
       throw setting.wrong("custom authentication providers are not supported; remove this key");
     }
-    return Optional.of(setting.origin() + ": " + line + " has no effect: clients cannot use it");
+    return Optional.of(setting.origin() + ": " + line + " has no effect: unsupported provider");
   }
 }

@@ -220,7 +220,7 @@ final class ServerConfigReader {
     int usual = ClientCodec.MAX_FRAME_BYTES;
     int buffer = settings.numberOrDefault("jute.maxbuffer", usual, 1, Integer.MAX_VALUE);
     if (buffer > StateMachine.MAX_DATA_BYTES) {
-      warnings.add("jute.maxbuffer is above 15 MiB, but requests are limited to 15 MiB");
+      warnings.add("jute.maxbuffer is too high: this server limits requests to 15 MiB");
     }
     int tick = settings.number("tickTime", 2_000, 2, HOUR_MILLIS);
     int connections = Math.min(MANY, settings.number("maxCnxns", 1_000, -1, Integer.MAX_VALUE));
@@ -277,13 +277,13 @@ final class ServerConfigReader {
   /** One line on the defaults in effect that differ from ZooKeeper's; empty if none do. */
   private String unlikeZooKeeper(Address client) {
     return Stream.of(
-            "clientPortAddress: only local clients are accepted",
-            "maxClientCnxns: one host may have any number of connections",
-            "maxCnxns: at most 1000 connections are accepted",
-            "ssl.quorum.clientHostnameVerification: a connecting server's address is not checked"
-                + " against its certificate",
-            "tickTime: a tick is 2000 ms instead of 3000")
-        .filter(line -> settings.find(line.split(":", 2)[0]).isEmpty())
+            "clientPortAddress (only local clients are accepted)",
+            "maxClientCnxns (no limit on connections per host)",
+            "maxCnxns (at most 1000 connections in total)",
+            "ssl.quorum.clientHostnameVerification (a connecting server's address is not checked"
+                + " against its certificate)",
+            "tickTime (2000 ms instead of 3000)")
+        .filter(line -> settings.find(line.split(" ", 2)[0]).isEmpty())
         .filter(line -> !line.startsWith("client") || client.host().equals(Address.LOOPBACK))
         .filter(line -> !line.startsWith("maxCnxns") || !settings.has("maxClients"))
         .filter(line -> !line.startsWith("ssl") || settings.flag("sslQuorum", false))
@@ -309,7 +309,7 @@ final class ServerConfigReader {
                     + data.resolve("myid")));
     int node = setting.number(0, MANY);
     if (!servers.isEmpty() && !servers.containsKey(node)) {
-      throw setting.wrong("the configuration has no line " + SERVER + node);
+      throw setting.wrong("the configuration has no " + SERVER + node + " line for this id");
     }
     return node;
   }

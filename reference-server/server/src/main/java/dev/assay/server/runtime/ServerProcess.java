@@ -207,7 +207,7 @@ public final class ServerProcess implements AutoCloseable {
     try {
       ended.get(CLOSE_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.error("the node did not stop within {}", CLOSE_DEADLINE);
+      LOG.error("the node did not stop within {} s", CLOSE_DEADLINE.toSeconds());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,5 +1,7 @@
 package dev.assay.server.tree;
 
+import java.util.stream.Stream;
+
 /** Errors, with ZooKeeper's numbers. */
 public enum Code {
   OK(0),
@@ -40,6 +42,12 @@ public enum Code {
       }
     }
     throw new IllegalArgumentException("unknown error code " + number);
+  }
+
+  /** For messages: {@code error -101 (NO_NODE)}. */
+  public static String describe(int number) {
+    var known = Stream.of(values()).filter(code -> code.number == number).findAny();
+    return "error " + number + known.map(code -> " (" + code + ")").orElse("");
   }
 
   /** ZooKeeper's error number on the wire. */

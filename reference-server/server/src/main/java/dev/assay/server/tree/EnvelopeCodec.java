@@ -168,7 +168,7 @@ public final class EnvelopeCodec {
     if (envelope.length < SEAL_OFFSET + SEAL_BYTES
         || (envelope[0] != FIRST && envelope[0] != FULL)) {
       throw new IllegalArgumentException(
-          "not an envelope (too short, or unknown version): " + envelope.length + " bytes");
+          "a request of " + envelope.length + " bytes is too short or in an unknown format");
     }
     ByteBuffer copy = ByteBuffer.wrap(envelope.clone()).position(SEAL_OFFSET);
     return checked(copy.putInt(featureLevel).putLong(timeMillis).array(), featureLevel);

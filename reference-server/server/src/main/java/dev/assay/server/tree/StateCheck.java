@@ -28,7 +28,8 @@ final class StateCheck {
       node(entry.getKey(), entry.getValue());
       footprint += Tree.cost(entry.getKey(), entry.getValue());
     }
-    require(footprint == state.footprint(), "the footprint", " is not the znodes' total size");
+    require(
+        footprint == state.footprint(), "the recorded tree size", " is not the sum of all znodes");
     state.sessions().values().forEach(this::session);
     return found;
   }
@@ -36,7 +37,7 @@ final class StateCheck {
   private void node(String path, Znode node) {
     if (!path.equals(ZnodePath.ROOT)) {
       Znode parent = state.tree().find(ZnodePath.parent(path));
-      require(parent != null && parent.children() > 0, path, " has a missing or childless parent");
+      require(parent != null && parent.children() > 0, path, " is not counted by a parent znode");
     }
     require(
         node.children() == 0 || node.children() == state.tree().children(path).size(),
@@ -45,7 +46,7 @@ final class StateCheck {
     require(
         node.passing() == state.tree().passing().contains(path),
         path,
-        " is wrongly in, or missing from, the index of containers and TTL nodes");
+        " has a type that disagrees with the index of container and TTL znodes");
     if (node.ephemeral()) {
       @Nullable Session owner = state.sessions().get(node.ephemeralOwner());
       require(
@@ -60,22 +61,22 @@ final class StateCheck {
             && node.mzxid() <= position
             && node.pzxid() <= position,
         path,
-        " has a last-change zxid before its creation zxid or after the last applied zxid");
+        " has an mzxid or pzxid below its czxid or above the last applied zxid");
     require(
         node.ctime() <= node.mtime()
             // An imported node has the times of another ensemble's clock.
             && (node.mtime() <= state.lastTimeMillis() || state.tree().imports().position() > 0),
         path,
-        " has timestamps out of order");
+        " has an mtime before its ctime or in the future");
     require(
         ZnodePath.fixed(path) || node.creations() >= node.children(),
         path,
-        " has more children than were created");
+        " has more children than were ever created under it");
   }
 
   private void session(Session session) {
     String name = "session " + session.id();
-    require(session.id() < state.nextSession(), name, " has an id that was not issued yet");
+    require(session.id() < state.nextSession(), name, " exists, but its id was never issued");
     for (String path : session.ephemerals()) {
       Znode node = state.tree().find(path);
       require(

@@ -57,9 +57,9 @@ public class StateMachine {
   public Applied apply(long at, Envelope envelope) {
     if (envelope.featureLevel() > FEATURE_LEVEL) {
       throw new IllegalStateException(
-          ("a log entry needs feature level %s (at position %s), but this server supports only"
+          ("the log entry at zxid 0x%x needs feature level %s, but this server supports only"
                   + " level %s: upgrade the server")
-              .formatted(envelope.featureLevel(), at, FEATURE_LEVEL));
+              .formatted(at, envelope.featureLevel(), FEATURE_LEVEL));
     }
     if (at <= position) {
       throw new IllegalStateException("position " + at + " after position " + position);

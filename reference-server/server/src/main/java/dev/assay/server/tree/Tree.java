@@ -171,9 +171,7 @@ record Tree(
         Znode parent = held == null ? null : unpack(held);
         if (parent == null || parent.ephemeral()) {
           throw new IllegalArgumentException(
-              "a child of "
-                  + path
-                  + (parent == null ? " has no parent" : " is below an ephemeral node"));
+              path + " has children, but is " + (parent == null ? "missing" : "ephemeral"));
         }
         nodes.put(path, parent.withChildren(count[0], parent.pzxid(), parent.creations()));
       });

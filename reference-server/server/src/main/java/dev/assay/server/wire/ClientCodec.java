@@ -152,8 +152,8 @@ public final class ClientCodec {
     Outstanding asked = outstanding.poll();
     if (asked == null || asked.xid() != answer.xid()) {
       throw new IllegalStateException(
-          "got a response to request %s, but the oldest pending request is %s"
-              .formatted(answer.xid(), asked));
+          "the response to xid %s is out of order: the oldest pending request has xid %s"
+              .formatted(answer.xid(), asked == null ? "none" : asked.xid()));
     }
     outstandingBytes -= asked.bytes();
     lastOperation = asked.code().label;

@@ -88,19 +88,19 @@ public class Zab implements AtomicBroadcast {
    */
   private String whatToDo() {
     if (!votes(self())) {
-      return "an observer has no data that the other servers lack: move the 'state' folder out of"
-          + " this data directory and restart this server; it will fetch the data from them";
+      return "this server is an observer, so the voters have all its data: move the 'state' folder"
+          + " out of its data directory and restart it to fetch the data again";
     }
     return switch (settings().voters().size()) {
-      case 1 -> "no other server has the data: restore the data directory from a copy";
+      case 1 -> "no other server has the data: restore the data directory from a backup";
       case 2 ->
           "the other server has every acknowledged write: if its data is intact, move the 'state'"
               + " folder out of this server's data directory and start both servers";
       default ->
-          "if the other servers are serving without this one, move the 'state' folder out of this"
-              + " data directory and restart this server while they serve: it will fetch the data"
-              + " from them. If they are not serving, restore the data directory from a copy"
-              + " instead, because moving the folder could then lose acknowledged writes";
+          "if the other servers are serving clients, move the 'state' folder out of this server's"
+              + " data directory and restart this server while they serve: it will fetch their"
+              + " data. If they are not serving, moving the folder could lose acknowledged writes:"
+              + " restore the data directory from a backup instead";
     };
   }
 

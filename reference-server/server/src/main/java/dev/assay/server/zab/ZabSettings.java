@@ -35,12 +35,12 @@ public record ZabSettings(
     if (voters.contains(self) == observers.contains(self)
         || !Collections.disjoint(voters, observers)) {
       throw new IllegalArgumentException(
-          "node %s, voters %s, observers %s: each node must be either a voter or an observer"
+          "node %s must be among the voters %s or the observers %s, and no node may be in both"
               .formatted(self, voters, observers));
     }
     if (tickMillis <= 0 || initLimit <= 0 || syncLimit <= 0 || snapshotEvery <= 0) {
       throw new IllegalArgumentException(
-          "tickMillis, initLimit, syncLimit and snapshotEvery must be positive");
+          "tickTime, initLimit, syncLimit and snapCount must be positive");
     }
     EnumSet<SeededBug> copy = EnumSet.noneOf(SeededBug.class);
     copy.addAll(bugs);

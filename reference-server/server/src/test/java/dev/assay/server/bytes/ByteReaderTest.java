@@ -45,7 +45,7 @@ final class ByteReaderTest {
     assertThat(reader.int32()).isZero();
     assertThatIllegalArgumentException()
         .isThrownBy(reader::int64)
-        .withMessage("input ends at offset 6, inside a long at offset 4");
+        .withMessage("too few bytes (6) to read a long at offset 4");
   }
 
   @Test
@@ -68,6 +68,6 @@ final class ByteReaderTest {
   void refusesWhatIsLeftOver() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ByteReader(new byte[1]).expectEnd())
-        .withMessage("1 bytes left over at offset 0");
+        .withMessage("1 unexpected bytes at offset 0");
   }
 }

@@ -35,7 +35,7 @@ final class InconsistenciesTest {
     fixture.broadcast.deactivate();
     fixture.broadcast.activate(true);
     assertThat(fixture.node.inconsistencies())
-        .containsExactly("session 1 has no deadline at the leader");
+        .containsExactly("session 1 has no expiry time on the leader");
   }
 
   @Test
@@ -45,7 +45,7 @@ final class InconsistenciesTest {
     fixture.node.on(new Event.ClientGone(1));
     fixture.pass(5000);
     assertThat(fixture.node.inconsistencies())
-        .containsExactly("session 1 has ended, but still has a deadline");
+        .containsExactly("session 1 has ended, but still has an expiry time");
   }
 
   @Test
@@ -56,7 +56,7 @@ final class InconsistenciesTest {
     fixture.broadcast.deliverAll();
     assertThat(fixture.node.inconsistencies())
         .containsExactly(
-            "connection 1 is open, but is not its session's connection",
+            "connection 1 is open, but its session is not attached to it",
             "connection 1 belongs to a session that has ended or moved to another connection");
   }
 
@@ -90,7 +90,7 @@ final class InconsistenciesTest {
     connection.submitted.add(new PendingRequest.Write(1, new Request.Check("/", -1)));
     assertThat(connection.miscounts())
         .containsExactly(
-            " has counted 1 syncs and 0 held-back writes, but its queue has 0 and 0",
+            " counts 1 syncs and 0 held-back writes, but has queued 0 syncs and 0 such writes",
             " has a response that is ready but not sent",
             " waits for a write that already has a result or was never submitted");
   }

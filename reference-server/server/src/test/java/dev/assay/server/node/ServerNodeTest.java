@@ -273,7 +273,7 @@ final class ServerNodeTest {
   @Test
   void haltsAtAnEntryThatMakesNoSense() {
     fixture.broadcast.deliverRaw(new byte[] {1, 2, 3});
-    assertThat(fixture.env.halted).contains("the log entry at position 101 cannot be decoded");
+    assertThat(fixture.env.halted).contains("the log entry at zxid 0x65 cannot be decoded");
   }
 
   @Test

@@ -117,7 +117,7 @@ class ServerConfigTest {
     assertWrong(StartFailure.USAGE, "dataDir=/nowhere", "server.1=a:1:2", "server.2=b:1:2")
         .hasMessageContaining("myid");
     assertWrong(StartFailure.USAGE, "dataDir=/nowhere", "server.1=a:1:2", "myid=2")
-        .hasMessageContaining("the configuration has no line server.2");
+        .hasMessageContaining("the configuration has no server.2 line");
   }
 
   @Test

@@ -138,7 +138,7 @@ final class SnapshotTest {
             Lineage.NONE);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(hanging)))
-        .withMessageContaining("no parent");
+        .withMessageContaining("has children, but is missing");
     State bare =
         new State(
             new Tree(

@@ -61,10 +61,10 @@ final class StateCheckTest {
   private static Stream<Spoilt> spoilt() {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
-        new Spoilt("/p/child has a missing or childless parent", s -> without(s, "/p")),
+        new Spoilt("/p/child is not counted by a parent znode", s -> without(s, "/p")),
         new Spoilt("/p has a wrong child count", s -> without(s, "/p/child")),
         new Spoilt(
-            "/p/child has a missing or childless parent",
+            "/p/child is not counted by a parent znode",
             s -> with(s, "/p", node(s, "/p").withChildDeleted(3))),
         new Spoilt(
             "/e is ephemeral, but no open session lists it",
@@ -76,14 +76,13 @@ final class StateCheckTest {
             "/e is ephemeral and has children",
             s -> with(s, "/e", node(s, "/e").withChildCreated(4))),
         new Spoilt(
-            "/p/child has a last-change zxid before its creation zxid or after the last"
-                + " applied zxid",
+            "/p/child has an mzxid or pzxid below its czxid or above the last applied zxid",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 99, 1003))),
         new Spoilt(
-            "/p/child has timestamps out of order",
+            "/p/child has an mtime before its ctime or in the future",
             s -> with(s, "/p/child", node(s, "/p/child").withData(new byte[0], 4, 7))),
         new Spoilt(
-            "/p has more children than were created",
+            "/p has more children than were ever created under it",
             s -> with(s, "/p", node(s, "/p").withChildren(1, 2, 0))),
         new Spoilt(
             "session 1 lists an ephemeral znode that it does not own",
@@ -93,7 +92,7 @@ final class StateCheckTest {
                     s.sessions()
                         .plus(1L, SESSION.withEphemerals(TreePSet.from(List.of("/e", "/p")))))),
         new Spoilt(
-            "session 7 has an id that was not issued yet",
+            "session 7 exists, but its id was never issued",
             s ->
                 withSessions(s, s.sessions().plus(7L, Session.opened(7, 4000, Replica.PASSWORD)))));
   }

@@ -81,10 +81,10 @@ class DamagedDiskTest {
   @Test
   void theAdviceDependsOnWhoElseHasTheData() {
     assertThat(adviceAmong(1))
-        .contains("restore the data directory from a copy")
+        .contains("restore the data directory from a backup")
         .doesNotContain("move");
     assertThat(adviceAmong(1, 2)).contains("the other server has every acknowledged write");
-    assertThat(adviceAmong(1, 2, 3)).contains("if the other servers are serving without this one");
+    assertThat(adviceAmong(1, 2, 3)).contains("if the other servers are serving clients");
   }
 
   private static String adviceAmong(Integer... voters) {
@@ -116,7 +116,7 @@ class DamagedDiskTest {
       env.files.put(log, whole.read(log, 0, length));
       booted(env);
       assertThat(env.halts).as("cut to %d bytes", length).hasSize(1);
-      assertThat(env.halts.getFirst()).containsAnyOf("missing", "corrupt at byte");
+      assertThat(env.halts.getFirst()).containsAnyOf("missing", "bad record at byte");
     }
   }
 
