@@ -45,7 +45,9 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
     if (Boolean.TRUE.equals(field(begin.completion(), "proven")) && !bypassed) {
       return Standing.PROVEN;
     }
-    return Boolean.TRUE.equals(field(begin.completion(), "applied"))
+    // The nemesis records "applied" even if the cluster skipped the fault after a failed heal.
+    boolean skipped = proof().startsWith("skipped, because an earlier fault");
+    return !skipped && Boolean.TRUE.equals(field(begin.completion(), "applied"))
         ? Standing.APPLIED
         : Standing.ASKED;
   }
