@@ -75,11 +75,11 @@ public record SimulatorBench(String workload, int runs, int rounds, int warmUp) 
     acknowledged.sort(null);
     double median = acknowledged.get(acknowledged.size() / 2).doubleValue();
     for (SimulationBatch.Seeded each : all.failures()) {
-      failures.add("seed %d: %s: %s".formatted(each.seed(), each.anomaly(), each.reason()));
+      failures.add("seed %d: %s: %s".formatted(each.seed(), each.heading(), each.reason()));
     }
     if (number > 0) {
       listener.report(
-          "%d runs; %d had at least 3,000 acknowledged operations (%.1f such runs per CPU second)",
+          "%d runs, of which %d count (3,000+ acknowledged operations): %.1f per CPU second",
           all.seeds(), counted, counted / cpu);
     }
     return List.of(

@@ -77,8 +77,8 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
       done++;
       if (seeded.failed() || seeded.verdict() == Verdict.UNKNOWN) {
         String name = "seed " + seeded.seed();
-        String anomaly = seeded.failed() ? seeded.anomaly() : "unknown";
-        String why = anomaly + ": " + TerminalText.line(seeded.reason());
+        String heading = seeded.failed() ? seeded.heading() : "unknown";
+        String why = heading + ": " + TerminalText.line(seeded.reason());
         log.accept("%s: %s%n  again: %s".formatted(name, why, replay(seeded.seed())));
         if (!seeded.failed()) {
           unknown++;
@@ -100,7 +100,8 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
           new Part.Case(
               "seeds " + first + " to " + (first + done - 1),
               failed == 0 ? Status.VALID : Status.INVALID,
-              "Failed seeds: " + failed + ". Seeds with the verdict unknown: " + unknown + ".",
+              "Of these seeds, %d failed and %d had the verdict unknown."
+                  .formatted(failed, unknown),
               failures.isEmpty() ? "" : failures.getFirst().again(),
               ""));
       part.write(done, cases, exitCode);

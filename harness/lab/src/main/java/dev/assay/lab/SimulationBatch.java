@@ -32,6 +32,8 @@ public final class SimulationBatch {
           "torn-tail",
           "truncated");
 
+  private static final String INSIDE = "inside: ";
+
   private SimulationBatch() {}
 
   /** One seed's result. {@code anomaly} names the violated guarantee or invariant, or is empty. */
@@ -44,7 +46,12 @@ public final class SimulationBatch {
       long cpuNanos,
       long simulatedNanos,
       long acknowledged,
-      SortedMap<String, Long> moments) {}
+      SortedMap<String, Long> moments) {
+    /** The anomaly as a prefix for the reason. An invariant's anomaly would repeat the reason. */
+    public String heading() {
+      return anomaly.startsWith(INSIDE) ? "the server violated an internal invariant" : anomaly;
+    }
+  }
 
   /** A batch's totals. Failures are in seed order; {@code cpuNanos} sums all threads. */
   public record Summary(
@@ -117,7 +124,7 @@ public final class SimulationBatch {
       reason = broken.getFirst().reason();
     } else if (!result.invariants().isEmpty()) {
       reason = result.invariants().getFirst();
-      anomaly = "inside: " + inGeneral(reason);
+      anomaly = INSIDE + inGeneral(reason);
     }
     return new Seeded(
         result.spec().seed(),

@@ -2,12 +2,14 @@ package dev.assay.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.sim.FaultPlans;
 import dev.assay.engine.sim.RandomSimulation;
 import dev.assay.engine.sim.Simulation;
 import dev.assay.server.bug.SeededBug;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,18 @@ class InsideTest {
     assertThat(ignored.invariants()).isEmpty();
     assertThat(ignored.traceHash()).isEqualTo(looked.traceHash());
     assertThat(ignored.history()).isEqualTo(looked.history());
+  }
+
+  @Test
+  void theHeadingOfAViolatedInvariantDoesNotRepeatTheReason() {
+    assertThat(failed("inside: … at …: wrong").heading())
+        .isEqualTo("the server violated an internal invariant");
+    assertThat(failed("durable: lost").heading()).isEqualTo("durable: lost");
+  }
+
+  private static SimulationBatch.Seeded failed(String anomaly) {
+    return new SimulationBatch.Seeded(
+        7, true, Verdict.VALID, anomaly, "", 0, 0, 0, new TreeMap<>());
   }
 
   private static List<String> firstBroken(SeededBug bug) {
