@@ -25,9 +25,9 @@ public final class BalancePlot {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"", 2 * WIDTH, HEIGHT);
     svg.format(" font-family=\"sans-serif\" font-size=\"11\" fill=\"#333\">%n");
     svg.format("<rect width=\"100%%\" height=\"100%%\" fill=\"#fff\"/>%n");
-    String shares = "Least balanced ensemble's share of paths (1 = even)";
+    String shares = "Paths of the most uneven ensemble ÷ even share";
     new Panel(shares, LEFT, Trial::worstShare, 0.9, 1.1).draw(columns, svg);
-    String moved = "Paths moved when an ensemble joins (1 = ideal)";
+    String moved = "Paths moved to add an ensemble ÷ its even share";
     new Panel(moved, WIDTH + LEFT, Trial::moved, 0, 1.15).draw(columns, svg);
     return svg + "</svg>\n";
   }

@@ -172,7 +172,7 @@ public record CheckerBench(
           long cpu = Trials.cpuNanos();
           Stopwatch watch = new Stopwatch();
           if (!check.getAsBoolean()) {
-            throw new IllegalStateException(name + ": the checker returned the wrong verdict");
+            throw new IllegalStateException("wrong verdict from the checker in benchmark " + name);
           }
           long wall = watch.nanos();
           cpu = Trials.cpuNanos() - cpu;

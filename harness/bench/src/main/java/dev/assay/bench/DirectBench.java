@@ -166,7 +166,7 @@ final class DirectBench implements AutoCloseable {
         fresh.add(sessions.open(nodes.get(i % nodes.size())));
         fresh.getLast().submit(WRITE, acknowledge);
       }
-      throw new IOException("no write was acknowledged within " + Load.PATIENCE);
+      throw new IOException("no write was acknowledged within " + Load.PATIENCE.toSeconds() + " s");
     } finally {
       fresh.forEach(Coordination::close);
     }
@@ -189,7 +189,7 @@ final class DirectBench implements AutoCloseable {
         open.add(Load.send(session, create));
         while (open.size() > (i == znodes - 1 ? 0 : OPEN_CREATES - 1)) {
           if (!(Load.await(open.remove(), Load.PATIENCE_MILLIS) instanceof Reply.Done)) {
-            throw new IOException("a create at or before " + path + " failed: lower --znodes");
+            throw new IOException("cannot create " + znodes + " znodes: use a smaller --znodes");
           }
         }
       }

@@ -128,7 +128,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
       var ended = runner.start().applyToEither(crashed, same -> same);
       RunCompletion end = Load.await(ended, spec.timeLimitMillis() + GRACE_MILLIS);
       if (!(end instanceof RunCompletion.Completed)) {
-        throw new IllegalStateException("the run did not complete: " + end);
+        throw new IllegalStateException("the run ended early: " + end.getClass().getSimpleName());
       }
     }
 
@@ -163,12 +163,12 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
 
     @Override
     public void inject(FaultAction action, Consumer<Evidence> done) {
-      throw new UnsupportedOperationException("this cluster has no faults");
+      throw new UnsupportedOperationException("the benchmark's stub cluster cannot inject faults");
     }
 
     @Override
     public void heal(FaultAction action, Consumer<Evidence> done) {
-      throw new UnsupportedOperationException("this cluster has no faults");
+      throw new UnsupportedOperationException("the benchmark's stub cluster cannot heal faults");
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class WholeCheckBench {
         .filter(Files::isRegularFile)
         .findFirst()
         .orElseThrow(
-            () -> new EnvironmentException("no 'assay' script in " + home + ": use 'assay bench'"));
+            () -> new EnvironmentException("cannot find the assay script to time in " + home));
   }
 
   /** The CPU time of all child processes that have ended. */

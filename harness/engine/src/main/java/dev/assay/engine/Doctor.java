@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /** Probes which systems and faults work on this machine. */
 public final class Doctor {
   private static final String UNKNOWN =
-      "this version of Assay supports it at most in the simulator (--cluster sim)";
+      "not implemented for this kind of cluster; try the simulator (--cluster sim)";
 
   private Doctor() {}
 

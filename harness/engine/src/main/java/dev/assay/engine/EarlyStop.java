@@ -45,7 +45,8 @@ public final class EarlyStop implements HistorySink {
         checker.violation().ifPresent(violated);
       }
     } catch (HistoryException contradiction) {
-      LOG.warn("the history is no longer checked during the run: {}", contradiction.getMessage());
+      LOG.warn(
+          "live checking stopped at a malformed history entry: {}", contradiction.getMessage());
       over = true;
     }
   }

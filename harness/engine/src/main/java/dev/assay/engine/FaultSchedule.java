@@ -154,7 +154,7 @@ public final class FaultSchedule {
     boolean atCall = all.containsKey(PlanStep.AT);
     require(
         !atCall || step.kind().matches("disk-slow|disk-error"),
-        "at= works only with the faults disk-slow and disk-error");
+        "at= (a disk call) works only with the faults disk-slow and disk-error");
     require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
     require(
         !all.containsKey(PlanStep.WHEN) || all.containsKey(PlanStep.ROLES), "when= needs roles=");
@@ -174,10 +174,11 @@ public final class FaultSchedule {
   private static void requireForm(
       String what, Map<String, String> forms, String name, List<String> values) {
     require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
+    String hint = ROLE.equals(forms.get(name)) ? "use leader, f1, n1, ..." : "see docs/explore.md";
     for (String value : values) {
       require(
           value.matches(forms.getOrDefault(name, "")),
-          "'%s' is not a valid value for %s (see docs/explore.md)".formatted(value, name));
+          "'%s' is not a valid value for %s (%s)".formatted(value, name, hint));
     }
   }
 
@@ -226,7 +227,9 @@ public final class FaultSchedule {
     boolean named = role.startsWith("n");
     UsageException.refuse(
         !named && isSet(PlanStep.DURING_START),
-        "no node has the role " + role + " during startup: name the nodes n1, n2, ...");
+        "a fault during startup cannot target "
+            + role
+            + ": no roles exist yet, so use n1, n2, ...");
     UsageException.refuse(
         !role.equals("leader") && role.charAt(1) - '0' > (named ? nodes : nodes - 1),
         "the schedule names the node %s, but there are only %d nodes".formatted(role, nodes));

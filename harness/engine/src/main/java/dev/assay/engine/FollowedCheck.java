@@ -115,7 +115,7 @@ public final class FollowedCheck {
       }
       if (checker.stuck().isPresent() && entries >= wholeAt) {
         if (wholeAt == 0) {
-          String now = " The whole file is checked now, and again as it grows.";
+          String now = " Assay runs that search now, and repeats it as the file grows.";
           source.notices().accept(checker.stuck().get() + now);
         }
         wholeAt = 2 * entries;

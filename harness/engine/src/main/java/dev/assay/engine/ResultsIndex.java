@@ -17,8 +17,7 @@ public final class ResultsIndex {
     try {
       ResultsPage.write(new ResultsScan(results, Reaper::lives).look(), results);
     } catch (IOException failed) {
-      warnings.accept(
-          "cannot write the list of runs: " + results.resolve("index.html") + ": " + failed);
+      warnings.accept("cannot update the list of runs (index.html): " + failed);
     }
   }
 

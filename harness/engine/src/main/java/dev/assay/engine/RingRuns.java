@@ -57,7 +57,7 @@ public final class RingRuns {
                 ensembles > 1 ? "" : "it needs --ensembles 2 or more"));
     return ensembles == 0
         ? all
-        : all.without(Map.of(ActionKind.UPGRADE, "the older server version cannot join a ring"));
+        : all.without(Map.of(ActionKind.UPGRADE, "the older server does not support --ensembles"));
   }
 
   /** The actions that the simulator supports with these settings. */

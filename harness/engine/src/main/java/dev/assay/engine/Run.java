@@ -135,7 +135,7 @@ public final class Run {
     String late =
         JudgedRun.NO_TIME
             + TimeRange.text(spec.timeLimitMillis())
-            + "; another seed selects others";
+            + "; another seed selects other fault kinds";
     return new RunDescription(
         spec,
         words,
@@ -163,7 +163,7 @@ public final class Run {
     }
     if (NodeVersions.namedIn(spec.settings())
         && !spec.faults().contains(ActionKind.UPGRADE.word())) {
-      listener.tell("no node runs the older version, because this run has no upgrade fault");
+      listener.tell("--set older.* has no effect, because this run has no upgrade fault");
     }
     listener.logTo(files.log());
   }

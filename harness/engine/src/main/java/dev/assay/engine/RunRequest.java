@@ -147,7 +147,7 @@ public record RunRequest(
   private static void requireRingPossible(RunSpec spec) {
     refuse(
         spec.settings().containsKey(RingRuns.ENSEMBLES) && !spec.system().equals(DEFAULTS.system()),
-        "only the reference server forms a ring: omit --ensembles");
+        "only the reference server can be sharded over ensembles: omit --ensembles");
     String why = RingRuns.refusal(spec.workload(), spec.settings());
     refuse(!why.isEmpty(), why);
   }
@@ -321,7 +321,7 @@ public record RunRequest(
     settings.forEach((key, value) -> {
       String name = key.replaceFirst("^" + Pattern.quote(NodeVersions.OLDER), "");
       String wrong = "--set %s=%s: %s; for your own server, also give --plugin JAR";
-      String unknown = KnownNames.unknown("setting of the reference server", name, keys);
+      String unknown = KnownNames.unknown("reference-server setting", name, keys);
       refuse(
           !keys.contains(name) && !ofClusters.contains(name), wrong.formatted(key, value, unknown));
       for (String word : name.equals("bug") ? value.split(",", -1) : new String[0]) {
@@ -348,7 +348,7 @@ public record RunRequest(
   public RunRequest on(UsersContainers containers, String again) throws IOException {
     refuse(
         cluster != null || nodes != null || bug != null,
-        "cluster, nodes and bug do not apply to containers that are already running");
+        "the test's containers define the cluster: omit the options cluster, nodes and bug");
     SystemUnderTest tested =
         own.brought() != null
             ? own.brought().system()

@@ -35,7 +35,7 @@ public final class TimeSpan {
     String[] ends = text.split("-", -1);
     Arguments.refuse(
         ends.length > 2 || !Stream.of(ends).allMatch(FORM.asMatchPredicate()),
-        "'" + text + "' is not a time like 5s or 2s-8s");
+        "'" + text + "' is not a duration (5s) or a range with a unit on both ends (2s-8s)");
     return new TimeRange(parse(ends[0]).toMillis(), parse(ends[ends.length - 1]).toMillis());
   }
 }

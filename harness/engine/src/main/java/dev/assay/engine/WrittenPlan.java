@@ -54,7 +54,7 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   static Step step(String text) {
     String[] words = text.split("\\s+", -1);
-    Arguments.refuse(words.length < 3, "a fault needs kind, start and duration: " + text);
+    Arguments.refuse(words.length < 3, "expected KIND START_MS DURATION_MS, not '" + text + "'");
     Map<String, Object> parameters = new TreeMap<>();
     for (int i = 3; i < words.length; i++) {
       int equals = words[i].indexOf('=');

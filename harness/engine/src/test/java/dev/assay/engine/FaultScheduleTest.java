@@ -34,12 +34,12 @@ class FaultScheduleTest {
       textBlock =
           """
           kil 1 1 | unknown fault
-          kill 1 | kind, start and duration
+          kill 1 | KIND START_MS DURATION_MS
           kill 1 0 | at least 1 ms
           kill -1 1 | whole milliseconds
           kill 1 1 role=f1 | roles
           kill 1 1 roles=boss | is not a valid value for roles
-          kill 1 1 at=write:x | at= works only with the faults disk-slow
+          kill 1 1 at=write:x | at= (a disk call) works only with the faults disk-slow
           kill 1 1 when=role:leader | when= needs roles=
           kill 1 1 waitMillis=30000 | at most 20000
           kill 1 1 withNext=true+true | takes one value

@@ -121,7 +121,7 @@ public final class PartFile {
     }
     if (found.isEmpty()) {
       throw new NoInputException(
-          "no " + Part.FILE + " found in " + folders + ": pass the folders that --shard wrote",
+          "no " + Part.FILE + " in " + folders + ": pass the --out folders of the --shard commands",
           null);
     }
     return found;

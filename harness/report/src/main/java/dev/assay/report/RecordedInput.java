@@ -59,7 +59,7 @@ public final class RecordedInput {
     if (!timed) {
       said.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
     } else if (first > 0) {
-      said.put(TIMES, "relative to " + Wording.at(first) + " on the recorder's clock");
+      said.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
     }
     RunSpec spec =
         new RunSpec(name, CLUSTER, 0, judgedAs, List.of(), rows(history), 0, 0, 0, "", said);

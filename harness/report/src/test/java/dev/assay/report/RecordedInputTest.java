@@ -49,7 +49,7 @@ final class RecordedInputTest {
         {:type :ok, :process 1, :f :read, :value 7, :time 1700000000250000000}
         """;
     assertThat(page("register", edn))
-        .contains("relative to 1700000000.000 s", ">0.002 s<", ">0.250 s<", "\"end\":250000");
+        .contains("first timestamp, 1700000000.000 s", ">0.002 s<", ">0.250 s<", "\"end\":250000");
   }
 
   @Test

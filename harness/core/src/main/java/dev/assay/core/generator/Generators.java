@@ -39,7 +39,7 @@ public final class Generators {
 
   /** Spaces operations {@code meanNanos} apart on average, across all processes. */
   public static Generator stagger(Seed seed, long meanNanos, Generator inner) {
-    Arguments.refuse(meanNanos < 0, "an interval must not be negative: " + meanNanos);
+    Arguments.refuse(meanNanos < 0, "negative interval between operations: " + meanNanos + " ns");
     return new Stagger(new Dice(seed), meanNanos, inner, -1);
   }
 
@@ -89,7 +89,7 @@ public final class Generators {
    */
   public static Generator perKey(
       Seed seed, int activeKeys, String prefix, LongFunction<Generator> ofKey) {
-    Arguments.refuse(activeKeys <= 0, "at least one key must be active: " + activeKeys);
+    Arguments.refuse(activeKeys <= 0, "a generator needs at least 1 active key, not " + activeKeys);
     LongFunction<PerKey.Keyed> keys =
         number -> new PerKey.Keyed(prefix + number, ofKey.apply(number));
     return new PerKey(

@@ -218,7 +218,7 @@ public record RunSpec(
       return type.getDeclaredConstructor(types.toArray(Class<?>[]::new))
           .newInstance(values.toArray());
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot copy a run with a different " + name, e);
+      throw new IllegalStateException("cannot change the run specification's field " + name, e);
     }
   }
 

@@ -178,12 +178,7 @@ public final class RunSpecJson {
 
   /** Reads a file; throws {@code IllegalArgumentException} with the reason if it is malformed. */
   public static RunDescription read(Path file) throws IOException {
-    String text = Files.readString(file);
-    try {
-      return parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
-    }
+    return parse(Files.readString(file));
   }
 
   /** Parses the text of a file; rejects malformed text as {@link #read} does. */
@@ -218,7 +213,8 @@ public final class RunSpecJson {
     if (type == int.class || type == long.class) {
       return "an integer";
     }
-    return type == String.class ? "a string" : "a value of the right type and range";
+    String other = type == double.class ? "a number" : "valid";
+    return type == String.class ? "a string" : other;
   }
 
   private static void requirePlain(@Nullable Object value) {
@@ -226,7 +222,7 @@ public final class RunSpecJson {
       list.forEach(RunSpecJson::requirePlain);
     } else if (value == null || value instanceof Map) {
       throw new IllegalArgumentException(
-          "a fault parameter must not be null or an object: " + value);
+          "a fault parameter must not be null or a JSON object, but one is " + value);
     }
   }
 }

@@ -16,7 +16,7 @@ public record TimeRange(long leastMillis, long mostMillis) {
             || leastMillis > mostMillis
             || mostMillis > LONGEST_MILLIS)) {
       throw new IllegalArgumentException(
-          "a fault duration or interval must be between 100ms and 24h, shorter time first");
+          "each time must be between 100ms and 24h, and a range must start with the shorter time");
     }
   }
 

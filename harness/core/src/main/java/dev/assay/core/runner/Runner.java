@@ -201,7 +201,7 @@ public final class Runner {
     } else {
       start.run();
     }
-    turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "the cluster did not start"));
+    turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "launch did not finish"));
   }
 
   private Map<String, Object> description() {
@@ -270,7 +270,7 @@ public final class Runner {
     journal.event("phase", "set-up");
     watch.awaitHealth(this::setUp);
     watch.start();
-    turns.after(settings.startNanos(), () -> tooLate(Stage.SETTING_UP, "the nodes did not serve"));
+    turns.after(settings.startNanos(), () -> tooLate(Stage.SETTING_UP, "some nodes did not serve"));
   }
 
   private void setUp() {

@@ -58,7 +58,7 @@ final class Scheduler {
       nodes = List.copyOf(nodes);
       if (slots <= 0 || firstProcess % slots != 0 || nodes.isEmpty() || deadlineNanos <= 0) {
         throw new IllegalArgumentException(
-            "invalid schedule: %d slots from process %d, nodes %s, deadline %d ns"
+            "invalid scheduler settings: %d clients, first process %d, nodes %s, deadline %d ns"
                 .formatted(slots, firstProcess, nodes, deadlineNanos));
       }
     }

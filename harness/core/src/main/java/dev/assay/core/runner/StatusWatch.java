@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,13 +84,13 @@ final class StatusWatch {
 
   /** For the message of a failed start: the state of each node, then {@link #troubles}. */
   String summary(@Nullable ClientStage clients) {
-    StringBuilder text =
-        new StringBuilder(
-            asked.entrySet().stream()
-                .map(each -> each.getKey() + ": " + state(each.getValue().answer()))
-                .collect(Collectors.joining(", ", " (", ")")));
+    StringBuilder text = new StringBuilder();
     Map<String, String> troubles = troubles(clients);
-    troubles.forEach((node, why) -> text.append("; ").append(node).append(": ").append(why));
+    for (String node : cluster.nodes()) {
+      Asked last = answers.get(node);
+      String why = troubles.getOrDefault(node, state(last == null ? null : last.answer()));
+      text.append("; ").append(node).append(": ").append(why);
+    }
     boolean pinned = cluster.ours() && !cluster.clientsFollowLeader();
     boolean someServe = pinned && keen == null && troubles.size() < cluster.nodes().size();
     return text + (someServe ? FOLLOW : "");

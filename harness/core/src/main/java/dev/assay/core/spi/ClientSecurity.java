@@ -75,7 +75,7 @@ public final class ClientSecurity {
           key + " would store the secret in the run's files: give password-file=FILE instead");
       Arguments.refuse(!KEYS.contains(key), KnownNames.unknown("key of --connect", key, KEYS));
       refuse(value.isBlank(), key + " is empty");
-      refuse(key.equals(TLS) && !value.equals("true"), "tls can only be true");
+      refuse(key.equals(TLS) && !value.equals("true"), "tls accepts only true: omit it for no TLS");
       boolean file = !key.equals(TLS) && !key.equals(USER);
       checked.put(key, file ? Path.of(value).toAbsolutePath().toString() : value);
     });

@@ -124,11 +124,10 @@ public record InstalledServer(String name, String from) {
     own.remove(PROGRAM);
     own.remove(IMAGE);
     own.forEach((key, value) -> {
-      Arguments.refuse(
-          reserved.contains(key) || !key.matches("[a-z][a-z0-9._-]*") || !value.matches("\\V*"),
-          ("cannot set %s's setting %s: either Assay sets it itself, or the name is"
-                  + " malformed, or the value has several lines")
-              .formatted(name, key));
+      String wrong = "cannot set %s's setting %s: ".formatted(name, key);
+      Arguments.refuse(reserved.contains(key), wrong + "Assay sets it itself");
+      Arguments.refuse(!key.matches("[a-z][a-z0-9._-]*"), wrong + "the name is malformed");
+      Arguments.refuse(!value.matches("\\V*"), wrong + "the value must be a single line");
     });
     return own;
   }

@@ -49,7 +49,8 @@ final class PemFiles {
     } catch (IOException _) {
       // Reported below.
     }
-    throw new IllegalArgumentException("--connect " + option + " must name a readable text file");
+    throw new IllegalArgumentException(
+        "--connect " + option + "=FILE must name a readable text file");
   }
 
   /** Trusts the certificates of the file; without a file, the JDK's authorities. */

@@ -48,7 +48,7 @@ final class EndpointBackend extends RealBackend {
 
   @Override
   String notStarted(RunSpec spec, String reason, RunFiles files) {
-    return "the cluster does not respond as " + spec.system() + ": " + reason;
+    return "the " + spec.system() + " client cannot use the cluster: " + reason;
   }
 
   /** Checks the endpoints, the client, the credentials and the fault commands. */

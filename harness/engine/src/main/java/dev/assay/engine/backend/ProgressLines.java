@@ -52,7 +52,7 @@ final class ProgressLines implements HistorySink {
     String silence =
         now.silent() < SILENCE_SECONDS ? "" : "; nothing served for %.0f s".formatted(now.silent());
     List<String> faults = now.underWay();
-    return "%4d s %s: %d ok, %d failed, %d unknown; %.0f ok/s%s; leader %s; faults: %s"
+    return "%4d s, %s phase: %d ok, %d failed, %d unknown; %.0f ok/s%s; leader %s; faults: %s"
         .formatted(
             seconds,
             now.phase(),

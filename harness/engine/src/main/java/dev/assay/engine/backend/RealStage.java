@@ -184,7 +184,8 @@ final class RealStage implements Stage {
       throw new IllegalStateException("the run failed: " + failed.getCause(), failed.getCause());
     } catch (TimeoutException hung) {
       throw new IllegalStateException(
-          "the run hung; assay check can still check its history", hung);
+          "the run hung; to check the history so far, run 'assay check' on its history.jsonl",
+          hung);
     }
   }
 

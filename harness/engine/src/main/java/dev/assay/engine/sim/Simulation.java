@@ -178,7 +178,7 @@ public final class Simulation implements Stage {
   public void execute(Runner runner) {
     CompletableFuture<RunCompletion> end = runner.start();
     if (!world.runUntil(END_NANOS, end::isDone)) {
-      throw new IllegalStateException("seed " + spec.seed() + ": the run does not terminate");
+      throw new IllegalStateException("seed " + spec.seed() + ": the simulated run never ended");
     }
     end.join();
     ensembles.forEach((ensemble, invariants) -> invariants.end(ensemble));
@@ -205,7 +205,7 @@ public final class Simulation implements Stage {
     try {
       var _ = Run.drive(this, spec, plan, true, sink);
     } catch (IOException | InterruptedException impossible) {
-      throw new AssertionError("virtual time neither blocks nor does IO", impossible);
+      throw new AssertionError("unexpected I/O error or interrupt in a simulated run", impossible);
     }
   }
 

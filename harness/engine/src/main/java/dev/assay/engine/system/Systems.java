@@ -248,7 +248,8 @@ public final class Systems {
     List<String> names = found.stream().map(SystemUnderTest::name).toList();
     String all = String.join(", ", names);
     String services = "META-INF/services/" + OwnServer.class.getName();
-    refuse(names.isEmpty(), "the plugin " + jar + " names no system in " + services);
+    refuse(
+        names.isEmpty(), "the plugin " + jar + " names no system: list your class in " + services);
     refuse(
         name == null && names.size() > 1,
         "the plugin has several systems; choose one with --system: " + all);

@@ -39,10 +39,11 @@ final class ProgressLinesTest {
             start.course());
     assertThat(ProgressLines.line(7, now))
         .isEqualTo(
-            "   7 s main: 100 ok, 2 failed, 1 unknown; 42 ok/s; nothing served for 3 s; leader n2;"
-                + " faults: kill, delay, pause ends");
+            "   7 s, main phase: 100 ok, 2 failed, 1 unknown; 42 ok/s; nothing served for 3 s;"
+                + " leader n2; faults: kill, delay, pause ends");
     assertThat(ProgressLines.line(0, start))
-        .isEqualTo("   0 s start: 0 ok, 0 failed, 0 unknown; 0 ok/s; leader none; faults: none");
+        .isEqualTo(
+            "   0 s, start phase: 0 ok, 0 failed, 0 unknown; 0 ok/s; leader none; faults: none");
   }
 
   @Test

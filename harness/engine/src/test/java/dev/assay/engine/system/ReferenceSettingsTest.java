@@ -20,7 +20,7 @@ final class ReferenceSettingsTest {
                 + " server, also give --plugin JAR");
     assertThatThrownBy(() -> RunRequest.requireKnown(Map.of("older.tickTme", "5")))
         .isInstanceOf(UsageException.class)
-        .hasMessageStartingWith("--set older.tickTme=5: unknown setting of the reference server")
+        .hasMessageStartingWith("--set older.tickTme=5: unknown reference-server setting tickTme")
         .hasMessageContaining("did you mean tickTime?")
         .hasMessageContaining("--plugin");
   }

@@ -196,7 +196,8 @@ public final class Explorer {
     Outcome smallest = finding.smallest;
     String state =
         finding.confirmed
-            ? "confirmed by a replay" + (finding.shrunk() ? ", shrunk" : ", not fully shrunk")
+            ? "confirmed by a replay, "
+                + (finding.shrunk() ? "then shrunk" : "but not fully shrunk")
             : finding.replays == 0
                 ? "not replayed yet"
                 : "not reproduced in " + Wording.count(finding.replays, "replay");

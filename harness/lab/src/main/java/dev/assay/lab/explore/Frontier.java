@@ -150,7 +150,7 @@ final class Frontier {
   static String describe(Job job) {
     String[] parts = job.features().getFirst().split("[@|]", -1);
     String when = parts[3].isEmpty() ? "the end of the phase" : parts[3];
-    return "%s: the %s at %s (%s)"
+    return "%s on the %s at %s (phase: %s)"
         .formatted(Crash.valueOf(parts[0]).word, parts[2], when, parts[1]);
   }
 

@@ -53,7 +53,8 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
             .map(Hunt.class::cast)
             .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
             .toList();
-    UsageException.refuse(hunts.isEmpty(), "bugs not detectable with --cluster process: " + names);
+    String why = "this command runs real processes, on which Assay cannot detect ";
+    UsageException.refuse(hunts.isEmpty(), why + String.join(", ", names));
     return hunts;
   }
 
@@ -114,9 +115,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
       String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
       UsageException.refuse(
           !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
-          ("the results in %s were measured at different load levels, so results for individual"
-                  + " bugs cannot be added to them: omit the bug names to measure all bugs again")
-              .formatted(file));
+          file + " used other load levels than this Assay: omit the bug names to measure all bugs");
       return stored;
     } catch (IOException | HistoryException broken) {
       throw NoInputException.of(file, broken);

@@ -113,7 +113,7 @@ public final class ShrinkRuns {
       throws IOException, InterruptedException {
     String anomaly = SimulationBatch.seeded(failed).anomaly();
     if (anomaly.isEmpty()) {
-      throw new IllegalArgumentException("the run did not fail: there is nothing to shrink");
+      throw new IllegalArgumentException("cannot shrink a simulated run that did not fail");
     }
     ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
     Trials.Trial<ShrinkCandidate, Outcome> trial =
@@ -141,7 +141,7 @@ public final class ShrinkRuns {
       if (smallest == null) {
         throw broken;
       }
-      progress.accept("the run ended with an error: " + broken.getMessage());
+      progress.accept("not reproduced; this attempt ended with an error: " + broken.getMessage());
       return new Outcome(candidate, false, 0, 0);
     }
     if (run.healFailed()) {

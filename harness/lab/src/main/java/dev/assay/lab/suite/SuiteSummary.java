@@ -82,7 +82,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     return runsInAll
         + String.join(", ", parts)
         + (missing.isEmpty()
-            ? "; every requested fault kind was proven"
+            ? "; every requested fault kind was proven at least once"
             : "; fault kinds never proven: " + String.join(", ", missing))
         + faults();
   }
@@ -95,7 +95,9 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     int applied = all.stream().mapToInt(FaultTally::applied).sum();
     int proven = all.stream().mapToInt(FaultTally::proven).sum();
     String never = asked == applied ? "" : ", %d never started".formatted(asked - applied);
-    return asked == 0 ? "." : " (%d of %d faults proven%s).".formatted(proven, asked, never);
+    return asked == 0
+        ? "."
+        : " (in all, %d of %d faults proven%s).".formatted(proven, asked, never);
   }
 
   /** One line for each reason: {@code not run 3 runs: set kill, lock pause (2): Not enough ...}. */

@@ -108,7 +108,7 @@ final class SuiteRunnerTest {
             List.of());
     SuiteRun run = Requests.ended(Requests.planned("set", 1, "kill"), judgement, Waivers.NONE);
     assertThat(new SuiteSummary(List.of(run), Waivers.NONE).reason())
-        .endsWith("proven (3 of 5 faults proven, 1 never started).");
+        .endsWith("proven at least once (in all, 3 of 5 faults proven, 1 never started).");
   }
 
   @Test

@@ -67,7 +67,7 @@ record ClientProgram(
           trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
-            "in a test start without a server, the client program wrote no greeting and "
+            "run without a server, the client program wrote no greeting (operation list) and "
                 + end.outcome());
       }
     } catch (IOException e) {

@@ -290,7 +290,7 @@ public final class DescribedSystem implements SystemUnderTest {
       program(_ -> "").requireStartable();
     }
     Map<String, String> unsupported = new TreeMap<>(speaker(_ -> "").unsupportedWorkloads());
-    String why = "the description file claims registers: " + description.claims.registers();
+    String why = "the description sets claims.registers to " + description.claims.registers();
     if (!description.claims.registers().equals("linearizable")) {
       unsupported.put("register", why);
     }

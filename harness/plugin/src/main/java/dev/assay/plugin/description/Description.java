@@ -81,7 +81,8 @@ public final class Description {
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
     environment = templates(top.get("environment"), "[A-Za-z_]\\w*", "a variable's name", known);
-    files = templates(top.get("files"), RELATIVE_PATH, "a path inside the node's folder", known);
+    files =
+        templates(top.get("files"), RELATIVE_PATH, "a relative path in the node's folder", known);
     top.get("version")
         .optional(value -> new Hook("version", Template.script(value, global), INIT_TIMEOUT))
         .ifPresent(hook -> hooks.put(hook.name(), hook));

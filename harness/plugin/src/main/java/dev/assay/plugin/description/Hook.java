@@ -29,7 +29,7 @@ record Hook(String name, String script, Duration timeout) {
       int cut = Math.max(0, line.length() - SHOWN_CHARACTERS);
       return "%s%s"
           .formatted(
-              status < 0 ? "was killed at its timeout" : "exited with " + status,
+              status < 0 ? "timed out and was killed" : "exited with " + status,
               line.isEmpty() ? "" : (cut > 0 ? ": ..." : ": ") + line.substring(cut));
     }
   }

@@ -108,7 +108,7 @@ final class NodeProbes {
     ProgramClient client = waiting == null ? program.start(hooks.values(node)) : waiting.client;
     try {
       if (!(client.call("leads", "", null) instanceof Boolean leads)) {
-        throw new IOException("the client program must answer leads with true or false");
+        throw new IOException("the client program's answer to 'leads' is not a boolean");
       }
       Idle again = new Idle(client, MonotonicClock.nanos());
       idle.put(node.name(), again);

@@ -78,7 +78,7 @@ final class Placeholders {
     Setting setting = settings.get(key);
     String wrong = "";
     if (setting == null) {
-      wrong = "the description declares no settings";
+      wrong = "the description file declares no settings: add this one under its key 'settings'";
       wrong = settings.isEmpty() ? wrong : KnownNames.unknown("setting", key, settings.keySet());
     } else if (setting.closed && !setting.values.contains(value)) {
       wrong = KnownNames.unknown("value", value, setting.values);

@@ -76,13 +76,11 @@ record Template(String text) {
       String variable = "${" + variable(name) + "}";
       command.require(
           !hereDocument,
-          ("placeholders do not work after a here-document starts (<<): write %s instead"
-                  + " of {{%s}}")
-              .formatted(variable, name));
+          "{{%s}} cannot follow a shell here-document's <<: write %s".formatted(name, variable));
       // Some shells evaluate the text of a variable in arithmetic.
       command.require(
           !open.contains(ARITHMETIC) || NUMERIC.matcher(name).matches(),
-          "{{%s}} is not allowed in $((...)), because it might not be a number".formatted(name));
+          "{{%s}} is not allowed in $((...)): only numeric placeholders are".formatted(name));
       if (open.contains(ARITHMETIC) || "\"".equals(open.peek())) {
         return variable;
       }

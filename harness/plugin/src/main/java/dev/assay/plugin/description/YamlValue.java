@@ -51,7 +51,7 @@ record YamlValue(Path file, String path, int line, @Nullable Node node) {
     } catch (MarkedYAMLException e) {
       throw new YamlValue(file, "", e.getProblemMark().getLine() + 1, null)
           .wrong(
-              "not YAML: %s; check the indentation, and quote values with ': ' or a leading {{"
+              "not YAML: %s; check indentation, and quote values that contain ': ' or begin '{{'"
                   .formatted(e.getProblem()));
     } catch (YAMLException e) {
       throw top.wrong("not usable as YAML: " + e.getMessage());

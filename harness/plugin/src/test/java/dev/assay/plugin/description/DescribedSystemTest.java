@@ -161,7 +161,7 @@ final class DescribedSystemTest {
     SystemUnderTest system = system(PLAIN + "hooks: {init: {run: yes again, timeout: 300ms}}");
     assertThatIOException()
         .isThrownBy(() -> system.initialize(List.of(node(1)), () -> true))
-        .withMessageStartingWith("n1: hook init was killed at its timeout");
+        .withMessageStartingWith("n1: hook init timed out and was killed");
   }
 
   @Test

@@ -77,11 +77,11 @@ final class DescriptionTest {
           claims: {checked-files: '[a'} | :5: claims.checked-files: not a glob
           programs: etcd | :5: programs: expected a list, such as [a, b], not 'etcd'
           files: {a: '{{hots}}'} | :5: files.a: unknown placeholder hots (did you mean host?)
-          files: {../a: b} | :5: files.../a: the key must be a path inside
+          files: {../a: b} | :5: files.../a: the key must be a relative path
           hooks: {ready: 'echo {{set.mode}}'} | :5: hooks.ready: unknown placeholder set.mode
           hooks: {ready: 'echo {{member.name}}'} | unknown placeholder member.name
           hooks: {ready: 'echo $(({{name}}))'} | {{name}} is not allowed in $((...))
-          hooks: {ready: 'cat <<E {{name}}'} | write ${ASSAY_NAME} instead
+          hooks: {ready: 'cat <<E {{name}}'} | write ${ASSAY_NAME}
           hooks: {join: a} | :5: hooks: leave, join and members must be given together
           version: echo {{host}} | :5: version: unknown placeholder host
           image: {{set.a}}:1 | :5: not YAML

@@ -234,7 +234,8 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "started" -> "started" + after;
         case "healed" -> "all faults healed";
         case "serving" -> "serving again" + lasting(event, " after ");
-        case Events.NOT_SERVING -> "not serving by the deadline: " + Wording.value(event.value());
+        case Events.NOT_SERVING ->
+            "still not serving at the recovery deadline: " + Wording.value(event.value());
         case "phase" -> "phase “" + Wording.value(event.value()) + "” begins";
         case "late" -> "the harness stalled" + lasting(event, " for ");
         case "end" -> "run ends";
@@ -426,11 +427,12 @@ public record Section(String id, String title, Consumer<Html> content) {
         diagram(html, messages, near);
         if (messages.size() < within.size()) {
           html.note(
-              "Showing the closest %d of %s sent within %s of that moment; see messages.jsonl."
+              "Showing the closest %d of %s sent within %s of %s; see messages.jsonl."
                   .formatted(
                       messages.size(),
                       Wording.count(within.size(), "message"),
-                      Wording.lasting(NodeMessage.NEAR_NANOS)));
+                      Wording.lasting(NodeMessage.NEAR_NANOS),
+                      near));
         }
       }
       return new HashSet<>(messages);

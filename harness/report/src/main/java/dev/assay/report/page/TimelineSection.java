@@ -3,7 +3,6 @@ package dev.assay.report.page;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.report.page.PageData.TimelineLayout;
 import dev.assay.report.text.Html;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -87,7 +86,7 @@ record TimelineSection(PageModel picture) {
   private void legend(Html html) {
     html.open("ul", "class", "legend");
     key(html, "ok", "ok: took effect");
-    key(html, "fail", "fail: had no effect (low bar)");
+    key(html, "fail", "fail: had no effect (drawn as a thinner bar)");
     key(html, "info", "unknown outcome (hatched)");
     if (!picture.flagged().isEmpty()) {
       key(html, "flagged", "counterexample");
@@ -97,17 +96,16 @@ record TimelineSection(PageModel picture) {
     }
     if (!picture.history().faults().isEmpty()) {
       key(html, "fault", "fault, proven");
-      key(html, "hatched", "fault, requested but not proven to be in effect at that time");
+      key(html, "hatched", "fault that may be active (starting, healing or unproven)");
     }
     key(html, "leader", "leader");
     key(html, "down", "node down");
     html.close();
     html.open("p", "class", "note");
-    html.text("Drag to pan. To zoom, click the timeline and scroll, or pinch. Keys: ");
-    for (String key : List.of("+", "−", "←", "→", "0", "n", "p")) {
-      html.leaf("kbd", key).text(" ");
-    }
-    html.text(". Hover over an item for details.").close();
+    html.text("Drag or press ").leaf("kbd", "← →").text(" to pan. To zoom, pinch, press ");
+    html.leaf("kbd", "+ −").text(", or click the timeline and scroll. ").leaf("kbd", "0");
+    html.text(" shows the whole run. ").leaf("kbd", "n").text(" and ").leaf("kbd", "p");
+    html.text(" step through the counterexample. Hover over an item for details.").close();
   }
 
   private static void key(Html html, String style, String text) {

@@ -92,11 +92,11 @@ public record ExploreTable(
       verdict = sure ? Verdict.INVALID : verdict;
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      reason = "No trial was valid, apart from any that only recorded crash points" + MORE_TIME;
+      reason = "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
     } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
-      reason = "No trial reached its crash point" + MORE_TIME;
+      reason = "No node reached a crash point that a trial was waiting for" + MORE_TIME;
     } else if (2 * passed.size() < trials.size()) {
-      reason = "Most trials had no verdict or failed to inject a fault. The search ran ";
+      reason = "Most trials were inconclusive, or had an unproven fault. The search ran ";
     } else {
       verdict = Verdict.VALID;
       reason = "No finding in ";
@@ -116,7 +116,7 @@ public record ExploreTable(
   }
 
   private static String done(int trials, int passed, List<Point> points) {
-    return "%s, of which %d were valid with all faults proven; faults were injected at %d of %s."
+    return "%s; %d passed (valid, and every fault took effect). The search tested %d of %s."
         .formatted(
             Wording.count(trials, "trial"),
             passed,

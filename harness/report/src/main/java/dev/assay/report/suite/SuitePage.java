@@ -234,7 +234,7 @@ public record SuitePage(SuiteTable table, Html html) {
       if (table.kinds().isEmpty()) {
         return;
       }
-      html.open("tfoot").open("tr").leaf("th", "Runs with the fault proven", "scope", "row");
+      html.open("tfoot").open("tr").leaf("th", "Runs where the fault took effect", "scope", "row");
       if (calm()) {
         html.leaf("td", "");
       }

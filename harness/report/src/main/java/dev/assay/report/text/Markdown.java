@@ -39,7 +39,7 @@ public final class Markdown {
     ShortenedList<String> shown = ShortenedList.of(sentences, MOST_SENTENCES);
     shown.first().forEach(each -> line("- " + text(each)));
     if (shown.left() > 0) {
-      line("- … " + Wording.count(shown.left(), "sentence") + " more in the run's report …");
+      line("- … " + Wording.count(shown.left(), "sentence") + " omitted; see the run's report …");
     }
     shown.last().forEach(each -> line("- " + text(each)));
   }

@@ -73,7 +73,7 @@ final class NodeMessageTest {
     assertThat(page)
         .contains("Messages between nodes around the violation", "COMMIT 0<", "ACK &lt;/script&gt;")
         .contains("(did not arrive)", "class=\"message lost\"")
-        .contains("the closest 36 of 201 messages sent within 2.0 s of that moment")
+        .contains("the closest 36 of 201 messages sent within 2.0 s of the counterexample")
         .doesNotContain("COMMIT 150<", "<blink", "far off");
     assertThat(written(sample, List.of())).doesNotContain("Messages between nodes");
   }

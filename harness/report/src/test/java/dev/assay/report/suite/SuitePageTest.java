@@ -82,7 +82,8 @@ final class SuitePageTest {
     IntStream.range(0, 40).forEach(i -> story.add("Let number " + i + " happen."));
     story.add("However, it is lost.");
     assertThat(SuiteMarkdown.of(table(row(Status.INVALID, "set", "lost", story))))
-        .contains("- Let number 5 happen.", "- … 29 sentences more in the run", "- However, it is")
+        .contains(
+            "- Let number 5 happen.", "- … 29 sentences omitted; see the run", "- However, it is")
         .doesNotContain("number 6 happen");
   }
 
