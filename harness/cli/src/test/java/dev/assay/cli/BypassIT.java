@@ -51,6 +51,6 @@ final class BypassIT {
     AssayProcess run = partition();
     assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
     assertThat(run.out())
-        .contains("INVALID: During partition-one of n1, the nodes n2 and n3 were up");
+        .contains("INVALID: During the partition-one of n1, the nodes n2 and n3 were up");
   }
 }

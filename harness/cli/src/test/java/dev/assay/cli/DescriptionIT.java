@@ -108,7 +108,7 @@ final class DescriptionIT {
         "command: exec", "command: test {{name}} = n2 && echo bad flag && exit 3; exec",
         "# init: the command that bootstraps the cluster, if it needs one", "init: exit 1");
     assertThat(assay(75, "try --file my/assay.yaml"))
-        .contains("n1: hook init exited with 1", "n2 exited with status 3", "ends: bad flag");
+        .contains("n1: hook init exited with 1", "n2 exited with status 3", ".log: bad flag");
   }
 
   @Test

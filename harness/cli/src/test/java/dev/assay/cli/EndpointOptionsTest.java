@@ -79,7 +79,7 @@ class EndpointOptionsTest {
           --server x                        | --server needs --client
           --server x --client y --endpoints a:1 | --server does not apply
           --client=                         | --client is empty
-          --cluster sim --workload list-append | lacks the transactions
+          --cluster sim --workload list-append | needs transactions that
           --endpoints a:1 --consistency nice | unknown consistency
           """)
   void wrongUsageIsSaidInOneLine(String arguments, String message) {
@@ -98,7 +98,7 @@ class EndpointOptionsTest {
           --endpoints a:1 --client x --fault-set kubectl --faults kill | a graceful stop
           --endpoints a:1 --fault-timeout 1m | needs --fault-command
           --connect tls=true                | needs --endpoints
-          --endpoints a:1 --connect tls=no  | tls can only be true
+          --endpoints a:1 --connect tls=no  | tls accepts only true
           --endpoints a:1 --connect password=x | give password-file=FILE
           --endpoints a:1 --connect cacert=x | cacert
           --endpoints a:1 --connect cert=x  | both cert and key

@@ -79,7 +79,7 @@ class HopelessCheckIT {
     assertThat(process.exitValue()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(Files.readString(folder.resolve("stdout")))
         .containsPattern("unknown \\(2003 operations")
-        .containsPattern("the (time|memory) limit was reached after \\d+ configurations")
+        .containsPattern("the (time|memory) limit was reached after \\d+ search states")
         .containsPattern("the longest valid order found has \\d+ of \\d+ operations");
   }
 

@@ -68,7 +68,7 @@ final class NamespaceIT {
                 "beats=yes"));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(1);
     assertThat(run.out())
-        .contains("INVALID: During partition-one of n1, the nodes n2 and n3 were up");
+        .contains("INVALID: During the partition-one of n1, the nodes n2 and n3 were up");
     assertThat(latest("history.jsonl")).containsPattern("\"droppedOfServers\":[1-9]");
   }
 

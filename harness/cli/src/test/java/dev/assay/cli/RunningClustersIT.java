@@ -179,7 +179,7 @@ class RunningClustersIT {
   void clientsFollowAFailoverOfRedis() throws Exception {
     need("redis-server", "redis-cli");
     assertThat(run(0, "source \"$SCRIPTS/redis-failover.sh\""))
-        .contains("of its replicas", "master alone: 64")
+        .contains("may promote any Redis replica", "master alone: 64")
         .containsPattern("recovers +valid");
     assertThat(folder.resolve("promoted")).isNotEmptyFile();
   }

@@ -44,7 +44,8 @@ final class FailoverIT {
   void aStoreThatLivesByOneNodeIsFoundOut() {
     Ran ran = Ran.method(Examples.class, "forwards");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
-    assertThat(ran.message()).startsWith("INVALID: During kill of n1, the nodes n2 and n3 were up");
+    assertThat(ran.message())
+        .startsWith("INVALID: During the kill of n1, the nodes n2 and n3 were up");
   }
 
   @Test

@@ -64,7 +64,7 @@ final class ReportIT {
   @Test
   void showsAValidRun() throws IOException {
     Browser browser = opened(Samples.valid(20_000));
-    assertThat(text(browser, "#verdict h1")).startsWith("Valid all 4 guarantees");
+    assertThat(text(browser, "#verdict h1")).startsWith("Valid all 4 checked guarantees");
     assertThat(text(browser, "#verdict .reason")).contains("fits one order");
   }
 

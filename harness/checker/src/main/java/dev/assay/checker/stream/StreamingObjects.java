@@ -253,7 +253,8 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
       if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
         throw HistoryException.at(
             entry,
-            "the completion (%s by %s) does not match its invocation (%s by %s) at index %d",
+            "the %s completed by process %s does not match the %s invoked by process %s at"
+                + " index %d",
             entry.f(),
             entry.actor(),
             invoke.f(),

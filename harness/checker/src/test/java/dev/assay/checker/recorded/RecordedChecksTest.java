@@ -194,7 +194,8 @@ class RecordedChecksTest {
         """;
     RecordedHistory recorded = read(first.formatted(2) + second);
     assertThat(recorded.history().notices())
-        .containsExactly("the timestamps (:time) run backwards, by up to 500 ns, first at line 5");
+        .containsExactly(
+            "the timestamps (:time) first run backwards at line 5; the worst jump is 500 ns");
     Guarantee guarantee = judge("register", first.formatted(2) + second, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(guarantee.reason()).contains("invalid in line order, valid in timestamp order");

@@ -165,7 +165,7 @@ class SetCheckerTest {
     add(1, EntryType.OK).read("n1", 1L);
     assertThat(judge().verdict()).isEqualTo(Verdict.UNKNOWN);
     finalPhase();
-    assertThat(judge().reason()).contains("No node was read in a final phase");
+    assertThat(judge().reason()).contains("No node answered a read in the final phase");
     read("n1", 1L);
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
     entries.clear();

@@ -101,7 +101,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
       throws IOException, InterruptedException {
     System.err.printf(
         "the run is invalid (%s); shrinking it (it has %d faults, %d nodes and %d clients)%n",
-        SimulationBatch.seeded(failed).anomaly(),
+        SimulationBatch.seeded(failed).heading(),
         failed.plan().size(),
         failed.spec().nodes(),
         failed.spec().concurrency());

@@ -72,7 +72,8 @@ abstract class RealBackend implements Backend {
 
   /** The message for nodes that did not serve. */
   String notStarted(RunSpec spec, String reason, RunFiles files) {
-    return "the cluster did not start: " + reason + " (logs in " + files.nodes() + ")";
+    String logs = reason.contains(files.nodes() + "/") ? "" : " (logs in " + files.nodes() + ")";
+    return "the cluster did not start: " + reason + logs;
   }
 
   @Override

@@ -26,7 +26,7 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   /** How far a fault got, in ascending order. */
   public enum Standing {
     ASKED("asked, not applied"),
-    APPLIED("applied, not proven"),
+    APPLIED("attempted, not proven"),
     PROVEN("proven");
 
     private final String word;
@@ -45,9 +45,7 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
     if (Boolean.TRUE.equals(field(begin.completion(), "proven")) && !bypassed) {
       return Standing.PROVEN;
     }
-    // The nemesis records "applied" even if the cluster skipped the fault after a failed heal.
-    boolean skipped = proof().startsWith("skipped, because an earlier fault");
-    return !skipped && Boolean.TRUE.equals(field(begin.completion(), "applied"))
+    return Boolean.TRUE.equals(field(begin.completion(), "applied"))
         ? Standing.APPLIED
         : Standing.ASKED;
   }

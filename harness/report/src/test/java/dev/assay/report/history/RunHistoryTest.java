@@ -59,13 +59,6 @@ final class RunHistoryTest {
   }
 
   @Test
-  void doesNotCallAFaultAppliedThatWasSkippedAfterAFailedHeal() {
-    String proof = "skipped, because an earlier fault could not be healed";
-    FaultEpisode fault = fault(Map.of("fault", 3L, "applied", true, "proof", proof));
-    assertThat(fault.standing()).isEqualTo(FaultEpisode.Standing.ASKED);
-  }
-
-  @Test
   void namesEachCutLinkOnce() {
     List<Object> links = List.of(List.of("n1", "n2"), List.of("n2", "n1"), List.of("n1", "n3"));
     FaultEpisode fault = fault(Map.of("fault", 3L, "links", links));
