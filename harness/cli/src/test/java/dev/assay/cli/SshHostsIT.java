@@ -259,6 +259,8 @@ final class SshHostsIT {
 
   @Test
   void doctorReportsEachHostInOneLine() throws Exception {
+    assertThat(assay(75, "doctor --hosts refused --json"))
+        .contains("{\"fault\":\"kill\",\"why\":\"the host is unusable\"}");
     assertThat(assay(75, "doctor --hosts h2,h6,refused").lines())
         .satisfiesExactly(
             line -> assertThat(line).startsWith("host h2 (10.45.0.12): ready"),

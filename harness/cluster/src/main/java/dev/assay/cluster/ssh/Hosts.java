@@ -138,8 +138,9 @@ public final class Hosts {
 
   private static Checked checked(Host host, String problem) {
     HostConnection opened = OPEN.get(host);
+    Capabilities none = Capabilities.of(Set.of(ActionKind.values()), "the host is unusable");
     return opened == null
-        ? new Checked(host.name(), host.address(), problem, Capabilities.of(Set.of(), ""))
+        ? new Checked(host.name(), host.address(), problem, none)
         : new Checked(host.name(), opened.survey.address(), problem, opened.capabilities);
   }
 
