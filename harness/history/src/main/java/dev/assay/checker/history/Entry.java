@@ -92,6 +92,8 @@ public record Entry(
 
   /** The time for display: {@code 12.5 ms}, or {@code line 7} if none was recorded. */
   public String moment() {
-    return time < 0 ? "line " + (index + 1) : String.format(Locale.ROOT, "%.1f ms", time / 1e6);
+    // In the first 10 ms, as in a short generated history, tenths would make all times look alike.
+    String format = time < 10_000_000 && time % 100_000 >= 1_000 ? "%.3f ms" : "%.1f ms";
+    return time < 0 ? "line " + (index + 1) : String.format(Locale.ROOT, format, time / 1e6);
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,28 @@ class EntryJsonTest {
 
   private static Entry withValue(@Nullable Object value) {
     return Entry.line(0, EntryType.OK, new Actor.Client(3), "read", value).withTime(5).withOp(9);
+  }
+
+  @Test
+  void earlyMomentsThatAreMicrosecondsApartReadDifferently() {
+    assertThat(
+            Stream.of(12_000L, 13_000L, 5_000_000L, 12_345_000L)
+                .map(time ->
+                    new Entry(
+                            0,
+                            time,
+                            EntryType.INVOKE,
+                            new Actor.Client(1),
+                            "read",
+                            -1,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null,
+                            null)
+                        .moment()))
+        .containsExactly("0.012 ms", "0.013 ms", "5.0 ms", "12.3 ms");
   }
 
   @Test
