@@ -253,7 +253,9 @@ public final class AppendChecker implements Checker {
       String cause =
           after.ofRead()
               ? Words.operation(after.operation()) + ", does not show it"
-              : "a read shows %s, which was appended later, without %s before it"
+              : (shown
+                      ? "comes after %s, whose append began later"
+                      : "a read shows %s, whose append began later, but not %s")
                   .formatted(other, name);
       String end = Words.end(before.operation());
       return Story.of(

@@ -314,7 +314,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
       return Story.of(
-              "%s shows that %s replaced %4$s%3$s, but the register cannot have held %4$s then",
+              "%s saw %s%s, a value that only an impossible compare-and-set from %s could write",
               operation, text(change.value), on, expected)
           .then("%s showed that the register held %s.", operation, text(change.value))
           .then(

@@ -243,7 +243,7 @@ class ClientCodecReplyTest {
 
     assertThatThrownBy(() -> codec.encode(new ClientReply.Answer(2, 1, new Result.Synced("/a"))))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("request 2");
+        .hasMessageContaining("the response to xid 2");
   }
 
   @Test
