@@ -151,7 +151,10 @@ public final class EphemeralChecker implements Checker {
     private void own(OperationRecord operation) {
       Object id = operation.invoke().value();
       if (id == null) {
-        throw HistoryException.at(operation.invoke(), "%s needs an id as its value", terms.own());
+        throw HistoryException.at(
+            operation.invoke(),
+            "the operation '%s' has no value; the value must identify its znode or member",
+            terms.own());
       }
       meter.hold(NODE_BYTES);
       Node node = new Node(String.valueOf(id), operation, null);

@@ -46,7 +46,8 @@ public final class ViewText {
   public static View read(String text) {
     List<String> lines = text.lines().toList();
     if (lines.size() < HEAD || !lines.getFirst().equals(FORMAT)) {
-      throw new IllegalArgumentException("line 1 must be '" + FORMAT + "' (the format's header)");
+      throw new IllegalArgumentException(
+          "line 1 must be '" + FORMAT + "', followed by a version line and a virtual-nodes line");
     }
     long version = number(lines, 1, "version");
     long virtualNodes = number(lines, 2, "virtual-nodes");
