@@ -86,7 +86,7 @@ final class ReaperIT {
     assertThat(children).allMatch(ReaperIT::lives);
     assertThat(Reaper.clean(results))
         .hasSize(2)
-        .allMatch(line -> line.startsWith("killed process"))
+        .allMatch(line -> line.startsWith("killed leftover process"))
         .anyMatch(line -> line.contains("(n1)"))
         .anyMatch(line -> line.contains("(n2)"));
     assertThat(children).noneMatch(ReaperIT::lives);
@@ -107,7 +107,7 @@ final class ReaperIT {
     servers.addAll(children());
     killHarness();
     assertThat(servers.stream().filter(ReaperIT::lives)).hasSizeGreaterThanOrEqualTo(2);
-    assertThat(Reaper.clean(results)).allMatch(line -> line.startsWith("killed process"));
+    assertThat(Reaper.clean(results)).allMatch(line -> line.startsWith("killed leftover process"));
     assertThat(servers).noneMatch(ReaperIT::lives);
     assertThat(run.resolve("run.pid")).doesNotExist();
   }
