@@ -101,7 +101,7 @@ public final class NodeFaults implements FaultFamily {
    * action, or {@link #tryStart}.
    */
   public Evidence kill(FaultAction action) throws IOException, InterruptedException {
-    return kill(action, () -> {});
+    return kill(action, () -> {}, false);
   }
 
   /**
@@ -111,12 +111,12 @@ public final class NodeFaults implements FaultFamily {
   public Evidence killRunning(FaultAction action, Runnable signalled)
       throws IOException, InterruptedException {
     if (action.parameters().containsKey(PART)) {
-      return kill(action, signalled);
+      return kill(action, signalled, false);
     }
     var _ =
         Deadline.in(patience)
             .poll(() -> named(action).stream().anyMatch(node -> node.running().isPresent()));
-    Evidence killed = kill(action, signalled);
+    Evidence killed = kill(action, signalled, false);
     boolean deed = !killed.details().isEmpty();
     return deed ? killed : Evidence.unproven(killed.proof());
   }
@@ -134,7 +134,8 @@ public final class NodeFaults implements FaultFamily {
         .toList();
   }
 
-  private Evidence kill(FaultAction action, Runnable signalled)
+  /** With {@code anyExit}, a process that exits by itself before the signal arrives counts too. */
+  private Evidence kill(FaultAction action, Runnable signalled, boolean anyExit)
       throws IOException, InterruptedException {
     boolean stops = action.kind() == ActionKind.STOP;
     Map<FaultyNode, Life> victims;
@@ -161,7 +162,7 @@ public final class NodeFaults implements FaultFamily {
       Life life = victim.getValue();
       boolean gone = deadline.poll(() -> !life.running() && life.processes().isEmpty());
       int status = life.exit().orElse(-1);
-      proven &= gone && (life.leftItsProcess() || (status == KILLED_STATUS) != stops);
+      proven &= gone && (anyExit || life.leftItsProcess() || (status == KILLED_STATUS) != stops);
       seen.add(
           victim.getKey().name() + " (pid " + life.pid() + ") " + EvidenceText.end(life, gone));
       details.put(victim.getKey().name(), (long) status);
@@ -212,7 +213,7 @@ public final class NodeFaults implements FaultFamily {
     if (action.nodes().isEmpty()) {
       return new Evidence(true, "", Map.of());
     }
-    Evidence killed = kill(action);
+    Evidence killed = kill(action, () -> {}, true);
     Evidence started = restart(action);
     return new Evidence(
         killed.proven() && started.proven(),

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What counts as a kill, a stop and a restart, with nodes that only say that they run. */
 class NodeFaultsTest {
   private final Map<String, PretendedNode> nodes = new TreeMap<>();
+  private final Killing killing = new Killing();
   private final NodeFaults faults;
 
   NodeFaultsTest() throws IOException {
@@ -32,8 +33,7 @@ class NodeFaultsTest {
   }
 
   private NodeFaults faults(Duration patience) {
-    return new NodeFaults(
-        nodes, new NodeHealth(new PretendedNode.Always()), new Killing(), patience);
+    return new NodeFaults(nodes, new NodeHealth(new PretendedNode.Always()), killing, patience);
   }
 
   private static FaultAction on(int id, ActionKind kind, String... names) {
@@ -80,6 +80,15 @@ class NodeFaultsTest {
   }
 
   @Test
+  void aNodeThatExitsJustBeforeTheSignalIsReplacedButWasNotKilled() throws Exception {
+    killing.statusAfterKill = 70;
+    Evidence replaced = faults.replace(on(1, ActionKind.DISK_READONLY, "n1"));
+    assertThat(replaced.proven()).as(replaced.proof()).isTrue();
+    assertThat(runs("n1")).isTrue();
+    assertThat(faults.inject(on(2, ActionKind.KILL, "n2")).proven()).isFalse();
+  }
+
+  @Test
   void aStopIsNoKill() throws Exception {
     FaultAction stop = on(1, ActionKind.STOP, "n1");
     assertThat(faults.inject(stop).proof()).contains("n1 (pid").contains("exited with status 143");
@@ -119,9 +128,11 @@ class NodeFaultsTest {
 
   /** Ends the pretended processes with the status that a shell tells. */
   private static final class Killing implements ProcessControl {
+    int statusAfterKill = 137;
+
     @Override
     public void signal(Signal signal, Collection<? extends Life> lives) {
-      int status = signal == Signal.KILL ? 137 : 143;
+      int status = signal == Signal.KILL ? statusAfterKill : 143;
       if (signal == Signal.KILL || signal == Signal.TERM) {
         lives.forEach(life -> ((PretendedNode.Lived) life).end(status));
       }

@@ -411,7 +411,8 @@ final class RelocationIT {
     assertThat(done(step -> step.startsWith("clear"), next -> next.joining(next.view(), added)))
         .isFalse();
     ring.stopLast();
-    assertThat(RingAdministration.abort(command())).contains("aborted, but", "erase the data of ensemble c");
+    assertThat(RingAdministration.abort(command()))
+        .contains("aborted, but", "erase the data of ensemble c");
     try (Client client = Client.of(ring.router())) {
       assertThat(client.create(key, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
           .isEqualTo(key);
