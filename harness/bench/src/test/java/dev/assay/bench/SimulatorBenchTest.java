@@ -26,8 +26,8 @@ class SimulatorBenchTest {
 
     assertThat(heard.lines)
         .hasSize(2)
-        .allMatch(line -> line.matches("3 runs; \\d+ had at least 3,000 .*"));
-    long counted = Long.parseLong(heard.lines.getFirst().split(" ", -1)[2]);
+        .allMatch(line -> line.matches("3 runs, of which \\d+ count \\(3,000\\+ .*"));
+    long counted = Long.parseLong(heard.lines.getFirst().split(" ", -1)[4]);
     assertThat(heard.value("simulator.runs-that-count")).isEqualTo(100.0 * counted / 3);
     assertThat(heard.value("simulator.acknowledged-operations-median") >= 3_000)
         .isEqualTo(counted >= 2);

@@ -246,7 +246,7 @@ final class CheckFolderTest {
   void theHeadlineAndTheGuaranteeBelowItNameTheSameLine() throws IOException {
     String noAccounts = "{:accounts [], :balance 1}";
     Path file = Files.writeString(store.resolve("bank.edn"), ok("open", noAccounts, noAccounts));
-    String place = "line 1: an open operation needs";
+    String place = "line 1: the field accounts of an open";
     Result result = assay("check", "--workload", "bank", file);
     result.is(ExitCode.UNKNOWN, place);
     assertThat(result.output().lines().filter(line -> line.contains(place)))

@@ -117,7 +117,7 @@ final class LogRecovery {
     reader.expectOnlyTorn();
     if (!last && reader.tornBytes() > 0 && checks.tails()) {
       throw new CorruptionException(
-          "%s has a bad record at byte %d (not a torn write: newer log segments exist)"
+          "%s has a bad record at byte %s (not a torn write: newer log segments exist)"
               .formatted(name, reader.soundBytes()));
     }
   }
