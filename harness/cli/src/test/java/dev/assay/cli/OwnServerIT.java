@@ -164,7 +164,8 @@ class OwnServerIT {
     assertWrong(plugin("--faults", "kill-leader"), ExitCode.USAGE, "which one is the leader");
     assertWrong(
         plugin("--system", "other"), ExitCode.USAGE, "no system other; it has http-registers");
-    assertWrong(plugin("--bug", "sync-skipped"), ExitCode.USAGE, "http-registers has no seeded bugs");
+    assertWrong(
+        plugin("--bug", "sync-skipped"), ExitCode.USAGE, "http-registers has no seeded bugs");
     Path other = AssayProcess.distribution().resolve("lib/picocli-4.7.7.jar");
     assertWrong(
         AssayProcess.run(place(), "run", "--plugin", other.toString()),
