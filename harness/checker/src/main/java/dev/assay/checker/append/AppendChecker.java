@@ -250,13 +250,11 @@ public final class AppendChecker implements Checker {
       String name = Appended.name(before.element());
       String other = Appended.name(after.element());
       String element = name + Words.of(list.key());
+      String later = shown ? "comes after %s, %s" : "a read shows %s, %s, but not %s";
       String cause =
           after.ofRead()
               ? Words.operation(after.operation()) + ", does not show it"
-              : (shown
-                      ? "comes after %s, whose append began later"
-                      : "a read shows %s, whose append began later, but not %s")
-                  .formatted(other, name);
+              : later.formatted(other, "whose append began later", name);
       String end = Words.end(before.operation());
       return Story.of(
               "%s, %s at %s, %s %s",
