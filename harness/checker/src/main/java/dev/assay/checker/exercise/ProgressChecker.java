@@ -83,7 +83,9 @@ public final class ProgressChecker implements Checker {
     }
     return failover < 0
         ? Guarantee.valid(
-            NAME, "Not tested: the history does not state how long a failover may take.", Map.of())
+            NAME,
+            "Not tested: the history records no time limit for a majority to serve after a fault.",
+            Map.of())
         : MajorityProgress.judge(history, faults, failover);
   }
 

@@ -52,7 +52,7 @@ class ProgressCheckerTest {
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
     assertThat(guarantee.reason())
-        .contains("Not tested: the history does not state how long a failover may take");
+        .contains("Not tested: the history records no time limit for a majority");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
   }
 
