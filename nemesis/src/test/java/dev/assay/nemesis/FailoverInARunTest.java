@@ -56,6 +56,9 @@ class FailoverInARunTest {
     private final Map<String, Long> aloneSince = new TreeMap<>();
     private long failoverMillis = NEVER / MILLI;
     private long errorMillis = 50;
+    private long answerMillis = 1;
+    private long proofMillis = 300;
+    private long healMillis = 400;
     private String leader = "";
     private FaultPolicy policy = FaultPolicy.DEFAULT;
     private long catchUpMillis;
@@ -97,13 +100,13 @@ class FailoverInARunTest {
               : idle.containsAll(action.links())
                   ? Map.of(Events.IDLE, Events.IDLE_CUT)
                   : cutDetails;
-      after(300, () -> done.accept(new Evidence(details.isEmpty(), "", details)));
+      after(proofMillis, () -> done.accept(new Evidence(details.isEmpty(), "", details)));
     }
 
     @Override
     public void heal(FaultAction action, Consumer<Evidence> done) {
       after(
-          400,
+          healMillis,
           () -> {
             change(() -> faults.remove(action.id()));
             healedNanos = driver.now();
@@ -152,7 +155,7 @@ class FailoverInARunTest {
               && !opening
               && !down(node)
               && (alone == null || driver.now() - alone > failoverMillis * MILLI)) {
-            after(1, () -> completion.accept(new Outcome.Ok(null, null)));
+            after(answerMillis, () -> completion.accept(new Outcome.Ok(null, null)));
           } else {
             after(errorMillis, () -> completion.accept(new Outcome.Info("no leader")));
           }
@@ -268,6 +271,37 @@ class FailoverInARunTest {
       assertThat(ran.plan()).noneMatch(each -> each.parameters().containsKey(FailoverFaults.ADDED));
       assertThat(ran.mainMillis()).as("seed %d", seed).isLessThan(11_000);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mixed, 30, 6000, 3000", "network, 30, 12000, 6000", "delay reset, 4, 25000, 20000"})
+  void everyKindIsProvenEvenIfProofsTakeMuchLongerThanThePlanAllows(
+      String faults, int seconds, long proofMillis, long healMillis) {
+    for (long seed = 0; seed < 3; seed++) {
+      Store store = new Store();
+      store.leader = "n1";
+      store.failoverMillis = 200;
+      store.proofMillis = proofMillis;
+      store.healMillis = healMillis;
+      store.answerMillis = 100;
+      Ran ran = run(store, faults, seconds, seed);
+      assertThat(FaultTally.of(ran.history()))
+          .as("seed %d", seed)
+          .hasSameSizeAs(ran.kinds())
+          .allMatch(tally -> tally.proven() > 0 && tally.healed() == tally.proven());
+    }
+  }
+
+  @Test
+  void slowFaultsPostponeThePlanInsteadOfQueueingUp() {
+    Store store = new Store();
+    store.failoverMillis = 200;
+    store.proofMillis = 10_000;
+    store.answerMillis = 100;
+    Ran ran = run(store, "delay reset", 200, 1);
+    int asked = FaultTally.of(ran.history()).stream().mapToInt(FaultTally::asked).sum();
+    int proven = FaultTally.of(ran.history()).stream().mapToInt(FaultTally::proven).sum();
+    assertThat(proven).isGreaterThan(10).isGreaterThanOrEqualTo(asked - 2);
   }
 
   @Test

@@ -8,10 +8,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 
 /** Runs blocking tasks concurrently. */
 public final class Parallel {
+  private static final ExecutorService THREADS = pool("parallel");
+
   private Parallel() {}
+
+  /**
+   * A pool of platform threads. Starting programs and reading {@code /proc} block the few carriers
+   * of virtual threads, which would stall the proxy and the probes that are being timed.
+   */
+  public static ExecutorService pool(String name) {
+    return Executors.newCachedThreadPool(
+        Thread.ofPlatform().name(name + "-", 1).daemon().factory());
+  }
 
   public interface Task<T> {
     void run(T one) throws IOException, InterruptedException;
@@ -37,9 +49,20 @@ public final class Parallel {
   public static <T, R> List<R> map(Collection<? extends T> all, Query<T, R> query)
       throws IOException, InterruptedException {
     List<R> results = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<R> future :
-          all.stream().map(one -> threads.submit(() -> query.of(one))).toList()) {
+    Semaphore finished = new Semaphore(0);
+    List<Future<R>> futures = new ArrayList<>();
+    try {
+      for (T one : all) {
+        futures.add(
+            THREADS.submit(() -> {
+              try {
+                return query.of(one);
+              } finally {
+                finished.release();
+              }
+            }));
+      }
+      for (Future<R> future : futures) {
         results.add(future.get());
       }
       return results;
@@ -48,6 +71,9 @@ public final class Parallel {
         throw failed;
       }
       throw new IllegalStateException(e.getCause());
+    } finally {
+      // Each task has a deadline of its own.
+      finished.acquireUninterruptibly(futures.size());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.Parallel;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ public final class FaultDispatcher implements AutoCloseable {
       Evidence.unproven("not injected, because an earlier fault could not be healed");
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService threads = Parallel.pool("fault");
   private final Map<Integer, CompletableFuture<Evidence>> injections = new ConcurrentHashMap<>();
 
   /** After a failed heal no fault starts, not even a queued one or a rolling restart's. */

@@ -48,7 +48,7 @@ public final class LinkFaults implements FaultFamily {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   /** The limit for measuring a link before a fault; a busy machine may need this long. */
-  private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
+  private static final Duration BEFORE_LIMIT = Duration.ofSeconds(10);
 
   /** The number of measurements, of which the shortest counts. */
   private static final int ROUNDS = 3;

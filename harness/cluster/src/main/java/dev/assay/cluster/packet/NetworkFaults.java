@@ -1,6 +1,7 @@
 package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
@@ -15,12 +16,12 @@ import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -79,7 +80,7 @@ public final class NetworkFaults implements FaultFamily {
   }
 
   private Evidence worsen(FaultAction action) throws IOException, InterruptedException {
-    LinkQuality.Before before = quality.begin(action);
+    LinkQuality.Baseline before = quality.begin(action);
     boolean lossy = action.kind() == ActionKind.LOSS;
     return proveOf(
         action, _ -> lossy ? quality.lost(action, before) : quality.late(action, before));
@@ -216,21 +217,25 @@ public final class NetworkFaults implements FaultFamily {
   /** An established connection in the namespace of a link's receiver. */
   private record ConnectionEnd(Link link, SocketTable.Pair ports) {}
 
-  private Set<ConnectionEnd> established(List<Link> links) throws IOException {
-    Set<ConnectionEnd> ends = new HashSet<>();
-    for (Link link : links) {
-      OptionalLong pid = network.node(link.to()).namespace();
-      if (pid.isPresent()) {
-        network
-            .stack(link.to())
-            .connections(pid.getAsLong(), network.node(link.from()).address())
-            .forEach(ports -> ends.add(new ConnectionEnd(link, ports)));
-      }
-    }
+  private Set<ConnectionEnd> established(List<Link> links)
+      throws IOException, InterruptedException {
+    Set<ConnectionEnd> ends = ConcurrentHashMap.newKeySet();
+    Parallel.each(
+        links,
+        link -> {
+          OptionalLong pid = network.node(link.to()).namespace();
+          if (pid.isPresent()) {
+            network
+                .stack(link.to())
+                .connections(pid.getAsLong(), network.node(link.from()).address())
+                .forEach(ports -> ends.add(new ConnectionEnd(link, ports)));
+          }
+        });
     return ends;
   }
 
-  private int left(Set<ConnectionEnd> before, List<Link> links) throws IOException {
+  private int left(Set<ConnectionEnd> before, List<Link> links)
+      throws IOException, InterruptedException {
     return (int) established(links).stream().filter(before::contains).count();
   }
 
@@ -242,16 +247,16 @@ public final class NetworkFaults implements FaultFamily {
   record LinkQuality(NodeNetworks network) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** Allows for a node being killed meanwhile, and for a busy machine. */
-    private static final Duration BEFORE_LIMIT = Duration.ofSeconds(3);
+    /** How long to keep measuring a link that should be healthy; a busy machine is often late. */
+    private static final Duration HEALTHY_LIMIT = Duration.ofSeconds(10);
 
     private static final int SIZES_PER_SECOND = 10;
 
-    /** The baseline measurements. */
-    record Before(List<LinkProbe> probes, List<DatagramLossProbe> volleys) {
-      private boolean asEver(FaultAction action) {
+    /** Measurements of links without the fault. */
+    record Baseline(List<LinkProbe> probes, List<DatagramLossProbe> volleys) {
+      private boolean healthy(long nanos) {
         return volleys.stream().allMatch(DatagramLossProbe::whole)
-            && probes.stream().allMatch(probe -> below(probe, leastNanos(action)));
+            && probes.stream().allMatch(probe -> below(probe, nanos));
       }
     }
 
@@ -276,33 +281,35 @@ public final class NetworkFaults implements FaultFamily {
     }
 
     /** Measures a baseline, then applies the fault. */
-    Before begin(FaultAction action) throws IOException, InterruptedException {
-      boolean lossy = action.kind() == ActionKind.LOSS;
-      Deadline deadline = Deadline.in(BEFORE_LIMIT);
-      Before before = new Before(List.of(), List.of());
-      do {
-        List<Link> links = network.sound(action.links());
-        List<LinkProbe> seen = lossy ? List.of() : network.look(links, BEFORE_LIMIT, size(action));
-        before =
-            new Before(shortest(seen, before.probes()), lossy ? network.fire(links) : List.of());
-      } while (!before.asEver(action) && !deadline.passed());
+    Baseline begin(FaultAction action) throws IOException, InterruptedException {
+      Baseline before = measureHealthy(action, leastNanos(action));
       network.begin(action);
       return before;
     }
 
-    /** For each current probe, the faster of it and its link's previous one. */
-    private static List<LinkProbe> shortest(List<LinkProbe> now, List<LinkProbe> earlier) {
-      return now.stream()
-          .map(probe ->
-              earlier.stream()
-                  .filter(other -> other.link().equals(probe.link()) && other.arrived())
-                  .filter(other -> !probe.arrived() || other.nanos() < probe.nanos())
-                  .findFirst()
-                  .orElse(probe))
-          .toList();
+    /** Measures each link that has no fault until it has passed once, or time runs out. */
+    private Baseline measureHealthy(FaultAction action, long nanos)
+        throws IOException, InterruptedException {
+      Deadline deadline = Deadline.in(HEALTHY_LIMIT);
+      List<LinkProbe> probes = new ArrayList<>();
+      List<DatagramLossProbe> volleys = new ArrayList<>();
+      Baseline measured = new Baseline(probes, volleys);
+      do {
+        probes.removeIf(probe -> !below(probe, nanos));
+        volleys.removeIf(volley -> !volley.whole());
+        List<Link> links = new ArrayList<>(network.sound(action.links()));
+        probes.forEach(probe -> links.remove(probe.link()));
+        volleys.forEach(volley -> links.remove(volley.link()));
+        if (action.kind() == ActionKind.LOSS) {
+          volleys.addAll(network.fire(links));
+        } else {
+          probes.addAll(network.look(links, LIMIT, size(action)));
+        }
+      } while (!measured.healthy(nanos) && !deadline.passed());
+      return measured;
     }
 
-    private Evidence lost(FaultAction action, Before before)
+    private Evidence lost(FaultAction action, Baseline before)
         throws IOException, InterruptedException {
       List<Link> open = network.open(action.links());
       List<DatagramLossProbe> seen = network.fire(open);
@@ -323,7 +330,8 @@ public final class NetworkFaults implements FaultFamily {
                   dropped);
       Map<String, Object> details = arrivals(seen);
       details.put("dropped", dropped);
-      return new Evidence(each && before.asEver(action) && dropped > 0, proof, details);
+      return new Evidence(
+          each && before.healthy(leastNanos(action)) && dropped > 0, proof, details);
     }
 
     private static Map<String, Object> arrivals(List<DatagramLossProbe> seen) {
@@ -332,7 +340,7 @@ public final class NetworkFaults implements FaultFamily {
       return details;
     }
 
-    private Evidence late(FaultAction action, Before before)
+    private Evidence late(FaultAction action, Baseline before)
         throws IOException, InterruptedException {
       long least = leastNanos(action);
       List<Link> open = network.open(action.links());
@@ -358,7 +366,8 @@ public final class NetworkFaults implements FaultFamily {
                   held);
       Map<String, Object> details = EvidenceText.matrix(seen);
       details.put("held", held);
-      return new Evidence(slow && before.asEver(action) && held > 0 && least > 0, proof, details);
+      return new Evidence(
+          slow && before.healthy(leastNanos(action)) && held > 0 && least > 0, proof, details);
     }
 
     private static boolean below(LinkProbe probe, long nanos) {
@@ -367,23 +376,12 @@ public final class NetworkFaults implements FaultFamily {
 
     /** Checks that the links have recovered; may be repeated. */
     Evidence sound(FaultAction action) throws IOException, InterruptedException {
-      List<Link> links = network.sound(action.links());
       boolean lossy = action.kind() == ActionKind.LOSS;
       long bound = Math.max(leastNanos(action), TimeUnit.MILLISECONDS.toNanos(2));
-      List<LinkProbe> seen = List.of();
-      List<DatagramLossProbe> volleys = List.of();
-      boolean sound;
-      Deadline deadline = Deadline.in(LIMIT);
-      do {
-        if (lossy) {
-          volleys = network.fire(links);
-        } else {
-          seen = shortest(network.look(links, LIMIT, size(action)), seen);
-        }
-        sound =
-            volleys.stream().allMatch(DatagramLossProbe::whole)
-                && seen.stream().allMatch(probe -> below(probe, bound));
-      } while (!sound && !deadline.passed());
+      Baseline measured = measureHealthy(action, bound);
+      List<LinkProbe> seen = measured.probes();
+      List<DatagramLossProbe> volleys = measured.volleys();
+      boolean sound = measured.healthy(bound);
       List<Link> looked = new ArrayList<>(volleys.stream().map(DatagramLossProbe::link).toList());
       seen.forEach(probe -> looked.add(probe.link()));
       String proof =

@@ -82,14 +82,17 @@ public final class NodeNetworks implements AutoCloseable {
   }
 
   /** Applies the active rules to all namespaces. */
-  public void applyAll() throws IOException, InterruptedException {
-    for (String node : nodes.keySet()) {
-      apply(node);
-    }
+  public synchronized void applyAll() throws IOException, InterruptedException {
+    Parallel.each(nodes.keySet(), this::applyLocked);
   }
 
   /** Applies the active rules to a node. Call it when its namespace is new or gone. */
   public synchronized void apply(String name) throws IOException, InterruptedException {
+    applyLocked(name);
+  }
+
+  /** The calling thread, or one that waits for it, holds this object's lock. */
+  private void applyLocked(String name) throws IOException, InterruptedException {
     long pid = node(name).namespace().orElse(0);
     if (pid == 0) {
       stack(name).release();
@@ -121,33 +124,39 @@ public final class NodeNetworks implements AutoCloseable {
 
   /** Destroys the sockets at the links' receiving ends, if the kernel supports that. */
   void destroySockets(Collection<Link> links) throws IOException, InterruptedException {
-    for (Link link : links) {
-      for (long pid : node(link.to()).namespace().stream().toArray()) {
-        stack(link.to()).destroySockets(pid, node(link.from()).address());
-      }
-    }
+    Parallel.each(
+        links,
+        link -> {
+          for (long pid : node(link.to()).namespace().stream().toArray()) {
+            stack(link.to()).destroySockets(pid, node(link.from()).address());
+          }
+        });
   }
 
   /** How many packets the rules have stopped on these links since the rules last changed. */
   synchronized NetworkStack.Stopped stopped(Collection<Link> links)
       throws IOException, InterruptedException {
-    NetworkStack.Stopped count = NetworkStack.Stopped.NONE;
-    for (String to : links.stream().map(Link::to).distinct().toList()) {
-      long pid = node(to).namespace().orElse(0);
-      List<String> senders =
-          links.stream()
-              .filter(link -> link.to().equals(to))
-              .map(link -> node(link.from()).address())
-              .toList();
-      try {
-        count = count.plus(stack(to).stopped(pid, senders));
-      } catch (IOException e) {
-        if (!ends(Map.of(to, pid))) {
-          throw e;
-        }
+    List<String> receivers = links.stream().map(Link::to).distinct().toList();
+    return Parallel.map(receivers, to -> stopped(links, to)).stream()
+        .reduce(NetworkStack.Stopped.NONE, NetworkStack.Stopped::plus);
+  }
+
+  private NetworkStack.Stopped stopped(Collection<Link> links, String to)
+      throws IOException, InterruptedException {
+    long pid = node(to).namespace().orElse(0);
+    List<String> senders =
+        links.stream()
+            .filter(link -> link.to().equals(to))
+            .map(link -> node(link.from()).address())
+            .toList();
+    try {
+      return stack(to).stopped(pid, senders);
+    } catch (IOException e) {
+      if (!ends(Map.of(to, pid))) {
+        throw e;
       }
+      return NetworkStack.Stopped.NONE;
     }
-    return count;
   }
 
   /** A process that is being killed loses its namespaces a moment before it is dead. */

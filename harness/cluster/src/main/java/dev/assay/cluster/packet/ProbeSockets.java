@@ -2,6 +2,7 @@ package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.linux.NetworkNamespace;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -18,6 +19,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -34,6 +39,8 @@ final class ProbeSockets {
 
   /** How long the receiver waits for datagrams after the last was sent. */
   private static final Duration LAST = Duration.ofMillis(200);
+
+  private static final ExecutorService THREADS = Parallel.pool("probe");
 
   private final Map<Integer, Receiver> receivers = new ConcurrentHashMap<>();
 
@@ -68,11 +75,11 @@ final class ProbeSockets {
     if (end.datagrams()) {
       DatagramSocket socket = NetworkNamespace.call(end.pid(), () -> new DatagramSocket(port, own));
       socket.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
-      Thread.startVirtualThread(() -> count(socket, count));
+      THREADS.execute(() -> count(socket, count));
       return new Receiver(socket, count, true);
     }
     ServerSocket socket = NetworkNamespace.call(end.pid(), () -> new ServerSocket(port, 1, own));
-    Thread.startVirtualThread(() -> accept(socket, end, count));
+    THREADS.execute(() -> accept(socket, end, count));
     return new Receiver(socket, count, false);
   }
 
@@ -123,14 +130,16 @@ final class ProbeSockets {
       sendDatagrams(end.pid(), own, to);
       return 0;
     }
+    long limit = TimeUnit.MILLISECONDS.toNanos(2L * end.millis());
     try (Socket socket = NetworkNamespace.call(end.pid(), () -> bound(own))) {
       socket.setSoLinger(true, 0);
       socket.setSoTimeout(end.millis());
-      long began = MonotonicClock.nanos();
-      Thread sender = Thread.startVirtualThread(() -> sendToken(socket, to, end));
       // A write has no timeout; closing the socket ends it.
-      var _ = sender.join(Duration.ofMillis(2L * end.millis()));
-      return MonotonicClock.nanos() - began;
+      return THREADS.submit(() -> sendToken(socket, to, end)).get(limit, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException _) {
+      return limit;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
     }
   }
 
@@ -140,7 +149,9 @@ final class ProbeSockets {
     return socket;
   }
 
-  private static void sendToken(Socket socket, InetSocketAddress to, NetworkStack.ProbeEnd end) {
+  /** Returns the nanoseconds taken, which exclude the wait for this thread to be scheduled. */
+  private static long sendToken(Socket socket, InetSocketAddress to, NetworkStack.ProbeEnd end) {
+    long began = MonotonicClock.nanos();
     try {
       socket.connect(to, end.millis());
       ByteBuffer bytes = ByteBuffer.allocate(end.padding() + Long.BYTES);
@@ -149,6 +160,7 @@ final class ProbeSockets {
     } catch (IOException _) {
       // The receiver reports whether the token arrived.
     }
+    return MonotonicClock.nanos() - began;
   }
 
   private static void sendDatagrams(long pid, InetSocketAddress own, InetSocketAddress to)

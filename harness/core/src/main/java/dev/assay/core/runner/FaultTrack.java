@@ -1,5 +1,6 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.PlanStep;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Executes the fault plan: begins and ends each fault on time, and records both. A fault that began
@@ -28,6 +30,9 @@ final class FaultTrack {
 
   /** The time that clients get before a postponed fault. */
   private static final long GAP_NANOS = 1_000_000_000;
+
+  /** Once injecting and healing a fault have taken this long, its track counts as congested. */
+  private static final long OVERDUE_NANOS = 3_000_000_000L;
 
   private final RunnerTasks turns;
   private final Nemesis nemesis;
@@ -42,6 +47,7 @@ final class FaultTrack {
   private final Steps steps = new Steps();
   private final Deque<PlannedFault> postponed = new ArrayDeque<>();
   private Hold hold = (_, _) -> false;
+  private boolean yields;
   private int held;
   private long resumeNanos = Long.MIN_VALUE;
   private boolean planDropped;
@@ -60,10 +66,12 @@ final class FaultTrack {
 
   private static final class Running {
     private final PlannedFault fault;
+    private final long invokedNanos;
     private State state = State.BEGINNING;
 
-    private Running(PlannedFault fault) {
+    private Running(PlannedFault fault, long invokedNanos) {
       this.fault = fault;
+      this.invokedNanos = invokedNanos;
     }
   }
 
@@ -105,8 +113,13 @@ final class FaultTrack {
     hold = rule;
   }
 
+  /** From now on, a fault whose track is congested is postponed, with the rest of the plan. */
+  void yieldToSlowFaults() {
+    yields = true;
+  }
+
   private void due(PlannedFault fault) {
-    if (postponed.isEmpty() && mayBegin()) {
+    if (postponed.isEmpty() && mayBegin(fault)) {
       beginPlanned(fault);
     } else {
       postponed.add(fault);
@@ -118,7 +131,7 @@ final class FaultTrack {
 
   /** Begins the postponed faults one at a time, so that clients can work between them. */
   private void resume() {
-    if (mayBegin()) {
+    if (mayBegin(postponed.element())) {
       PlannedFault fault = postponed.remove();
       resumeNanos = turns.now() + fault.durationNanos() + (gate.paced() ? 0 : GAP_NANOS);
       beginPlanned(fault);
@@ -128,8 +141,29 @@ final class FaultTrack {
     }
   }
 
-  private boolean mayBegin() {
-    return held == 0 && turns.now() >= resumeNanos && gate.isOpen(isIdle());
+  private boolean mayBegin(PlannedFault fault) {
+    return held == 0
+        && turns.now() >= resumeNanos
+        && gate.isOpen(isIdle())
+        && ahead(fault)
+            .allMatch(each ->
+                turns.now() - each.invokedNanos < each.fault.durationNanos() + OVERDUE_NANOS);
+  }
+
+  /** The faults that must end before the nemesis injects this one. */
+  private Stream<Running> ahead(PlannedFault fault) {
+    return running.stream()
+        .takeWhile(each -> yields && each.fault.id() != fault.id())
+        .filter(each -> track(each.fault).equals(track(fault)));
+  }
+
+  private static Object track(PlannedFault fault) {
+    return FaultKind.of(fault.kind()).<Object>map(FaultKind::track).orElse(fault.kind());
+  }
+
+  /** Whether a fault is being injected or healed. */
+  boolean isCalling() {
+    return !openCalls.isEmpty();
   }
 
   /** Whether one more fault stays within the system's guarantees. */
@@ -189,7 +223,7 @@ final class FaultTrack {
     if (closed) {
       return;
     }
-    Running started = new Running(fault);
+    Running started = new Running(fault, turns.now());
     running.add(started);
     call(
         fault,
@@ -271,13 +305,22 @@ final class FaultTrack {
           }
         };
     Consumer<String> failed = error -> write.accept(failure(fault, phase, error), error);
-    turns.after(deadlineNanos, () -> failed.accept("timeout"));
+    afterItsTurn(fault, () -> turns.after(deadlineNanos, () -> failed.accept("timeout")));
     try {
       target.accept(
           fault, answer -> turns.soon(() -> write.accept(received(fault, phase, answer), "")));
     } catch (RuntimeException | Error e) {
       // The nemesis may be a plugin, and may have done something before it threw.
       failed.accept("the nemesis threw " + e);
+    }
+  }
+
+  /** A fault's deadline does not run while it waits for others, which have their own. */
+  private void afterItsTurn(PlannedFault fault, Runnable task) {
+    if (closed || ahead(fault).findAny().isEmpty()) {
+      task.run();
+    } else {
+      turns.after(LOOK_NANOS, () -> afterItsTurn(fault, task));
     }
   }
 

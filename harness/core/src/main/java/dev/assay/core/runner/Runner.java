@@ -49,6 +49,9 @@ public final class Runner {
   /** How often an extended main phase checks whether it has the required coverage. */
   private static final long LOOK_NANOS = 50_000_000;
 
+  /** This much time spent on injecting and healing does not count against the grace period. */
+  private static final long MOST_SLOW_FAULTS_NANOS = 180_000_000_000L;
+
   private static final long FIRST_PAUSE_NANOS = 20_000_000;
   private static final long MOST_PAUSE_NANOS = 500_000_000;
 
@@ -82,6 +85,7 @@ public final class Runner {
   private Stage stage = Stage.WAITING;
   private @Nullable ClientStage clients;
   private int firstProcess;
+  private long slowFaultsNanos;
   private long mostWaitNanos = Long.MAX_VALUE;
 
   private enum Stage {
@@ -164,7 +168,12 @@ public final class Runner {
   /** The longest that the main phase may last after its time limit. */
   public long mostOvertimeNanos() {
     long steps = scripted ? 2L * planned.size() * settings.nemesisNanos() : 0;
-    return settings.graceNanos() + steps + (failover == null ? 0 : failover.mostNanos());
+    long slow = waitsForSlowFaults() ? MOST_SLOW_FAULTS_NANOS : 0;
+    return settings.graceNanos() + steps + slow + (failover == null ? 0 : failover.mostNanos());
+  }
+
+  private boolean waitsForSlowFaults() {
+    return settings.graceNanos() > 0 && !scripted;
   }
 
   /**
@@ -329,6 +338,10 @@ public final class Runner {
       failover.mainBegun();
       faults.holdWhile(failover::holds);
     }
+    if (waitsForSlowFaults()) {
+      faults.yieldToSlowFaults();
+      slowFaultsNanos = MOST_SLOW_FAULTS_NANOS;
+    }
     faults.start(duringStart ? List.of() : planned, settings.timeLimitNanos());
     if (mostOvertimeNanos() > 0) {
       long latest = turns.now() + settings.timeLimitNanos() + settings.graceNanos();
@@ -343,6 +356,14 @@ public final class Runner {
     if (scripted && faults.unfinished()) {
       // Each step has a deadline of its own, and the grace period counts from the last one.
       turns.after(LOOK_NANOS, () -> stopWhenExercised(turns.now() + settings.graceNanos()));
+    } else if (exercise.awaitsFaults() && faults.isCalling() && slowFaultsNanos > 0) {
+      long since = turns.now();
+      turns.after(
+          LOOK_NANOS,
+          () -> {
+            slowFaultsNanos -= turns.now() - since;
+            stopWhenExercised(latestNanos + turns.now() - since);
+          });
     } else if ((!exercise.complete() || faults.unfinished()) && turns.now() < latestNanos) {
       turns.after(LOOK_NANOS, () -> stopWhenExercised(latestNanos));
     } else if (failover == null) {

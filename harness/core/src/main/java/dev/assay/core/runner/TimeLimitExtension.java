@@ -49,6 +49,11 @@ final class TimeLimitExtension {
     }
   }
 
+  /** Whether a planned kind of fault has not taken effect, and still may. */
+  boolean awaitsFaults() {
+    return !faults.isEmpty();
+  }
+
   boolean complete() {
     return kinds.isEmpty() && faults.isEmpty() && showing.enough();
   }
