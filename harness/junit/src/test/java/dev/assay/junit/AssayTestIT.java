@@ -116,7 +116,9 @@ final class AssayTestIT {
 
   @Test
   void aDescriptionFileSaysWhatIsTested() {
-    assumeTrue(Sandbox.here().lack().isEmpty() && Program.isThere("python3"));
+    assumeTrue(
+        Sandbox.here().lack().isEmpty() && Program.isThere("python3"),
+        "needs namespaces and python3");
     Ran ran = Ran.method(Examples.class, "isDescribed");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message()).contains("linearizable", "--file", "--concurrency 6");

@@ -104,7 +104,12 @@ public final class FaultDispatcher implements AutoCloseable {
 
   private static Evidence evidence(FaultAction action, FaultFamily.Deed deed) {
     try {
-      return deed.of(action);
+      Evidence evidence = deed.of(action);
+      if (!evidence.proven()) {
+        // The history records only a fault's last attempt.
+        LOG.info("fault {} ({}) not proven: {}", action.id(), action.kind(), evidence.proof());
+      }
+      return evidence;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Evidence.unproven("interrupted");

@@ -47,8 +47,8 @@ public final class LinkFaults implements FaultFamily {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** The limit for measuring a link before a fault; a busy machine may need this long. */
-  private static final Duration BEFORE_LIMIT = Duration.ofSeconds(10);
+  /** How long to keep measuring a link that should be healthy; a busy machine is often late. */
+  private static final Duration HEALTHY_LIMIT = Duration.ofSeconds(10);
 
   /** The number of measurements, of which the shortest counts. */
   private static final int ROUNDS = 3;
@@ -197,7 +197,7 @@ public final class LinkFaults implements FaultFamily {
     long own = Math.max(delay.leastNanos(), TimeUnit.MILLISECONDS.toNanos(2));
     ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
     List<LinkProbes.Result> results =
-        trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, LIMIT);
+        trials.tryUntilBelow(trials.of(open, LIMIT), ROUNDS, bound, HEALTHY_LIMIT);
     boolean fast = LinkProbes.below(results, bound);
     String fate = (fast ? "no longer delayed" : "still delayed") + EvidenceText.slowest(results);
     String proof =
@@ -283,7 +283,8 @@ public final class LinkFaults implements FaultFamily {
               percent(action), TimeUnit.MILLISECONDS.toNanos(action.figure("lifeMillis", 1_000)));
       List<LinkProbes.Trial> tried = trials.of(open, LIMIT);
       long late = tried.stream().mapToLong(trial -> late(trial).toNanos()).min().orElse(0);
-      List<LinkProbes.Result> before = trials.tryUntilBelow(tried, ROUNDS, _ -> late, BEFORE_LIMIT);
+      List<LinkProbes.Result> before =
+          trials.tryUntilBelow(tried, ROUNDS, _ -> late, HEALTHY_LIMIT);
       proxy.lose(action.id(), action.links(), loss);
       Deadline deadline = Deadline.in(LIMIT);
       List<LinkProbes.Watch> seen =
@@ -310,15 +311,11 @@ public final class LinkFaults implements FaultFamily {
     Evidence calm(Lost lost, List<Link> open) throws IOException, InterruptedException {
       List<Link> sound = open.stream().filter(link -> !proxy.gate(link).lossy()).toList();
       List<LinkProbes.Trial> tried = trials.of(sound, LIMIT);
-      Deadline deadline = Deadline.in(LIMIT);
-      boolean calm;
-      List<LinkProbes.Watch> seen;
-      do {
-        seen =
-            Parallel.map(
-                tried, trial -> trials.watch(trial, late(trial), CALM, Deadline.in(trial.limit())));
-        calm = seen.stream().allMatch(watch -> !watch.lost() && watch.tokens() == CALM);
-      } while (!calm && !deadline.passed());
+      long lostBefore = lostSegments(sound);
+      List<LinkProbes.Watch> seen = Parallel.map(tried, this::watchUntilCalm);
+      // A lossy link could pass one of several watches by chance, but not without counting losses.
+      boolean calm =
+          seen.stream().allMatch(LossyLinks::isCalm) && lostSegments(sound) == lostBefore;
       String proof =
           "%s; while active, the fault dropped %d TCP segments (connections reset: %d)"
               .formatted(
@@ -332,6 +329,23 @@ public final class LinkFaults implements FaultFamily {
                   lost.segments(),
                   lost.connections());
       return new Evidence(calm, proof, details(lost));
+    }
+
+    private long lostSegments(List<Link> links) {
+      return links.stream().mapToLong(link -> proxy.gate(link).lostSegments()).sum();
+    }
+
+    private LinkProbes.Watch watchUntilCalm(LinkProbes.Trial trial) throws InterruptedException {
+      Deadline deadline = Deadline.in(HEALTHY_LIMIT);
+      LinkProbes.Watch watch;
+      do {
+        watch = trials.watch(trial, late(trial), CALM, Deadline.in(HEALTHY_LIMIT));
+      } while (!isCalm(watch) && !deadline.passed());
+      return watch;
+    }
+
+    private static boolean isCalm(LinkProbes.Watch watch) {
+      return !watch.lost() && watch.tokens() == CALM;
     }
 
     /** The latency above which a token counts as retransmitted. */
@@ -368,7 +382,7 @@ public final class LinkFaults implements FaultFamily {
     Evidence inject(FaultAction action, List<Link> open) throws IOException, InterruptedException {
       List<LinkProbes.Trial> tried = trials(action, open);
       ToLongFunction<LinkProbes.Trial> most = trial -> trials.mostDelayNanos(trial) + least(action);
-      List<LinkProbes.Result> before = trials.tryUntilBelow(tried, ROUNDS, most, BEFORE_LIMIT);
+      List<LinkProbes.Result> before = trials.tryUntilBelow(tried, ROUNDS, most, HEALTHY_LIMIT);
       proxy.narrow(action.id(), action.links(), rate(action));
       List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
       long fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min().orElse(-1);
@@ -388,7 +402,7 @@ public final class LinkFaults implements FaultFamily {
       long own = Math.max(least(action), TimeUnit.MILLISECONDS.toNanos(2));
       ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
       List<LinkProbes.Result> results =
-          trials.tryUntilBelow(trials(action, wide), ROUNDS, bound, LIMIT);
+          trials.tryUntilBelow(trials(action, wide), ROUNDS, bound, HEALTHY_LIMIT);
       boolean fast = LinkProbes.below(results, bound);
       String proof =
           wide.isEmpty()

@@ -250,6 +250,9 @@ public final class NetworkFaults implements FaultFamily {
     /** How long to keep measuring a link that should be healthy; a busy machine is often late. */
     private static final Duration HEALTHY_LIMIT = Duration.ofSeconds(10);
 
+    /** A probe shares a throttled link with all of the servers' connections. */
+    private static final Duration SLOW_LIMIT = Duration.ofSeconds(10);
+
     private static final int SIZES_PER_SECOND = 10;
 
     /** Measurements of links without the fault. */
@@ -344,7 +347,7 @@ public final class NetworkFaults implements FaultFamily {
         throws IOException, InterruptedException {
       long least = leastNanos(action);
       List<Link> open = network.open(action.links());
-      List<LinkProbe> seen = network.look(open, LIMIT.plusNanos(4 * least), size(action));
+      List<LinkProbe> seen = network.look(open, SLOW_LIMIT.plusNanos(4 * least), size(action));
       long held = network.held(action.links());
       boolean slow = !seen.isEmpty() && seen.stream().allMatch(probe -> probe.nanos() >= least);
       String proof =

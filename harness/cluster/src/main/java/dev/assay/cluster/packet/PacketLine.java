@@ -41,7 +41,7 @@ final class PacketLine {
 
   private record Held(QueuedPacket packet, long dueNanos) {}
 
-  private record Tagged(QueuedPacket packet, long tag, long number) {}
+  private record Tagged(QueuedPacket packet, long tag, long number, long queuedNanos) {}
 
   /** A connection: the ordering tag of its last packet, and the number of queued packets. */
   private static final class Flow {
@@ -92,11 +92,11 @@ final class PacketLine {
       lastDueNanos = nowNanos;
     }
     while (!late.isEmpty() && (delays.isEmpty() || late.element().dueNanos() - nowNanos <= 0)) {
-      queue(late.remove().packet(), fate);
+      queue(late.remove().packet(), nowNanos, fate);
     }
     while (true) {
       if (leaving == null) {
-        leaving = next(nowNanos);
+        leaving = next();
       }
       if (leaving == null || (!buckets.isEmpty() && leaving.dueNanos() - nowNanos > 0)) {
         return;
@@ -106,7 +106,7 @@ final class PacketLine {
     }
   }
 
-  private void queue(QueuedPacket packet, Fate fate) {
+  private void queue(QueuedPacket packet, long nowNanos, Fate fate) {
     Flow flow = flows.computeIfAbsent(packet.flow(), _ -> new Flow());
     if (!buckets.isEmpty() && flow.packets >= MOST_OF_A_FLOW) {
       fate.decide(packet, false);
@@ -114,19 +114,20 @@ final class PacketLine {
     }
     flow.tag = Math.max(virtual, flow.tag) + packet.bytes();
     flow.packets++;
-    waiting.add(new Tagged(packet, flow.tag, number++));
+    waiting.add(new Tagged(packet, flow.tag, number++, nowNanos));
   }
 
-  private @Nullable Held next(long nowNanos) {
+  /** Tokens count from when the packet was queued, so a late caller does not lower the rate. */
+  private @Nullable Held next() {
     Tagged first = waiting.poll();
     if (first == null) {
       return null;
     }
     virtual = first.tag();
     flows.computeIfPresent(first.packet().flow(), (_, flow) -> --flow.packets == 0 ? null : flow);
-    long due = nowNanos;
+    long due = first.queuedNanos();
     for (TokenBucket bucket : buckets.values()) {
-      due = Math.max(due, bucket.take(first.packet().bytes(), nowNanos));
+      due = Math.max(due, bucket.take(first.packet().bytes(), first.queuedNanos()));
     }
     return new Held(first.packet(), due);
   }

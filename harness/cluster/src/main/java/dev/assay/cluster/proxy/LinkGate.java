@@ -23,6 +23,7 @@ public final class LinkGate {
   private final Map<Integer, Lossy> losses = new TreeMap<>();
   private final Map<Integer, Narrow> narrows = new TreeMap<>();
   private long bytes;
+  private long lostSegments;
   private boolean used;
 
   private record Late(LinkDelay delay, SplittableRandom random) {}
@@ -71,6 +72,11 @@ public final class LinkGate {
 
   public synchronized boolean lossy() {
     return !losses.isEmpty();
+  }
+
+  /** The number of segments that all faults have ever lost on this link. */
+  public synchronized long lostSegments() {
+    return lostSegments;
   }
 
   public synchronized boolean narrow() {
@@ -124,6 +130,7 @@ public final class LinkGate {
     for (Lossy lossy : losses.values()) {
       long stall = lossy.loss.drawStall(lossy.random);
       lossy.stalls.add(stall > 0 ? 1 : 0);
+      lostSegments += stall > 0 ? 1 : 0;
       sum += stall;
     }
     return sum;

@@ -66,7 +66,7 @@ final class ContainerEngineTest {
   @Test
   void findsTheEngineOfTheCurrentContext() throws IOException, NoSuchAlgorithmException {
     // That variable goes before all contexts.
-    assumeThat(System.getenv(HOST)).isNull();
+    assumeThat(System.getenv(HOST)).as(HOST + " is set").isNull();
     try (PretendedEngine pretended = new PretendedEngine(folder.resolve("engine"), "{}")) {
       Files.writeString(folder.resolve("config.json"), "{\"currentContext\":\"mine\"}");
       byte[] name =

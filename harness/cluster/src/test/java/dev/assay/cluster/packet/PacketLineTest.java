@@ -71,6 +71,17 @@ final class PacketLineTest {
   }
 
   @Test
+  void aThrottledLinkKeepsItsRateIfItsThreadRunsRarely() {
+    line.rates(Map.of(0, 1_000L), 0);
+    for (int i = 0; i < 30; i++) {
+      line.arrive(packet(i, 100, 1), 0);
+    }
+    assertThat(at(0)).isEmpty();
+    assertThat(at(1_000)).hasSize(10);
+    assertThat(at(1_500)).hasSize(5);
+  }
+
+  @Test
   void whatIsTooMuchOfOneConnectionIsDroppedAndOthersAreNotHarmed() {
     line.rates(Map.of(0, 1_000L), 0);
     for (int i = 0; i < 40; i++) {

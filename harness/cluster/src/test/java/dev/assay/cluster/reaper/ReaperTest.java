@@ -13,7 +13,7 @@ final class ReaperTest {
   @Test
   void theFilesThatLibfaketimeLeftForADeadRunAreDeleted(@TempDir Path results) throws Exception {
     Path shared = Path.of("/dev/shm");
-    assumeTrue(Files.isWritable(shared));
+    assumeTrue(Files.isWritable(shared), shared + " is not writable");
     Process node = new ProcessBuilder("true").start();
     assertThat(node.waitFor()).isZero();
     long pid = node.pid();

@@ -46,6 +46,9 @@ final class RealStage implements Stage {
   /** The maximum extension of the main phase, which is also capped at 3 times its length. */
   private static final long MOST_GRACE_MILLIS = 30_000;
 
+  /** Extra time for each injection and heal, since a busy machine makes proofs repeat. */
+  private static final long SLOW_PROOF_MILLIS = 30_000;
+
   /** An upper bound on all phases of a run except the main one. */
   private static final Duration ALLOWANCE = Duration.ofMinutes(6);
 
@@ -120,7 +123,8 @@ final class RealStage implements Stage {
     RunnerSettings settings =
         RunnerSettings.of(limit, grace, system.recoveryMillis(), failover)
             .withInit(system.initMillis() * 1_000_000)
-            .withSlowerNemesis(backend.faultTime(spec).plusMillis(slowStart).toNanos());
+            .withSlowerNemesis(
+                backend.faultTime(spec).plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
     Cluster faulty = RingRuns.around(cluster, driver, spec.settings());
     return new Parts(driver, faulty, workload, clients, settings, true);
   }

@@ -72,7 +72,9 @@ final class ClockFaultsIT {
 
   @Test
   void aClockJumpsDriftsAndIsSetRight() throws Exception {
-    assumeTrue(NodeClocks.lack().isEmpty() || System.getenv("ASSAY_REQUIRE_DISKS") != null);
+    assumeTrue(
+        NodeClocks.lack().isEmpty() || System.getenv("ASSAY_REQUIRE_DISKS") != null,
+        NodeClocks.lack());
     ReferenceSystem system = new ReferenceSystem();
     try (ProcessCluster cluster =
         ProcessCluster.open(
