@@ -30,6 +30,10 @@ public final class LocalServer implements AutoCloseable {
     assertThat(connected.await(DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
+  public int port() {
+    return process.clientPort();
+  }
+
   public ZooKeeper client() {
     return client;
   }

@@ -47,14 +47,32 @@ final class ReleasedCheckerUserTest {
             "\"text\":\"at least 2\"");
   }
 
+  @Test
+  void aProgramChoosesWhetherStaleReadsAreViolations() throws Exception {
+    String history =
+        """
+        {:process 0 :type :invoke :f :add :value 1} {:process 0 :type :ok :f :add :value 1}
+        {:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value []}
+        {:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value [1]}
+        """;
+    assertThat(apply("1e6fade6", "released.additions.SetCheck", history))
+        .isEqualTo("[add, read, read]: valid, invalid");
+  }
+
   @SuppressWarnings("unchecked")
   private static Map<String, String> judged(Long... numbers)
       throws ReflectiveOperationException, IOException {
-    URL jar = Jars.path("checker").toUri().toURL();
+    return (Map<String, String>) apply("checker", "released.checker.Judged", List.of(numbers));
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Object apply(String jar, String function, Object argument)
+      throws ReflectiveOperationException, IOException {
+    URL[] jars = {Jars.path(jar).toUri().toURL()};
     ClassLoader ours = ReleasedCheckerUserTest.class.getClassLoader();
-    try (URLClassLoader loader = new URLClassLoader(new URL[] {jar}, ours)) {
-      Object user = loader.loadClass("released.checker.Judged").getConstructor().newInstance();
-      return ((Function<List<Long>, Map<String, String>>) user).apply(List.of(numbers));
+    try (URLClassLoader loader = new URLClassLoader(jars, ours)) {
+      Object user = loader.loadClass(function).getConstructor().newInstance();
+      return ((Function<Object, Object>) user).apply(argument);
     }
   }
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plugin that was compiled against an earlier version is run and judged: {@code jars/plugin}. */
+/** Runs plugins that were compiled against earlier versions; see {@code jars/README.md}. */
 final class ReleasedPluginIT {
   @TempDir private Path results;
 
-  private AssayCall run(String system, String... more) throws ReflectiveOperationException {
-    List<String> words =
-        new ArrayList<>(List.of("run", "--plugin", Jars.path("plugin").toString()));
+  private AssayCall run(String jar, String system, String... more)
+      throws ReflectiveOperationException {
+    List<String> words = new ArrayList<>(List.of("run", "--plugin", Jars.path(jar).toString()));
     words.addAll(List.of("--system", system, "--nodes", "1", "--faults", "none", "--seed", "1"));
     words.addAll(List.of("--time-limit", "2s", "--json", "--out", results.toString()));
     words.addAll(List.of(more));
@@ -24,7 +24,7 @@ final class ReleasedPluginIT {
 
   @Test
   void aServerOfRegistersIsValid() throws ReflectiveOperationException {
-    AssayCall run = run("released-registers");
+    AssayCall run = run("plugin", "released-registers");
     assertThat(run.exitCode()).as(run.out()).isZero();
     assertThat(run.out()).contains("\"verdict\":\"valid\"");
   }
@@ -32,15 +32,35 @@ final class ReleasedPluginIT {
   @Test
   @Tag("runs")
   void itsBugIsFound() throws ReflectiveOperationException {
-    AssayCall run = run("released-registers", "--set", "bug=stale");
+    AssayCall run = run("plugin", "released-registers", "--set", "bug=stale");
     assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
     assertThat(run.out()).contains("Not linearizable");
   }
 
   @Test
   void aSystemWithSessionsIsValid() throws ReflectiveOperationException {
-    AssayCall run = run("released-tree");
+    AssayCall run = run("plugin", "released-tree");
     assertThat(run.exitCode()).as(run.out()).isZero();
     assertThat(run.out()).contains("\"verdict\":\"valid\"", "\"leaders\":1");
+  }
+
+  @Test
+  @Tag("runs")
+  void aServerStatesItsVersionAndThatItKeepsNoData() throws ReflectiveOperationException {
+    AssayCall run = run("1e6fade6", "volatile-registers", "--rate", "200");
+    assertThat(run.exitCode()).as(run.out()).isZero();
+    assertThat(results.resolve("latest/run.json"))
+        .content()
+        .contains("Volatile 1.2.3", "keepsNoData");
+  }
+
+  @Test
+  @Tag("runs")
+  void aSystemIsInitializedAndExplainsItsViolation() throws ReflectiveOperationException {
+    AssayCall run = run("1e6fade6", "bootstrapped", "--rate", "200");
+    assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
+    assertThat(results.resolve("latest/verdict.json"))
+        .content()
+        .contains("the known read error of 1 node");
   }
 }

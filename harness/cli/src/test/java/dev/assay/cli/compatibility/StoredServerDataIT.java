@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server starts on the logs and the snapshots of earlier versions. */
@@ -51,13 +53,33 @@ final class StoredServerDataIT {
     }
   }
 
-  /** The second start reads the old files together with what this version has added. */
   @ParameterizedTest
   @ValueSource(strings = {"zab", "paxos"})
   void valuesAndAclsOfFeatureLevelThreeAreKept(String broadcast) throws Exception {
     copyData("server-" + broadcast);
+    requireStoredTree(broadcast, "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"zab, 845c9b8c70d5a9a6", "paxos, 7efe3e8b423923be"})
+  void theIdentityOfFeatureLevelFourIsKept(String broadcast, String identity) throws Exception {
+    copyData("1e6fade6/server-" + broadcast);
+    requireStoredTree(broadcast, identity);
+  }
+
+  @Test
+  void aBackupOfAnEarlierVersionIsRestored() throws Exception {
+    String backup = StoredFilesTest.STORED.resolve("1e6fade6/backup").toString();
+    assertThat(AssayCall.of("restore", backup, folder.resolve("data").toString()).exitCode())
+        .isZero();
+    requireStoredTree("zab", "845c9b8c70d5a9a6");
+  }
+
+  /** The second start reads the old files together with what this version has added. */
+  private void requireStoredTree(String broadcast, String identityPrefix) throws Exception {
+    String[] settings = {"broadcast=" + broadcast, "4lw.commands.whitelist=envi"};
     for (int start = 0; start < 2; start++) {
-      try (LocalServer server = new LocalServer(folder.resolve("data"), "broadcast=" + broadcast)) {
+      try (LocalServer server = new LocalServer(folder.resolve("data"), settings)) {
         ZooKeeper client = server.client();
         assertThat(client.getChildren("/open", false)).hasSize(30);
         for (int i = 0; i < 30; i++) {
@@ -70,6 +92,10 @@ final class StoredServerDataIT {
         client.addAuthInfo("digest", "alice:secret".getBytes(StandardCharsets.UTF_8));
         assertThat(client.getData("/early", false, null)).asString().isEqualTo("in the snapshot");
         assertThat(client.getData("/late", false, null)).asString().isEqualTo("in the log");
+        assertThat(
+                FourLetterWordMain.send4LetterWord(
+                    "127.0.0.1", server.port(), "envi", false, 60_000))
+            .contains("assay.ensembleIdentity=" + identityPrefix);
       }
     }
   }
