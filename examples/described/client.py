@@ -24,7 +24,7 @@ def carry_out(operation):
         except (OSError, ValueError) as error:
             return {"type": "info", "error": str(error)}  # The outcome is unknown.
         if reply.get("error") != "not the leader":
-            return reply
+            return {**reply, "answeredBy": address}
     return {"type": "fail", "error": "no leader"}
 
 

@@ -41,9 +41,10 @@ def complete(op):
             break
     kind, _, rest = answer.partition(" ")
     if kind == "ok":
-        return {"type": "ok", "value": json.loads(rest or "null")}
+        return {"type": "ok", "value": json.loads(rest or "null"), "answeredBy": address}
     # A read changes nothing, so it is always safe to report it as failed.
-    return {"type": kind if op["f"] in ("write", "cas") else "fail", "error": rest}
+    kind = kind if op["f"] in ("write", "cas") else "fail"
+    return {"type": kind, "error": rest, "answeredBy": address}
 
 
 print(json.dumps({"operations": ["read", "write", "cas", "leads"]}), flush=True)

@@ -65,6 +65,9 @@ public final class PlannedNemesis implements Nemesis {
     /** The fault with its actual nodes, which may replace planned ones of the same role. */
     private PlannedFault cast;
 
+    /** The injections that were started and not skipped. Without any, there is nothing to heal. */
+    private int injections;
+
     private int attempts;
     private boolean answered;
     private boolean ending;
@@ -183,7 +186,7 @@ public final class PlannedNemesis implements Nemesis {
           Rolling.start(cluster, driver, action, evidence -> rolled(begun, action, evidence));
       return;
     }
-    cluster.inject(action, evidence -> driver.post(() -> injected(begun, action, evidence)));
+    attempt(begun, action);
   }
 
   /**
@@ -204,8 +207,8 @@ public final class PlannedNemesis implements Nemesis {
       begun.failed = evidence;
       FaultAction retry = idle == null ? action : elsewhere(begun, action);
       Runnable next =
-          () -> driver.at(driver.now() + ATTEMPT_PAUSE_NANOS, () -> injectOnceMore(begun, retry));
-      if (begun.kind.worsensLinks()) {
+          () -> driver.at(driver.now() + ATTEMPT_PAUSE_NANOS, () -> attempt(begun, retry));
+      if (begun.kind.worsensLinks() && !evidence.wasSkipped()) {
         cluster.heal(action, _ -> driver.post(next));
       } else {
         next.run();
@@ -223,15 +226,23 @@ public final class PlannedNemesis implements Nemesis {
     return Targets.resolve(begun.cast, begun.kind, cluster.nodes(), cluster.reachesPeers(), "");
   }
 
-  private void injectOnceMore(Active begun, FaultAction action) {
+  private void attempt(Active begun, FaultAction action) {
     if (!begun.ending) {
       begun.action = action;
+      begun.injections++;
       cluster.inject(action, evidence -> driver.post(() -> injected(begun, action, evidence)));
     }
   }
 
-  private void injected(Active begun, FaultAction action, Evidence evidence) {
+  private void injected(Active begun, FaultAction action, Evidence latest) {
+    begun.injections -= latest.wasSkipped() ? 1 : 0;
+    Evidence evidence =
+        latest.wasSkipped() && begun.injections > 0 ? Evidence.unproven(latest.proof()) : latest;
     if (injectAgain(begun, action, evidence)) {
+      return;
+    }
+    if (evidence.wasSkipped()) {
+      begun.answer(report(begun.fault, "begin", action, evidence));
       return;
     }
     List<String> back =
@@ -296,7 +307,7 @@ public final class PlannedNemesis implements Nemesis {
     if (ended.flapping != null) {
       ended.flapping.stop();
     }
-    if (action == null) {
+    if (action == null || (restarted == null && ended.injections == 0)) {
       queue(ended.kind).release(fault.id());
       done.accept(notApplied(fault, "end", "the fault never took effect"));
     } else if (restarted != null) {
@@ -332,10 +343,11 @@ public final class PlannedNemesis implements Nemesis {
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("fault", (long) fault.id());
     value.put("phase", phase);
-    value.put("applied", true);
+    value.put("applied", !evidence.wasSkipped());
     value.put("proven", evidence.proven());
     value.put("proof", evidence.proof());
     if (phase.equals("begin")
+        && !evidence.wasSkipped()
         && fault.parameters().get(Parameters.FLAP_MILLIS) instanceof Number millis) {
       value.put(Parameters.FLAP_MILLIS, millis);
       value.put(

@@ -61,7 +61,7 @@ final class Rolling {
   private void injected(String node, FaultAction turn, Evidence evidence) {
     seen.add(evidence);
     // A kill only stops the node, and healing starts it again; other actions do both.
-    if (action.kind() == ActionKind.KILL) {
+    if (action.kind() == ActionKind.KILL && !evidence.wasSkipped()) {
       cluster.heal(
           turn,
           again ->

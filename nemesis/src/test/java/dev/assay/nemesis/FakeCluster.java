@@ -28,6 +28,7 @@ final class FakeCluster implements Cluster {
   long injectMillis = 10;
   boolean injectHangs;
   int unprovenInjections;
+  int skipsAfter = Integer.MAX_VALUE;
   long statusMillis = 1;
   private final Driver driver;
 
@@ -67,7 +68,10 @@ final class FakeCluster implements Cluster {
     injected.add(action);
     if (!injectHangs) {
       boolean proven = unprovenInjections-- <= 0;
-      Evidence seen = new Evidence(proven, "seen " + action.kind(), Map.of("probes", 6L));
+      Evidence seen =
+          injected.size() > skipsAfter
+              ? Evidence.skipped("no file")
+              : new Evidence(proven, "seen " + action.kind(), Map.of("probes", 6L));
       driver.at(driver.now() + injectMillis * MILLI, () -> done.accept(seen));
     }
   }

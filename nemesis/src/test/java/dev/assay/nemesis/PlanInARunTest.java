@@ -52,11 +52,6 @@ class PlanInARunTest {
     }
 
     @Override
-    public Generator setUp() {
-      return Generators.once(PING);
-    }
-
-    @Override
     public Generator main(Seed seed, int concurrency) {
       return Generators.rate(seed, 50, Generators.repeat(seed, _ -> PING));
     }

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlannedNemesisTest {
   private static final long SECOND = 1_000_000_000;
@@ -326,5 +328,40 @@ class PlannedNemesisTest {
       boolean links = !cluster.injected.getLast().links().isEmpty();
       assertThat(links).as(word).isEqualTo(kind.track() == Track.NETWORK);
     }
+  }
+
+  private void beginAndEnd(String kind) {
+    PlannedFault fault = fault(0, kind, Map.of("size", 1L));
+    begin(fault);
+    runFor(60 * SECOND);
+    end(fault);
+    runFor(SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"truncate", "restart", "pause", "rolling-restart"})
+  void aSkippedFaultIsNeitherAppliedNorHealed(String kind) {
+    cluster.skipsAfter = 0;
+    beginAndEnd(kind);
+    assertThat(answers).extracting(answer -> answer.get("applied")).containsExactly(false, false);
+    assertThat(answers.getFirst().get("proof")).asString().startsWith("no file");
+    assertThat(cluster.healed).isEmpty();
+  }
+
+  @Test
+  void aFaultIsHealedIfAnyOfItsAttemptsWasApplied() {
+    cluster.unprovenInjections = 1;
+    cluster.skipsAfter = 1;
+    beginAndEnd("truncate");
+    assertThat(cluster.injected).hasSizeGreaterThan(1);
+    assertThat(answers.getFirst()).containsEntry("applied", true);
+    assertThat(cluster.healed).hasSize(1);
+  }
+
+  @Test
+  void aFaultThatSkipsOnlySomeNodesWasApplied() {
+    cluster.skipsAfter = 1;
+    beginAndEnd("rolling-restart");
+    assertThat(answers.getFirst()).containsEntry("applied", true).containsEntry("proven", false);
   }
 }

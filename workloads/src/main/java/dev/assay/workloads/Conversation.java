@@ -108,7 +108,7 @@ final class Conversation {
   private <R extends Reply> void get(
       Request request, String error, Class<R> type, Consumer<R> present, Runnable absent) {
     Map<Refusal, Runnable> refused = Map.of(Refusal.NO_NODE, absent);
-    look(request, expect(type, present, refused, reply -> fail(error + " " + reply)));
+    look(request, expect(type, present, refused, reply -> unserved(error + " " + reply)));
   }
 
   /** Submits a change whose success completes the operation. */
@@ -271,12 +271,16 @@ final class Conversation {
 
   /** Fails after a working server has answered. The progress check counts this as service. */
   void fail(String error) {
-    completion.accept(new Outcome.Fail(error));
+    completion.accept(new Outcome.Fail(error, true));
   }
 
   /** Fails without an answer from a working server. */
   void notDone(String reason) {
-    fail(Events.NOT_DONE + reason);
+    unserved(Events.NOT_DONE + reason);
+  }
+
+  private void unserved(String error) {
+    completion.accept(new Outcome.Fail(error, false));
   }
 
   void unknown(String error) {
@@ -288,10 +292,13 @@ final class Conversation {
     completion.accept(new Outcome.Info(error, value));
   }
 
-  /** Handles an unexpected reply: a refusal had no effect, and anything else is unknown. */
+  /**
+   * Handles an unexpected reply: a refusal had no effect but is not service, and anything else is
+   * unknown.
+   */
   void unexpected(String request, Reply reply) {
     if (reply instanceof Reply.Refused(Refusal refusal)) {
-      fail(request + " was refused: " + refusal);
+      unserved(request + " was refused: " + refusal);
     } else {
       unknown(request + " returned " + reply);
     }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,11 +121,16 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private void change(Map<?, ?> change, Conversation conversation) {
+    // The changes are random, so a working server refuses many of them.
+    Map<Refusal, Runnable> refused = new EnumMap<>(Refusal.class);
+    for (Refusal why : Refusal.values()) {
+      refused.put(why, () -> conversation.fail("the change was refused: " + why));
+    }
     conversation.change(
         request(change),
         "the change",
         done -> conversation.ok(changed(change, done), done.zxid()),
-        Map.of());
+        refused);
   }
 
   private @Nullable Object changed(Map<?, ?> change, Reply.Done done) {

@@ -2,9 +2,12 @@ package dev.assay.workloads;
 
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.Coordination.Refusal;
+import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -19,8 +22,8 @@ record SessionClient(
     BiConsumer<Operation, Conversation> work,
     Consumer<Coordination.Notice> onNotice)
     implements Client {
-  /** The operation that creates the run's folders. */
-  static final Operation SET_UP = new Operation("set-up", null, null);
+  /** No folder ever reaches this version. */
+  private static final int UNUSED_VERSION = 1 << 30;
 
   @Override
   public void listen(Consumer<Notice> listener) {
@@ -34,16 +37,33 @@ record SessionClient(
   @Override
   public void invoke(Operation operation, Consumer<Outcome> completion) {
     Conversation conversation = new Conversation(coordination, completion);
-    if (operation.f().equals(SET_UP.f())) {
-      makeFolders(conversation, paths.folders().iterator());
+    if (operation.equals(Operation.SET_UP)) {
+      eachFolder(conversation, paths.folders().iterator(), conversation::folder);
+    } else if (operation.equals(Operation.PROBE)) {
+      eachFolder(
+          conversation,
+          paths.folders().iterator(),
+          (path, next) -> probe(conversation, path, next));
     } else {
       work.accept(operation, conversation);
     }
   }
 
-  private static void makeFolders(Conversation conversation, Iterator<String> left) {
+  /** A write that must be refused needs the leader, as any write does, but changes nothing. */
+  private static void probe(Conversation conversation, String folder, Runnable next) {
+    Runnable lost =
+        () -> conversation.notDone("the znode " + folder + ", created before the faults, is gone");
+    conversation.change(
+        new Request.SetData(folder, Conversation.NOTHING, UNUSED_VERSION),
+        "the probe of " + folder,
+        _ -> next.run(),
+        Map.of(Refusal.BAD_VERSION, next, Refusal.NO_NODE, lost));
+  }
+
+  private static void eachFolder(
+      Conversation conversation, Iterator<String> left, BiConsumer<String, Runnable> step) {
     if (left.hasNext()) {
-      conversation.folder(left.next(), () -> makeFolders(conversation, left));
+      step.accept(left.next(), () -> eachFolder(conversation, left, step));
     } else {
       conversation.ok(null, null);
     }

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
 record SessionWorkload(String name, NodePaths paths) implements Workload {
   private static final List<String> KEYS = List.of("k0", "k1", "k2", "k3");
 
-  @Override
-  public Generator setUp() {
-    return Generators.once(SessionClient.SET_UP);
-  }
-
   /** Creates the keys first: creating one on demand takes two requests, which cannot pipeline. */
   @Override
   public Generator main(Seed seed, int concurrency) {

@@ -31,11 +31,6 @@ record TransactionWorkload(String name, String change) implements Workload {
   private static final int CHANGES_PER_KEY = 32;
 
   @Override
-  public Generator setUp() {
-    return Generators.once(SessionClient.SET_UP);
-  }
-
-  @Override
   public Generator main(Seed seed, int concurrency) {
     return new Transactions(new Dice(seed), change, 0);
   }

@@ -104,11 +104,6 @@ interface TreeWorkload extends Workload {
     }
   }
 
-  @Override
-  default Generator setUp() {
-    return Generators.once(SessionClient.SET_UP);
-  }
-
   /** By default there are no final reads. */
   @Override
   default Generator finalReads(List<String> keys) {

@@ -55,7 +55,7 @@ class AppendOperationsTest {
     Reply one = data("1", 0);
     Reply no = BAD_VERSION;
     assertThat(outcome(APPEND, one, no, DONE, one, no, DONE, one, no, DONE, one, no, DONE, one, no))
-        .isEqualTo(new Outcome.Fail("contended"));
+        .isEqualTo(new Outcome.Fail("contended", true));
   }
 
   @Test

@@ -54,7 +54,7 @@ class BankOperationsTest {
 
   @Test
   void anOpenBankIsNotOpenedAgain() {
-    assertThat(outcome(OPEN, PRESENT)).isEqualTo(new Outcome.Fail("exists"));
+    assertThat(outcome(OPEN, PRESENT)).isEqualTo(new Outcome.Fail("exists", true));
     assertThat(outcome(OPEN, UNSENT)).isInstanceOf(Outcome.Fail.class);
     assertThat(outcome(OPEN, OTHER)).isInstanceOf(Outcome.Fail.class);
     assertThat(outcome(OPEN, LOST)).isInstanceOf(Outcome.Info.class);
@@ -76,7 +76,7 @@ class BankOperationsTest {
         Map.of("from", "x", "to", "y", "amount", 5L, "id", 7L, "doomed", true);
     Script script = new Script(data("100 1", 3), data("90 2", 4), BAD_VERSION);
     assertThat(script.play("bank", new Operation("transfer", "b", doomed)))
-        .isEqualTo(new Outcome.Fail("moved"));
+        .isEqualTo(new Outcome.Fail("moved", true));
     assertThat(((Request.Multi) script.requests.getLast()).requests())
         .extracting(BankOperationsTest::text)
         .containsExactly("/assay/run/b-x = 95 7 if 3", "/assay/run/b-y = 95 7 if 1000000004");
@@ -85,7 +85,7 @@ class BankOperationsTest {
   @Test
   void aTransferThatIsNotAskedForFails() {
     assertThat(transfer(data("4 1", 3), data("90 2", 4)))
-        .isEqualTo(new Outcome.Fail("insufficient"));
+        .isEqualTo(new Outcome.Fail("insufficient", true));
     assertThat(transfer(ABSENT, data("90 2", 4))).isInstanceOf(Outcome.Fail.class);
     assertThat(transfer(LOST)).isInstanceOf(Outcome.Fail.class);
     assertThat(transfer(data("9 1", 3), UNSENT)).isInstanceOf(Outcome.Fail.class);
@@ -96,7 +96,7 @@ class BankOperationsTest {
   void aTransferWithoutAnAnswerIsUnknown() {
     Reply giver = data("100 1", 3);
     Reply taker = data("90 2", 4);
-    assertThat(transfer(giver, taker, BAD_VERSION)).isEqualTo(new Outcome.Fail("moved"));
+    assertThat(transfer(giver, taker, BAD_VERSION)).isEqualTo(new Outcome.Fail("moved", true));
     assertThat(transfer(giver, taker, LOST)).isInstanceOf(Outcome.Info.class);
     assertThat(transfer(giver, taker, UNSENT)).isInstanceOf(Outcome.Fail.class);
     assertThat(transfer(giver, taker, ABSENT)).isInstanceOf(Outcome.Fail.class);
@@ -117,7 +117,8 @@ class BankOperationsTest {
   void aReadThatIsNotOfOneMomentFailsAsDoesOneWithoutAnAnswer() {
     Reply first = data("95 1", 3);
     Reply second = data("105 2", 4);
-    assertThat(outcome(READ, first, second, BAD_VERSION)).isEqualTo(new Outcome.Fail("moved"));
+    assertThat(outcome(READ, first, second, BAD_VERSION))
+        .isEqualTo(new Outcome.Fail("moved", true));
     for (Reply error : List.of(LOST, UNSENT, OTHER)) {
       assertThat(outcome(READ, error)).isInstanceOf(Outcome.Fail.class);
       assertThat(outcome(READ, first, second, error)).isInstanceOf(Outcome.Fail.class);

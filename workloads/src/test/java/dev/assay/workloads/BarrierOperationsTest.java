@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** What a party of a barrier makes of each kind of reply. */
 class BarrierOperationsTest {
   private static final Outcome OK = new Outcome.Ok(null, null);
-  private static final Outcome WAITS = new Outcome.Fail(BarrierWorkload.WAITS);
+  private static final Outcome WAITS = new Outcome.Fail(BarrierWorkload.WAITS, true);
 
   private static Operation operation(String f) {
     return new Operation(f, "b0-1", Map.of("party", 2L, "parties", 3L));
@@ -69,7 +69,7 @@ class BarrierOperationsTest {
     ScriptedSession session = new ScriptedSession(DONE);
     Replies.outcome("barrier", operation("leave"), session);
     assertThat(session.requests).containsExactly(new Request.Delete("/assay/run/b0-1/o2", -1));
-    assertThat(outcome("leave", ABSENT)).isEqualTo(new Outcome.Fail(MembershipWorkload.GONE));
+    assertThat(outcome("leave", ABSENT)).isEqualTo(new Outcome.Fail(MembershipWorkload.GONE, true));
     assertThat(outcome("leave", LOST)).isInstanceOf(Outcome.Info.class);
     assertThat(outcome("exit", DONE, names(9, "ready"))).isEqualTo(OK);
     assertThat(outcome("exit", DONE, ABSENT)).isEqualTo(OK);

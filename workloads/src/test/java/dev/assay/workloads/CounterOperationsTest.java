@@ -54,7 +54,7 @@ class CounterOperationsTest {
     assertThat(
             outcome(
                 INCREASE, four, no, DONE, four, no, DONE, four, no, DONE, four, no, DONE, four, no))
-        .isEqualTo(new Outcome.Fail("contended"));
+        .isEqualTo(new Outcome.Fail("contended", true));
   }
 
   @Test

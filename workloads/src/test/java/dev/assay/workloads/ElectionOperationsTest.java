@@ -69,12 +69,12 @@ class ElectionOperationsTest {
     assertThat(Replies.outcome("election", LEAD, session)).isEqualTo(new Outcome.Ok(ELECTED, null));
     assertThat(session.kinds).containsExactly("Sync", "GetChildren");
     assertThat(outcome(LEAD, DONE, names(4, "c9-0000000011", "c7-0000000012")))
-        .isEqualTo(new Outcome.Fail(ElectionWorkload.WAITS));
+        .isEqualTo(new Outcome.Fail(ElectionWorkload.WAITS, true));
   }
 
   @Test
   void whoIsNotThereDoesNotLead() {
-    Outcome gone = new Outcome.Fail(ElectionWorkload.GONE);
+    Outcome gone = new Outcome.Fail(ElectionWorkload.GONE, true);
     assertThat(outcome(LEAD, DONE, names(4, "c77-0000000012"))).isEqualTo(gone);
     assertThat(outcome(LEAD, ABSENT, ABSENT)).isEqualTo(gone);
     for (Reply error : List.of(LOST, UNSENT, OTHER)) {
@@ -89,14 +89,14 @@ class ElectionOperationsTest {
     assertThat(Replies.outcome("election", RESIGN, session)).isInstanceOf(Outcome.Ok.class);
     assertThat(session.requests)
         .containsExactly(new Request.Delete("/assay/run/e0/c7-0000000012", -1));
-    assertThat(outcome(RESIGN, ABSENT)).isEqualTo(new Outcome.Fail(ElectionWorkload.GONE));
+    assertThat(outcome(RESIGN, ABSENT)).isEqualTo(new Outcome.Fail(ElectionWorkload.GONE, true));
     assertThat(outcome(RESIGN, LOST)).isInstanceOf(Outcome.Info.class);
     assertThat(outcome(RESIGN, UNSENT)).isInstanceOf(Outcome.Fail.class);
   }
 
   @Test
   void whatIsPublishedIsRefusedUnderAnEarlierEpoch() {
-    assertThat(outcome(PUBLISH, published("13 4"))).isEqualTo(new Outcome.Fail("fenced"));
+    assertThat(outcome(PUBLISH, published("13 4"))).isEqualTo(new Outcome.Fail("fenced", true));
     ScriptedSession session = new ScriptedSession(published("12 4"), DONE);
     assertThat(Replies.outcome("election", PUBLISH, session)).isInstanceOf(Outcome.Ok.class);
     assertThat(session.requests.getFirst())

@@ -61,8 +61,9 @@ class LockOperationsTest {
 
   @Test
   void aLockThatSomebodyHoldsIsNotAcquired() {
-    assertThat(plain(ACQUIRE, PRESENT)).isEqualTo(new Outcome.Fail("held"));
-    assertThat(plain(ACQUIRE, UNSENT)).isEqualTo(new Outcome.Fail("not done: not connected"));
+    assertThat(plain(ACQUIRE, PRESENT)).isEqualTo(new Outcome.Fail("held", true));
+    assertThat(plain(ACQUIRE, UNSENT))
+        .isEqualTo(new Outcome.Fail("not done: not connected", false));
     assertThat(plain(ACQUIRE, OTHER)).isInstanceOf(Outcome.Fail.class);
   }
 
@@ -105,9 +106,9 @@ class LockOperationsTest {
 
   @Test
   void aResourceThatHasSeenAHigherTokenRefusesTheWork() {
-    assertThat(fenced(data("77 1", 4))).isEqualTo(new Outcome.Fail("fenced"));
+    assertThat(fenced(data("77 1", 4))).isEqualTo(new Outcome.Fail("fenced", true));
     assertThat(fenced(data("75 1", 4), BAD_VERSION, data("80 2", 5)))
-        .isEqualTo(new Outcome.Fail("fenced"));
+        .isEqualTo(new Outcome.Fail("fenced", true));
   }
 
   @Test

@@ -41,7 +41,7 @@ class MembershipOperationsTest {
     ScriptedSession session = new ScriptedSession(DONE);
     assertThat(Replies.outcome("membership", QUIT, session)).isInstanceOf(Outcome.Ok.class);
     assertThat(session.requests).containsExactly(new Request.Delete("/assay/run/g0/o7", -1));
-    assertThat(outcome(QUIT, ABSENT)).isEqualTo(new Outcome.Fail(MembershipWorkload.GONE));
+    assertThat(outcome(QUIT, ABSENT)).isEqualTo(new Outcome.Fail(MembershipWorkload.GONE, true));
     assertThat(outcome(QUIT, LOST)).isInstanceOf(Outcome.Info.class);
     assertThat(outcome(QUIT, UNSENT)).isInstanceOf(Outcome.Fail.class);
   }

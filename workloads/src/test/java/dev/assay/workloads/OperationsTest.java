@@ -85,13 +85,14 @@ class OperationsTest {
     Reply absent = refused(Refusal.NO_NODE);
     assertThat(ofRegister(WRITE, LOST)).isEqualTo(new Outcome.Info("connection lost"));
     assertThat(ofRegister(WRITE, absent, LOST)).isInstanceOf(Outcome.Info.class);
-    assertThat(ofRegister(WRITE, UNSENT)).isEqualTo(new Outcome.Fail("not done: not connected"));
+    assertThat(ofRegister(WRITE, UNSENT))
+        .isEqualTo(new Outcome.Fail("not done: not connected", false));
     assertThat(ofRegister(WRITE, absent, UNSENT)).isInstanceOf(Outcome.Fail.class);
   }
 
   @Test
   void aCompareAndSetSaysMismatchOnlyWhenTheValueWasAnother() {
-    Outcome mismatch = new Outcome.Fail("mismatch");
+    Outcome mismatch = new Outcome.Fail("mismatch", true);
     assertThat(ofRegister(CAS, DONE, data(3, 1))).isEqualTo(mismatch);
     assertThat(ofRegister(CAS, DONE, refused(Refusal.NO_NODE))).isEqualTo(mismatch);
     assertThat(ofRegister(CAS, DONE, data(4, 1), refused(Refusal.BAD_VERSION))).isEqualTo(mismatch);
@@ -155,5 +156,21 @@ class OperationsTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("unknown workload bureau; expected one of: access, append, bank, ");
     assertThatThrownBy(() -> Workloads.named("set", "a/b")).hasMessageContaining("a/b");
+  }
+
+  @Test
+  void theRecoveryProbeReportsALostFolderAndDoesNotCreateIt() {
+    Reply present = refused(Refusal.BAD_VERSION);
+    assertThat(ofRegister(Operation.PROBE, present, present)).isInstanceOf(Outcome.Ok.class);
+    assertThat(ofRegister(Operation.PROBE, refused(Refusal.NO_NODE)))
+        .isEqualTo(
+            new Outcome.Fail(
+                "not done: the znode /assay, created before the faults, is gone", false));
+  }
+
+  @Test
+  void anUnexpectedRefusalIsNotService() {
+    assertThat(ofRegister(WRITE, refused(Refusal.OTHER)))
+        .isEqualTo(new Outcome.Fail("the write was refused: OTHER", false));
   }
 }

@@ -64,7 +64,7 @@ class QueueOperationsTest {
         .isEqualTo(new Outcome.Ok(Nil.NIL, null));
     Reply one = names("n0000000002");
     assertThat(outcome(DEQUEUE, DONE, one, ABSENT, DONE, one, ABSENT, DONE, one, ABSENT))
-        .isEqualTo(new Outcome.Fail("contended"));
+        .isEqualTo(new Outcome.Fail("contended", true));
   }
 
   @Test

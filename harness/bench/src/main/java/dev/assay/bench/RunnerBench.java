@@ -141,7 +141,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
         registers.put(key, Objects.requireNonNull(value));
       } else if (operation.f().equals("cas")
           && !(value instanceof List<?> pair && registers.replace(key, pair.get(0), pair.get(1)))) {
-        return new Outcome.Fail("mismatch");
+        return new Outcome.Fail("mismatch", true);
       }
       return new Outcome.Ok(null, null);
     }

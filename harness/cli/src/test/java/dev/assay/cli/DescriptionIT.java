@@ -70,7 +70,7 @@ final class DescriptionIT {
         .contains("--file " + folder.toRealPath().resolve("my/assay.yaml"), "--concurrency 6");
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()
-        .contains("\"followsLeader\":true");
+        .contains("\"followsLeader\":true", "\"answeredBy\":\"n1\"");
     assertThat(assay(1, "run --from results/latest")).contains("--set mode=weak");
   }
 

@@ -36,11 +36,16 @@ public abstract class InstalledSystem implements SystemUnderTest {
   protected abstract OperationClient open(String node, Function<String, String> address)
       throws Exception;
 
+  /** Whether its clients implement {@link OperationClient#SET_UP}. */
+  protected boolean needsSetUp() {
+    return false;
+  }
+
   /** Writes a node's configuration, and returns the command that starts it on this host. */
   protected abstract List<String> configure(NodePlan plan, String host) throws IOException;
 
   /** Whether a key is the one with which the harness checks that a node serves. */
-  public static boolean isSetUp(String key) {
+  public static boolean isProbe(String key) {
     return key.endsWith("-" + WorkloadCalls.SET_UP);
   }
 
@@ -108,7 +113,10 @@ public abstract class InstalledSystem implements SystemUnderTest {
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
     return Optional.of((process, node) ->
         new OwnCalls(
-            () -> "", () -> open(node, address), WorkloadCalls.of(workload, scope, process)));
+            () -> "",
+            () -> open(node, address),
+            WorkloadCalls.of(workload, scope, process),
+            needsSetUp() ? new OwnCalls.SetUp(scope, workload) : null));
   }
 
   @Override

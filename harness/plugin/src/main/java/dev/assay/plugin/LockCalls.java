@@ -35,7 +35,7 @@ final class LockCalls implements WorkloadCalls {
   }
 
   @Override
-  public void setUp(OperationClient client) throws Exception {
+  public void probe(OperationClient client) throws Exception {
     boolean election = known.contains("campaign");
     long probe = -1L - process;
     String key = scope + probe + "-" + SET_UP;

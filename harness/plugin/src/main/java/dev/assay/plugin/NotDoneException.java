@@ -2,6 +2,7 @@ package dev.assay.plugin;
 
 import java.io.IOException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The operation had no effect and never will. */
 public final class NotDoneException extends IOException {
@@ -20,13 +21,31 @@ public final class NotDoneException extends IOException {
   /** The client's lease or connection has ended, and with it its lock or candidacy. */
   public static final String EXPIRED = "expired";
 
-  /** The refusals of a working server; any other failure means that it is not working. */
+  /** The refusals of a working server. */
   static final Set<String> REFUSALS = Set.of(MISMATCH, CONTENDED, HELD, FENCED, EXPIRED);
 
   private static final long serialVersionUID = 1L;
 
+  private final @Nullable Boolean answered;
+
+  /** Counts as an answer of the server only if the message is one of this class's constants. */
   public NotDoneException(String message) {
     super(message);
+    this.answered = null;
+  }
+
+  /**
+   * States whether a working server refused the operation, which counts as service. Pass false if
+   * it was not served: no connection, no leader, overload.
+   */
+  public NotDoneException(String message, boolean answered) {
+    super(message);
+    this.answered = answered;
+  }
+
+  /** Whether the server answered: as stated, or else if the message is one of {@code refusals}. */
+  boolean answered(Set<String> refusals) {
+    return answered != null ? answered : refusals.contains(String.valueOf(getMessage()));
   }
 
   boolean is(String word) {

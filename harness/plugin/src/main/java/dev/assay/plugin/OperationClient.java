@@ -10,12 +10,27 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OperationClient extends OwnClient {
   /**
+   * An optional operation that creates tables, topics and the like unless they exist. Its key is
+   * the prefix of the run's keys, and its value is the workload's name. It is called only before
+   * the workload starts, so that what the server loses later stays lost.
+   */
+  String SET_UP = "set-up";
+
+  /**
    * Performs one operation.
    *
-   * @param value null, a {@link Long}, or a {@link List}
+   * @param value null, a {@link Long}, or a {@link List}; a string for {@link #SET_UP}
    * @return null, a number, a string, or a collection of those; a number may be given as a string
    */
   @Nullable Object call(String f, String key, @Nullable Object value) throws Exception;
+
+  /**
+   * For a client that chooses its server: the name of the node that handled the latest call, or
+   * empty if unknown.
+   */
+  default String answeredBy() {
+    return "";
+  }
 
   @Override
   default @Nullable Long read(String key) throws Exception {

@@ -5,6 +5,7 @@ import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,20 +33,34 @@ final class OwnCalls implements Client {
   private final Supplier<String> notReady;
   private final Callable<OwnClient> opener;
   private final WorkloadCalls workload;
+  private final @Nullable SetUp setUp;
+  private volatile String answeredBy = "";
   private @Nullable OwnClient client;
   private @Nullable Opening opening;
   private @Nullable Thread calling;
   private boolean closed;
 
-  /** Opens the client lazily. {@code notReady} returns why the node is unusable, or empty. */
-  OwnCalls(Supplier<String> notReady, Callable<OwnClient> opener, WorkloadCalls workload) {
+  /** The arguments of {@link OperationClient#SET_UP}. */
+  record SetUp(String scope, String workload) {}
+
+  /**
+   * Opens the client lazily. {@code notReady} returns why the node is unusable, or empty. {@code
+   * setUp} is null if the client does not declare that operation.
+   */
+  OwnCalls(
+      Supplier<String> notReady,
+      Callable<OwnClient> opener,
+      WorkloadCalls workload,
+      @Nullable SetUp setUp) {
     this.notReady = notReady;
     this.opener = opener;
     this.workload = workload;
+    this.setUp = setUp;
   }
 
   @Override
   public synchronized void invoke(Operation operation, Consumer<Outcome> completion) {
+    answeredBy = "";
     calling = Thread.ofVirtual().name("own-client").start(() -> call(operation, completion));
   }
 
@@ -56,7 +71,10 @@ final class OwnCalls implements Client {
     try {
       outcome = outcome(opened(), operation);
     } catch (NotDoneException surely) {
-      outcome = new Outcome.Fail((surely.isRefusal() ? "" : Events.NOT_DONE) + surely.getMessage());
+      outcome =
+          new Outcome.Fail(
+              (surely.isRefusal() ? "" : Events.NOT_DONE) + surely.getMessage(),
+              surely.answered(workload.refusals()));
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       LOG.debug("{}", operation, e);
       outcome = new Outcome.Info(error(e));
@@ -79,7 +97,7 @@ final class OwnCalls implements Client {
   private static boolean nothingCameOf(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Ok _ -> false;
-      case Outcome.Fail(String error) -> error.startsWith(Events.NOT_DONE);
+      case Outcome.Fail fail -> !Boolean.TRUE.equals(fail.answered());
       case Outcome.Info _ -> true;
     };
   }
@@ -154,11 +172,21 @@ final class OwnCalls implements Client {
         opened instanceof OperationClient all
             ? all
             : (f, key, value) -> register(opened, f, key, value);
-    if (!operation.f().equals(WorkloadCalls.SET_UP)) {
-      return new Outcome.Ok(workload.carryOut(asked, operation), null);
-    }
     try {
-      workload.setUp(asked);
+      if (setUp != null && operation.equals(Operation.SET_UP)) {
+        var _ = asked.call(OperationClient.SET_UP, setUp.scope(), setUp.workload());
+      }
+      return operation.f().equals(Operation.PROBE.f())
+          ? probe(asked)
+          : new Outcome.Ok(workload.carryOut(asked, operation), null);
+    } finally {
+      answeredBy = Objects.requireNonNullElse(asked.answeredBy(), "");
+    }
+  }
+
+  private Outcome probe(OperationClient asked) throws Exception {
+    try {
+      workload.probe(asked);
     } catch (NotDoneException failed) {
       // A previous probe may have left the lock held; a node that reports this is serving.
       if (!failed.is(NotDoneException.HELD)) {
@@ -188,6 +216,11 @@ final class OwnCalls implements Client {
   @Override
   public String session() {
     return workload.session();
+  }
+
+  @Override
+  public String answeredBy() {
+    return answeredBy;
   }
 
   @Override

@@ -270,12 +270,17 @@ public final class OwnSystem implements SystemUnderTest {
   @Override
   public Optional<Client.Factory> clients(
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
+    OwnCalls.SetUp setUp =
+        server.operations().contains(OperationClient.SET_UP)
+            ? new OwnCalls.SetUp(scope, workload)
+            : null;
     return Optional.of((process, node) -> {
       String at = address.apply(node);
       return new OwnCalls(
           () -> notReady(server, at),
           () -> server.open(at),
-          WorkloadCalls.of(workload, scope, process));
+          WorkloadCalls.of(workload, scope, process),
+          setUp);
     });
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private final long timeoutMillis;
   private final Thread errors;
   private volatile String lastError = "";
+  private volatile String answeredBy = "";
+  private volatile UnaryOperator<String> names = UnaryOperator.identity();
   private @Nullable Open open;
   private volatile Greeting greeting = Greeting.NONE;
   private long lastId;
@@ -192,6 +195,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
     open = null;
     answered = true;
+    answeredBy = completion.answeredBy();
     awaited.completion().complete(completion);
   }
 
@@ -285,6 +289,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
     Open next = new Open(++lastId, new CompletableFuture<>());
     open = next;
+    answeredBy = "";
     return next;
   }
 
@@ -321,13 +326,24 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return true;
   }
 
+  /**
+   * Sets how the program's {@code answeredBy}, such as an address, is turned into a node's name.
+   * Returns this client.
+   */
+  public ProgramClient naming(UnaryOperator<String> nodeNames) {
+    names = nodeNames;
+    return this;
+  }
+
+  @Override
+  public String answeredBy() {
+    return answeredBy.isEmpty() ? "" : names.apply(answeredBy);
+  }
+
   private static Completion done(Completion completion) throws IOException {
     return switch (completion.type()) {
       case OK -> completion;
-      case FAIL ->
-          throw new NotDoneException(
-              (NotDoneException.REFUSALS.contains(completion.error()) ? "" : "the client reports: ")
-                  + completion.error());
+      case FAIL -> throw completion.failure();
       case INFO -> throw new IOException("the client reports: " + completion.error());
     };
   }
@@ -350,9 +366,17 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   /**
    * A client program's result for an operation. {@code hasValue} is true for an explicit {@code
-   * null} too. {@code error} explains a failure or an unknown outcome, and may be empty.
+   * null} too. {@code error} explains a failure or an unknown outcome, and may be empty. {@code
+   * answered} is null, and {@code answeredBy} empty, if the program did not state them.
    */
-  record Completion(long id, Type type, boolean hasValue, @Nullable Object value, String error) {
+  record Completion(
+      long id,
+      Type type,
+      boolean hasValue,
+      @Nullable Object value,
+      String error,
+      @Nullable Boolean answered,
+      String answeredBy) {
 
     enum Type {
       OK,
@@ -383,7 +407,17 @@ public final class ProgramClient implements OwnClient, OperationClient {
           type(json.path("type").asString(""), line),
           !value.isMissingNode(),
           value.isMissingNode() ? null : MAPPER.treeToValue(value, Object.class),
-          shown(json.path("error").asString("")));
+          shown(json.path("error").asString("")),
+          json.path("answered").isBoolean() ? json.path("answered").booleanValue() : null,
+          json.path("answeredBy").isString() ? shown(json.path("answeredBy").asString()) : "");
+    }
+
+    NotDoneException failure() {
+      String message =
+          (NotDoneException.REFUSALS.contains(error) ? "" : "the client reports: ") + error;
+      return answered == null
+          ? new NotDoneException(message)
+          : new NotDoneException(message, answered);
     }
 
     private static Type type(String word, String line) {

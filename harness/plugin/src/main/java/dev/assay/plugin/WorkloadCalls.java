@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates a workload's operations into client calls, for one process, one at a time. */
 interface WorkloadCalls {
+  /** The suffix of a probe's key. */
   String SET_UP = "set-up";
 
   /** The operations of a client that declares none. */
@@ -67,10 +68,15 @@ interface WorkloadCalls {
   }
 
   /** Checks that the node serves, with an operation that is not part of the history. */
-  void setUp(OperationClient client) throws Exception;
+  void probe(OperationClient client) throws Exception;
 
   /** Returns the value of the completion; null repeats the invocation's. */
   @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception;
+
+  /** The errors that count as answers, unless the client states otherwise. */
+  default Set<String> refusals() {
+    return NotDoneException.REFUSALS;
+  }
 
   /** As {@link Client#session}; called on another thread. */
   default String session() {
@@ -80,7 +86,14 @@ interface WorkloadCalls {
   /** Registers, sets, counters, lists and queues. {@code read} names the call that reads. */
   record Data(String scope, String read) implements WorkloadCalls {
     @Override
-    public void setUp(OperationClient client) throws Exception {
+    public Set<String> refusals() {
+      return read.equals("read")
+          ? Set.of(NotDoneException.MISMATCH, NotDoneException.CONTENDED)
+          : NotDoneException.REFUSALS;
+    }
+
+    @Override
+    public void probe(OperationClient client) throws Exception {
       var _ = client.call(read, scope + "-" + SET_UP, null);
     }
 
@@ -101,7 +114,7 @@ interface WorkloadCalls {
   /** Transactions: the client gets steps {@code [f, key, value]} and fills in the reads. */
   record Transactions(String scope, String f) implements WorkloadCalls {
     @Override
-    public void setUp(OperationClient client) throws Exception {
+    public void probe(OperationClient client) throws Exception {
       var _ = carryOut(client, new Operation(f, null, List.of(List.of("r", SET_UP, Nil.NIL))));
     }
 

@@ -122,7 +122,7 @@ class OwnCallsTest {
         .isEqualTo(new Outcome.Ok(null, null));
     assertThat(outcome(calls, READ)).isEqualTo(new Outcome.Ok(Nil.NIL, null));
     assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Ok(null, null));
-    assertThat(outcome(calls, CAS)).isEqualTo(new Outcome.Fail("mismatch"));
+    assertThat(outcome(calls, CAS)).isEqualTo(new Outcome.Fail("mismatch", true));
     assertThat(outcome(calls, new Operation("add", "r1", 1L))).isInstanceOf(Outcome.Fail.class);
     assertThat(fake.calls)
         .containsExactly(
@@ -134,7 +134,7 @@ class OwnCallsTest {
     Fake fake = new Fake();
     Client calls = calls(fake);
     fake.thrown = new NotDoneException("full");
-    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Fail("not done: full"));
+    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Fail("not done: full", false));
     fake.thrown = new IOException("broken\n pipe");
     assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Info("IOException: broken pipe"));
     assertThat(outcome(calls, READ)).isInstanceOf(Outcome.Info.class);
@@ -146,7 +146,8 @@ class OwnCallsTest {
   void nothingIsAskedOfANodeThatIsNotReady() throws Exception {
     Fake fake = new Fake();
     fake.ready = false;
-    assertThat(outcome(calls(fake), WRITE)).isEqualTo(new Outcome.Fail("not done: not ready"));
+    assertThat(outcome(calls(fake), WRITE))
+        .isEqualTo(new Outcome.Fail("not done: not ready", false));
     assertThat(fake.calls).isEmpty();
   }
 
@@ -170,7 +171,7 @@ class OwnCallsTest {
     fake.mayOpen = new CountDownLatch(1);
     Client calls = calls(fake);
     assertThat(outcome(calls, WRITE))
-        .isEqualTo(new Outcome.Fail("not done: the client is still being opened"));
+        .isEqualTo(new Outcome.Fail("not done: the client is still being opened", false));
     fake.mayOpen.countDown();
     assertThat(outcome(calls, WRITE)).isInstanceOf(Outcome.Ok.class);
     assertThat(fake.calls).containsExactly("open h:1", "write run-r1 5");

@@ -34,7 +34,20 @@ final class DamageFaults extends WorldFaults {
         damage(action, node, own);
       }
     }
-    lookAtEach(action, done, (node, findings) -> inEffect(node, own.get(node), findings));
+    lookAtEach(
+        action,
+        own.isEmpty() ? _ -> done.accept(skipped(action)) : done,
+        (node, findings) -> inEffect(node, own.get(node), findings));
+  }
+
+  private static Evidence skipped(FaultAction action) {
+    String needed =
+        action.kind() == ActionKind.TRUNCATE
+            ? "log segment other than the newest, which is never truncated"
+            : "log data that precedes a later synced write";
+    return Evidence.skipped(
+        "on %s there is no snapshot, and no %s"
+            .formatted(String.join(", ", action.nodes()), needed));
   }
 
   private void damage(FaultAction action, String node, Map<String, Done> own) {

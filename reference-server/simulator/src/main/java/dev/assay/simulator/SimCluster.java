@@ -10,7 +10,6 @@ import dev.assay.server.tree.StateMachine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -143,7 +142,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private Optional<WorldFaults> family(FaultAction action, Consumer<Evidence> done) {
     WorldFaults family = faults.get(action.kind());
     if (family == null) {
-      done.accept(new Evidence(false, "the simulator lacks the fault " + action.kind(), Map.of()));
+      done.accept(Evidence.skipped("the simulator lacks the fault " + action.kind()));
     }
     return Optional.ofNullable(family);
   }

@@ -265,9 +265,10 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       } else if (finalMiss != null) {
         tally.doubtIf(
             true,
-            ("An element%s is missing on node %s, but the node may only have been lagging: no read"
+            ("An element%s is missing on %s, but the node may only have been lagging: no read"
                     + " on it succeeded after the time allowed for convergence.")
-                .formatted(of, finalMiss.node()));
+                .formatted(
+                    of, finalMiss.server() == null ? "a node" : "node " + finalMiss.server()));
       } else if (stable) {
         tally.add("stable", 1);
         if (absent != null && missed) {

@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which operations the system answered. A refusal (lock held, value mismatch) is an
- * answer; a connection failure is not. For registers, only the known refusal errors count.
+ * answer; a connection failure is not. The client states which it was in {@link Entry#answered}.
+ * Only for histories and plugins that predate that field is it inferred from the error's text.
  */
 record AnsweredOperations(
     List<OperationRecord> operations, AskedNode whereabouts, boolean registers) {
   private static final Set<String> OF_REGISTERS = Set.of("register", "register-local");
   private static final Set<String> REFUSALS = Set.of(FailedOps.MISMATCH, "contended");
 
-  /** Prefixes of errors that are no answer. Stored histories have some without "not done". */
+  /** The prefixes with which older clients reported that they got no answer. Do not extend. */
   private static final List<String> NOT_CONNECTED =
       List.of(
           Events.NOT_DONE,
@@ -86,10 +87,16 @@ record AnsweredOperations(
     if (completion.type() == EntryType.OK) {
       return !isUnservedBurst(completion);
     }
-    return completion.type() == EntryType.FAIL
-        && (registers
-            ? REFUSALS.contains(error)
-            : NOT_CONNECTED.stream().noneMatch(error::startsWith));
+    if (completion.type() != EntryType.FAIL) {
+      return false;
+    }
+    Boolean stated = completion.answered();
+    if (stated != null) {
+      return stated;
+    }
+    return registers
+        ? REFUSALS.contains(error)
+        : NOT_CONNECTED.stream().noneMatch(error::startsWith);
   }
 
   /** A burst of the session workload completes as ok even if none of its requests succeeded. */

@@ -37,11 +37,13 @@ public final class ExercisedChecker implements Checker {
     }
     List<FaultTally> faults = FaultTally.of(history);
     List<String> askedFor = FaultTally.kindsAskedFor(history);
+    List<RecordedFault> recorded = RecordedFault.all(history);
+    List<String> notes = new ArrayList<>();
     for (FaultTally fault : faults) {
       if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
-        gaps.add(
-            "the fault %s was requested but never proven to be in effect (started %s)"
-                .formatted(fault.kind(), fault.asked() == 1 ? "once" : fault.asked() + " times"));
+        gaps.add(neverProven(fault, recorded));
+      } else {
+        skipped(fault, recorded).ifPresent(notes::add);
       }
       if (fault.proven() > fault.healed()) {
         gaps.add(unhealed(fault));
@@ -49,12 +51,16 @@ public final class ExercisedChecker implements Checker {
     }
     Optional<String> missed = missedTraffic(history, faults);
     if (!gaps.isEmpty() || missed.isPresent()) {
-      return List.of(unknown(gaps, missed));
+      return List.of(unknown(gaps, missed).followedBy(notes));
     }
+    return List.of(valid(history, faults, notes));
+  }
+
+  private static Guarantee valid(List<Entry> history, List<FaultTally> faults, List<String> notes) {
     int proven = faults.stream().mapToInt(FaultTally::proven).sum();
     long kinds = faults.stream().filter(fault -> fault.proven() > 0).count();
     String reason =
-        askedFor.isEmpty()
+        FaultTally.kindsAskedFor(history).isEmpty()
             ? "Every kind of operation succeeded; no fault was requested."
             : "Every kind of operation succeeded, and %s of %s %s proven to take effect."
                 .formatted(
@@ -65,7 +71,39 @@ public final class ExercisedChecker implements Checker {
         missedLeader(history)
             ? " No partition cut off the leader; add the fault partition-leader."
             : "";
-    return List.of(Guarantee.valid(NAME, reason, Map.of("proven", (long) proven)));
+    reason += notes.isEmpty() ? "" : " " + String.join(" ", notes);
+    return Guarantee.valid(NAME, reason, Map.of("proven", (long) proven));
+  }
+
+  private static String neverProven(FaultTally tally, List<RecordedFault> all) {
+    List<RecordedFault> own = all.stream().filter(each -> each.kind.equals(tally.kind())).toList();
+    boolean skipped = !own.isEmpty() && own.stream().allMatch(RecordedFault::isNothing);
+    return "the fault %s was requested but %s (started %s)%s"
+        .formatted(
+            tally.kind(),
+            skipped ? "could not be applied" : "never proven to be in effect",
+            tally.asked() == 1 ? "once" : tally.asked() + " times",
+            cause(own));
+  }
+
+  /** A sentence about the faults of this kind that were not applied, if there are any. */
+  private static Optional<String> skipped(FaultTally tally, List<RecordedFault> all) {
+    List<RecordedFault> own =
+        all.stream().filter(each -> each.kind.equals(tally.kind()) && each.isNothing()).toList();
+    return own.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The fault %s was skipped (%d of %d)%s."
+                .formatted(tally.kind(), own.size(), tally.asked(), cause(own)));
+  }
+
+  /** The first recorded cause, after a colon. The last fault may merely have run out of time. */
+  private static String cause(List<RecordedFault> faults) {
+    return faults.stream()
+        .filter(fault -> !fault.proof().isBlank())
+        .findFirst()
+        .map(fault -> ": %.300s".formatted(fault.proof().strip().replaceAll("\\s+", " ")))
+        .orElse("");
   }
 
   private static String unhealed(FaultTally fault) {

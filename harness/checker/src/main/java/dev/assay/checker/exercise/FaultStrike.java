@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.OperationRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -161,7 +163,9 @@ public record FaultStrike(
       text.append(
           last.type() == EntryType.INVOKE
               ? "a client had sent " + last.f() + " to " + last.node()
-              : last.node() + " had answered " + last.f());
+              : Objects.requireNonNullElse(new OperationRecord(last, last).server(), "a node")
+                  + " had answered "
+                  + last.f());
     }
     return text.toString();
   }

@@ -228,7 +228,8 @@ public final class ProgressChecker implements Checker {
           .then("However, none of these operations succeeded within %d ms.", core.deadlineMillis)
           .showing(proven)
           .showing(first)
-          .invalid(NAME, "no-progress");
+          .invalid(NAME, "no-progress")
+          .followedBy(ErrorCounts.of(asked).sentences("operation"));
     }
   }
 
@@ -404,6 +405,8 @@ public final class ProgressChecker implements Checker {
               .filter(each -> isBetween(each, from, from + failoverNanos))
               .toList();
       String majority = String.join(" and ", window.majority());
+      List<OperationRecord> unanswered =
+          asked.stream().filter(each -> !answers.isAnswered(each)).toList();
       String wrong =
           window.faults().stream()
               .map(MajorityProgress::describe)
@@ -428,6 +431,7 @@ public final class ProgressChecker implements Checker {
                           from / NANOS_PER_MILLI),
                   "However, none of these operations was answered in that time."),
               evidence)
+          .followedBy(ErrorCounts.of(unanswered).sentences("operation"))
           .knowing(
               List.of(
                   KnownThen.after(

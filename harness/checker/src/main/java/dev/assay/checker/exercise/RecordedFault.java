@@ -140,6 +140,14 @@ final class RecordedFault {
         && (ended == null || FaultWindows.nothingDone(ended));
   }
 
+  /** What the nemesis observed when it began the fault, or why it did not; empty if unknown. */
+  String proof() {
+    if (ended != null && Events.fields(ended).get(Events.BYPASS) instanceof String path) {
+      return path;
+    }
+    return begun != null && Events.fields(begun).get("proof") instanceof String text ? text : "";
+  }
+
   /** Whether the cluster reported the fault as applied. */
   boolean isApplied() {
     return begun != null && Boolean.TRUE.equals(Events.fields(begun).get("applied"));

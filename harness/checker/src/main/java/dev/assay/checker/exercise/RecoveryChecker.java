@@ -39,10 +39,14 @@ public final class RecoveryChecker implements Checker {
       Entry serving =
           servings.stream().filter(each -> each.index() > healed.index()).findFirst().orElse(null);
       if (serving == null) {
-        return List.of(complete ? blamed(history, neverServed(history, healed)) : cutOff());
+        return List.of(
+            complete
+                ? blamed(history, neverServed(history, healed).followedBy(errors(history, healed)))
+                : cutOff());
       }
       if (millis(serving) > deadlineMillis(healed)) {
-        return List.of(blamed(history, late(healed, serving)));
+        return List.of(
+            blamed(history, late(history, healed, serving).followedBy(errors(history, healed))));
       }
     }
     if (!complete) {
@@ -127,8 +131,9 @@ public final class RecoveryChecker implements Checker {
         story.add(
             "The process of %s ended at %d ms (%s) and never ran again."
                 .formatted(node, atMillis(death), Events.fields(death).get("detail"))));
-    evidence.add(healed);
-    story.add("Everything was healed at %d ms.".formatted(atMillis(healed)));
+    Entry start = clockStart(history, healed);
+    evidence.add(start);
+    story.add("Everything was healed at %d ms.".formatted(atMillis(start)));
     story.add("However, the nodes were never again all ready and answering client operations.");
     Map<String, String> silent = lastAnswers(history);
     silent.forEach(
@@ -145,7 +150,7 @@ public final class RecoveryChecker implements Checker {
             evidence)
         .knowing(
             List.of(
-                KnownThen.breaks(healed, "service must resume%s; it never did".formatted(within))));
+                KnownThen.breaks(start, "service must resume%s; it never did".formatted(within))));
   }
 
   /** The last answers of the nodes that did not serve in time. */
@@ -187,19 +192,46 @@ public final class RecoveryChecker implements Checker {
     return down;
   }
 
-  private static Guarantee late(Entry healed, Entry serving) {
+  private static Guarantee late(List<Entry> history, Entry healed, Entry serving) {
+    Entry start = clockStart(history, healed);
     long took = millis(serving);
     long declared = deadlineMillis(healed);
     return Story.of(
             "The system took %d ms to serve again after everything was healed; the declared limit"
                 + " is %d ms",
             took, declared)
-        .then("Everything was healed at %d ms.", atMillis(healed))
+        .then("Everything was healed at %d ms.", atMillis(start))
         .then("Then the system had %d ms to serve again.", declared)
         .then("However, it served again only after %d ms.", took)
-        .known(healed, "service is due within %d ms", declared)
+        .known(start, "service is due within %d ms", declared)
         .broken(serving, "served after %d ms", took)
         .invalid(NAME, ANOMALY);
+  }
+
+  /** The end of the last fault if an outage followed it, and otherwise the event itself. */
+  private static Entry clockStart(List<Entry> history, Entry healed) {
+    return Events.fields(healed).get(Events.OUTAGE_SINCE) instanceof Long index
+        ? Events.besideOperations(history)
+            .filter(each -> each.index() == index)
+            .findFirst()
+            .orElse(healed)
+        : healed;
+  }
+
+  /** The most frequent errors of the probes, and of unanswered operations since the heal. */
+  private static List<String> errors(List<Entry> history, Entry healed) {
+    long since = clockStart(history, healed).index();
+    boolean registers = AnsweredOperations.ofRegisters(Events.run(history));
+    ErrorCounts operations = new ErrorCounts();
+    history.stream()
+        .filter(entry -> entry.index() > since && entry.actor() instanceof Actor.Client)
+        .filter(entry -> !AnsweredOperations.isAnswer(entry, registers))
+        .forEach(operations::add);
+    List<String> sentences = new ArrayList<>();
+    Events.of(history, Events.PROBE_ERRORS)
+        .forEach(event -> sentences.addAll(ErrorCounts.ofEvent(event).sentences("recovery probe")));
+    operations.sentences("operation").forEach(each -> sentences.add("After the heal, " + each));
+    return sentences;
   }
 
   private static long atMillis(Entry entry) {

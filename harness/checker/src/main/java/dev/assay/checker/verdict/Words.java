@@ -11,7 +11,7 @@ public final class Words {
 
   /** "process 3 on n2". */
   public static String who(OperationRecord operation) {
-    String node = operation.node();
+    String node = operation.server();
     return "process " + operation.invoke().actor() + (node == null ? "" : " on " + node);
   }
 

@@ -49,4 +49,15 @@ final class AnsweredOperationsTest {
     Entry burst = Entry.line(2, EntryType.OK, new Actor.Client(1), "burst", requests);
     assertThat(AnsweredOperations.isAnswer(burst, false)).isEqualTo(is);
   }
+
+  @ParameterizedTest
+  @CsvSource({"overloaded, false", "mismatch, false", "closed for writes, true"})
+  void theClientsStatementOverridesTheErrorText(String error, boolean stated) {
+    Entry fail =
+        Entry.line(2, EntryType.FAIL, new Actor.Client(1), "cas", null)
+            .withError(error)
+            .withAnswer(stated, null);
+    assertThat(AnsweredOperations.isAnswer(fail, false)).isEqualTo(stated);
+    assertThat(AnsweredOperations.isAnswer(fail, true)).isEqualTo(stated);
+  }
 }

@@ -186,4 +186,16 @@ class MajorityProgressTest {
     String served = asked("n2", 8_000, 9_000, "ok") + asked("n3", 8_000, 9_000, "ok");
     assertThat(judge(5_000, before, KILLED, served, mute).anomaly()).isEqualTo("no-progress");
   }
+
+  @Test
+  void aStuckMajorityIsExplainedByItsErrors() {
+    Guarantee guarantee =
+        judge(
+            5_000,
+            KILLED,
+            asked("n2", 9_000, 10_000, "ok"),
+            asked("n3", 9_000, 10_000, "ok"),
+            asked("n2", 10_200, 17_000, "fail"));
+    assertThat(guarantee.story().getLast()).startsWith("10 operations (n2) ended with the error");
+  }
 }

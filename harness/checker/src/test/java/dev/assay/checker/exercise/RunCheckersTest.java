@@ -297,4 +297,20 @@ class RunCheckersTest {
         .containsExactly(
             new FaultTally("kill", 2, 2, 1, 1), new FaultTally("partition", 1, 1, 1, 1));
   }
+
+  @Test
+  void theReasonForASkippedFaultIsShownWhateverTheVerdict() {
+    RunHistory run =
+        new RunHistory()
+            .run(List.of("read"), List.of("pause"))
+            .operation("read", 1L, EntryType.OK)
+            .notApplied(0, "pause")
+            .neverInEffect(0, "pause");
+    assertThat(new ExercisedChecker().check(run.build(), Limits.DEFAULT).getFirst().reason())
+        .endsWith("could not be applied (started once): n1 is down.");
+    run.fault(1, "pause", "begin", true).fault(1, "pause", "end", true);
+    Guarantee found = new ExercisedChecker().check(run.build(), Limits.DEFAULT).getFirst();
+    assertThat(found.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(found.reason()).endsWith("The fault pause was skipped (1 of 2): n1 is down.");
+  }
 }

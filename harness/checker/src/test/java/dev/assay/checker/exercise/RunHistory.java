@@ -72,6 +72,9 @@ public final class RunHistory {
     line(EntryType.INVOKE, new Actor.Nemesis(), kind, op, Map.copyOf(value));
     value.put("applied", applied);
     value.put("proven", proven);
+    if (!applied) {
+      value.put("proof", "n1 is down");
+    }
     return line(EntryType.INFO, new Actor.Nemesis(), kind, op, Map.copyOf(value));
   }
 

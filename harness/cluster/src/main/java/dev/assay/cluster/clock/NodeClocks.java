@@ -229,7 +229,7 @@ public final class NodeClocks implements AutoCloseable {
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
       List<String> down = processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return Evidence.unproven("not running: " + String.join(", ", down));
+        return Evidence.skipped("not running: " + String.join(", ", down));
       }
       if (action.kind() == ActionKind.CLOCK_DRIFT) {
         return drift(action);

@@ -105,7 +105,7 @@ public final class CommandFaults implements FaultFamily {
     if (has(node, PROOF)) {
       ShellCommand before = run(node, PROOF, deadline);
       if (before.status() != NOT_IN_EFFECT) {
-        return Evidence.unproven(
+        return Evidence.skipped(
             "not injected: the proof command must first exit with 1 (no fault), but %s"
                 .formatted(before.text()));
       }

@@ -54,20 +54,39 @@ final class DamageFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    List<Evidence> parts = new ArrayList<>();
+
     for (String name : action.nodes()) {
       Set<Integer> holders = processes.holders(name, action.id());
       NodeDisk disk = Objects.requireNonNull(disks.get(name), name);
       if (!holders.isEmpty()) {
-        return Evidence.unproven(name + " is kept down by other faults, with ids " + holders);
+        return Evidence.skipped(name + " is kept down by other faults, with ids " + holders);
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
-      if (Damage.places(disk, system.durableFiles(disk.files()), flip).isEmpty()) {
-        return Evidence.unproven(name + NOTHING);
+      DurableFiles files = system.durableFiles(disk.files());
+      if (Damage.places(disk, files, flip).isEmpty()) {
+        return Evidence.skipped(name + obstacle(files, flip));
       }
-      parts.add(damaged(action, name, disk));
+    }
+    List<Evidence> parts = new ArrayList<>();
+    for (String name : action.nodes()) {
+      parts.add(damaged(action, name, Objects.requireNonNull(disks.get(name))));
     }
     return Evidence.all(parts, ", ");
+  }
+
+  /** Why none of the files can be damaged, to follow the node's name. */
+  private static String obstacle(DurableFiles files, boolean flip) {
+    if (files.log().isEmpty()) {
+      return " has no file in its data folder that matches the declared log files";
+    }
+    if (!flip && files.log().size() == 1) {
+      return " has only one log file, "
+          + files.log().getFirst()
+          + ", and the newest is never truncated because that looks like a crash during a write;"
+          + " make the server start new log files sooner, or use bit-flip";
+    }
+    return " has synced too little of its log: only data that precedes a later synced write is"
+               + " damaged";
   }
 
   /** Damages a file of the node and starts the node on it; returns whether both happened. */

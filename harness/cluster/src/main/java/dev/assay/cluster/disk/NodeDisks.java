@@ -157,11 +157,11 @@ public final class NodeDisks implements AutoCloseable {
       List<String> down =
           action.kind() == ActionKind.POWER_LOSS ? List.of() : processes.awaitRunning(action);
       if (!down.isEmpty()) {
-        return Evidence.unproven("not running: " + String.join(", ", down));
+        return Evidence.skipped("not running: " + String.join(", ", down));
       }
       for (String name : action.nodes()) {
         if (!disk(name).calls().used()) {
-          return Evidence.unproven(name + " has no file in its " + NodeDisk.DATA + "/ folder");
+          return Evidence.skipped(name + " has no file in its " + NodeDisk.DATA + "/ folder");
         }
       }
       return switch (action.kind()) {
@@ -310,7 +310,7 @@ public final class NodeDisks implements AutoCloseable {
         throws IOException, InterruptedException {
       boolean holds = action.kind() == ActionKind.DISK_SLOW;
       if (!holds && action.kind() != ActionKind.DISK_ERROR) {
-        return Evidence.unproven("at= needs disk-slow or disk-error, not " + action.kind());
+        return Evidence.skipped("at= needs disk-slow or disk-error, not " + action.kind());
       }
       if (!holds) {
         excuse(action);

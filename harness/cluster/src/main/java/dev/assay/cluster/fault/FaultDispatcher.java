@@ -29,7 +29,7 @@ public final class FaultDispatcher implements AutoCloseable {
 
   private static final Map<String, Object> HARNESS_FAILED = Map.of(Events.HARNESS_FAILED, true);
   private static final Evidence HALTED =
-      Evidence.unproven("not injected, because an earlier fault could not be healed");
+      Evidence.skipped("not injected, because an earlier fault could not be healed");
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
   private final List<FaultFamily> families;
   private final ExecutorService threads = Parallel.pool("fault");
@@ -67,7 +67,7 @@ public final class FaultDispatcher implements AutoCloseable {
     FaultFamily family = family(action);
     execute(
         () -> injected.complete(healFailed ? HALTED : evidence(action, family::inject)),
-        () -> injected.complete(Evidence.unproven(CLOSED)));
+        () -> injected.complete(Evidence.skipped(CLOSED)));
     var _ = injected.thenAccept(done);
   }
 

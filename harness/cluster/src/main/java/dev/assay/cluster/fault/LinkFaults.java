@@ -81,7 +81,7 @@ public final class LinkFaults implements FaultFamily {
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     if (action.links().isEmpty()) {
-      return Evidence.unproven("the fault names no link");
+      return Evidence.skipped("the fault names no link");
     }
     Evidence evidence =
         switch (action.kind()) {

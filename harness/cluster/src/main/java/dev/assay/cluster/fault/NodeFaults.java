@@ -88,7 +88,16 @@ public final class NodeFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    return action.kind() == ActionKind.PAUSE ? pause(action) : killRunning(action, () -> {});
+    if (action.kind() == ActionKind.PAUSE) {
+      return pause(action);
+    }
+    Evidence seen = killRunning(action, () -> {});
+    return holdsAny(action) ? seen : Evidence.skipped(seen.proof());
+  }
+
+  /** Whether the action has killed a node, or now keeps one down that another fault killed. */
+  private synchronized boolean holdsAny(FaultAction action) {
+    return action.nodes().stream().anyMatch(name -> faults(killed, name).contains(action.id()));
   }
 
   @Override
@@ -373,7 +382,8 @@ public final class NodeFaults implements FaultFamily {
       victims.keySet().forEach(node -> faults(paused, node.name()).add(action.id()));
       control.signal(Signal.STOP, victims.values());
     }
-    return threadStates(action, victims, true);
+    Evidence seen = threadStates(action, victims, true);
+    return victims.isEmpty() ? Evidence.skipped(seen.proof()) : seen;
   }
 
   private Evidence resume(FaultAction action) throws IOException, InterruptedException {

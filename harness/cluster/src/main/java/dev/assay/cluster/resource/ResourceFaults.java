@@ -107,10 +107,12 @@ public final class ResourceFaults implements FaultFamily {
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(PATIENCE);
-    while (true) {
+    for (boolean first = true; ; first = false) {
       List<?> lives = lives(action);
       try {
-        return limit(action);
+        Evidence seen = limit(action);
+        // An earlier attempt may have left a limit, which must be healed.
+        return first || !seen.wasSkipped() ? seen : Evidence.unproven(seen.proof());
       } catch (IOException refused) {
         boolean ended = Deadline.in(NOTICED).poll(() -> !lives(action).equals(lives));
         if (!ended || deadline.passed()) {
@@ -132,7 +134,7 @@ public final class ResourceFaults implements FaultFamily {
     for (String name : action.nodes()) {
       Optional<Cgroup> group = group(name);
       if (group.isEmpty()) {
-        return Evidence.unproven(name + " is down");
+        return Evidence.skipped(name + " is down");
       }
       groups.put(name, group.get());
     }

@@ -66,6 +66,7 @@ class NodeFaultsTest {
     Evidence evidence = impatient.inject(on(1, ActionKind.KILL, "n1"));
     assertThat(evidence.proven()).as(evidence.proof()).isFalse();
     assertThat(evidence.proof()).contains("n1 was already down");
+    assertThat(evidence.wasSkipped()).as("it keeps n1 down, so it needs a heal").isFalse();
     assertThat(impatient.heal(on(1, ActionKind.KILL, "n1")).proof())
         .contains("stays down due to other faults");
     assertThat(runs("n1")).isFalse();
@@ -142,5 +143,13 @@ class NodeFaultsTest {
     public Held look(Life life) {
       return new Held(0, 1, "in state T");
     }
+  }
+
+  @Test
+  void aKillOrPauseOfACrashedNodeIsSkipped() throws Exception {
+    NodeFaults impatient = faults(Duration.ofMillis(1));
+    node("n1").end(1);
+    assertThat(impatient.inject(on(1, ActionKind.KILL, "n1")).wasSkipped()).isTrue();
+    assertThat(impatient.inject(on(2, ActionKind.PAUSE, "n1")).wasSkipped()).isTrue();
   }
 }

@@ -12,6 +12,8 @@ import java.util.TreeMap;
  * @param details machine-readable measurements
  */
 public record Evidence(boolean proven, String proof, Map<String, Object> details) {
+  private static final String SKIPPED = "skipped";
+
   public Evidence {
     details = new TreeMap<>(details);
   }
@@ -20,10 +22,24 @@ public record Evidence(boolean proven, String proof, Map<String, Object> details
     return new Evidence(false, why, Map.of());
   }
 
-  /** Joins the proofs and merges the details. Proven if there are parts and all are proven. */
+  /** The fault could not be applied. Nothing was changed, so it will not be healed. */
+  public static Evidence skipped(String why) {
+    return new Evidence(false, why, Map.of(SKIPPED, true));
+  }
+
+  public boolean wasSkipped() {
+    return details.containsKey(SKIPPED);
+  }
+
+  /**
+   * Joins the proofs and merges the details. Proven, or skipped, if there are parts and all are.
+   */
   public static Evidence all(Collection<Evidence> parts, String separator) {
     Map<String, Object> details = new TreeMap<>();
     parts.forEach(part -> details.putAll(part.details));
+    if (!parts.stream().allMatch(Evidence::wasSkipped)) {
+      details.remove(SKIPPED);
+    }
     return new Evidence(
         !parts.isEmpty() && parts.stream().allMatch(Evidence::proven),
         String.join(separator, parts.stream().map(Evidence::proof).toList()),

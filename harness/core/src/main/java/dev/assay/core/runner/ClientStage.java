@@ -5,6 +5,7 @@ import dev.assay.core.runner.Scheduler.OpenOperation;
 import dev.assay.core.runner.Scheduler.Recorder;
 import dev.assay.core.runner.Scheduler.SchedulerStep;
 import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Outcome;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientStage {
   private final RunnerTasks turns;
   private final Client.Factory factory;
+  private final Cluster cluster;
   private final Scheduler scheduler;
   private final @Nullable Client[] clients;
   private final NavigableSet<Long> wakes = new TreeSet<>();
@@ -36,14 +38,15 @@ final class ClientStage {
    */
   ClientStage(
       RunnerTasks turns,
-      Client.Factory factory,
+      Runner.RunParts parts,
       Scheduler.Settings settings,
       Generator generator,
       Journal journal,
       Runnable begun,
       Runnable done) {
     this.turns = turns;
-    this.factory = factory;
+    this.factory = parts.clients();
+    this.cluster = parts.cluster();
     this.journal = journal;
     this.scheduler = new Scheduler(settings, generator, new Sessions());
     this.clients = new @Nullable Client[settings.slots()];
@@ -68,10 +71,10 @@ final class ClientStage {
     public Entry completed(OpenOperation open, Outcome outcome) {
       switch (outcome) {
         case Outcome.Ok _ -> unserved.remove(open.node());
-        case Outcome.Fail(String error) -> unserved.put(open.node(), error);
+        case Outcome.Fail fail -> unserved.put(open.node(), fail.error());
         case Outcome.Info(String error, @Nullable Object _) -> unserved.put(open.node(), error);
       }
-      return journal.completed(open, outcome, session(open.slot()));
+      return journal.completed(open, outcome, session(open.slot()), answeredBy(open.slot()));
     }
   }
 
@@ -155,7 +158,7 @@ final class ClientStage {
     try {
       client = client(open);
     } catch (RuntimeException | Error e) {
-      complete(open, new Outcome.Fail("no client: " + e));
+      complete(open, new Outcome.Fail("no client: " + e, false));
       return;
     }
     try {
@@ -202,6 +205,16 @@ final class ClientStage {
   private String session(int slot) {
     @Nullable Client client = clients[slot];
     return client == null ? "" : client.session();
+  }
+
+  /** The value of {@link Entry#answeredBy} for the slot's latest operation. */
+  private @Nullable String answeredBy(int slot) {
+    @Nullable Client client = clients[slot];
+    String stated = client == null ? "" : client.answeredBy();
+    if (!stated.isEmpty() && cluster.nodes().contains(stated)) {
+      return stated;
+    }
+    return cluster.clientsFollowLeader() ? "" : null;
   }
 
   private void closeClient(int slot) {

@@ -43,43 +43,49 @@ final class Journal {
   }
 
   void event(Actor actor, String f, Object value) {
-    write(EntryType.EVENT, actor, f, -1, null, plain(value), null, null, null, null);
+    write(next(EntryType.EVENT, actor, f, -1, null, plain(value), null, null, null, null));
   }
 
   /** Records a notice that a client received. */
   Entry noticed(int process, String node, String session, Client.Notice notice) {
     return write(
-        EntryType.EVENT,
-        new Actor.Client(process),
-        notice.f(),
-        -1,
-        notice.key(),
-        notice.value() == null ? null : plain(notice.value()),
-        null,
-        node,
-        session.isEmpty() ? null : session,
-        null);
+        next(
+            EntryType.EVENT,
+            new Actor.Client(process),
+            notice.f(),
+            -1,
+            notice.key(),
+            notice.value() == null ? null : plain(notice.value()),
+            null,
+            node,
+            session.isEmpty() ? null : session,
+            null));
   }
 
   void nemesis(EntryType type, String f, long op, Map<String, Object> value, String error) {
     @Nullable String text = error.isEmpty() ? null : error;
     Object kept = plain(value);
-    write(type, new Actor.Nemesis(), f, op, null, kept, text, null, null, null);
+    write(next(type, new Actor.Nemesis(), f, op, null, kept, text, null, null, null));
   }
 
   Entry invoked(OpenOperation open, String session) {
-    return client(EntryType.INVOKE, open, open.operation().value(), null, session, null);
+    return write(client(EntryType.INVOKE, open, open.operation().value(), null, session, null));
   }
 
-  Entry completed(OpenOperation open, Outcome outcome, String session) {
+  Entry completed(
+      OpenOperation open, Outcome outcome, String session, @Nullable String answeredBy) {
     @Nullable Object asked = open.operation().value();
-    return switch (outcome) {
-      case Outcome.Ok(@Nullable Object value, @Nullable Hint hint) ->
-          client(EntryType.OK, open, value == null ? asked : value, null, session, hint);
-      case Outcome.Fail(String error) -> client(EntryType.FAIL, open, asked, error, session, null);
-      case Outcome.Info(String error, @Nullable Object value) ->
-          client(EntryType.INFO, open, value == null ? asked : value, error, session, null);
-    };
+    Entry entry =
+        switch (outcome) {
+          case Outcome.Ok(@Nullable Object value, @Nullable Hint hint) ->
+              client(EntryType.OK, open, value == null ? asked : value, null, session, hint);
+          case Outcome.Fail fail ->
+              client(EntryType.FAIL, open, asked, fail.error(), session, null);
+          case Outcome.Info(String error, @Nullable Object value) ->
+              client(EntryType.INFO, open, value == null ? asked : value, error, session, null);
+        };
+    Boolean answered = outcome instanceof Outcome.Fail fail ? fail.answered() : null;
+    return write(entry.withAnswer(answered, answeredBy));
   }
 
   private Entry client(
@@ -89,7 +95,7 @@ final class Journal {
       @Nullable String error,
       String session,
       @Nullable Hint hint) {
-    return write(
+    return next(
         type,
         new Actor.Client(open.process()),
         open.operation().f(),
@@ -102,7 +108,7 @@ final class Journal {
         hint);
   }
 
-  private Entry write(
+  private Entry next(
       EntryType type,
       Actor actor,
       String f,
@@ -114,8 +120,11 @@ final class Journal {
       @Nullable String session,
       @Nullable Hint hint) {
     lastTime = Math.max(lastTime, driver.now());
-    Entry entry =
-        new Entry(nextIndex, lastTime, type, actor, f, op, key, value, error, node, session, hint);
+    return new Entry(
+        nextIndex, lastTime, type, actor, f, op, key, value, error, node, session, hint);
+  }
+
+  private Entry write(Entry entry) {
     nextIndex++;
     sink.append(entry);
     return entry;

@@ -1,5 +1,6 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.exercise.ErrorCounts;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
@@ -18,15 +19,13 @@ import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
+import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +38,9 @@ import org.jspecify.annotations.Nullable;
  *       operation. After the time limit, once failover is tested, no new operations start; open
  *       ones complete or time out.
  *   <li>Healing: the active faults end; event {@code healed}.
- *   <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and an
- *       operation succeeds on each. Event {@code serving} follows, unless the system's guaranteed
- *       recovery time passes first.
+ *   <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and a
+ *       probe succeeds on each. Event {@code serving} follows, unless the system's guaranteed
+ *       recovery time passes first (see {@link RecoveryClock}).
  *   <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
  * </ul>
  */
@@ -69,6 +68,8 @@ public final class Runner {
   private final StatusWatch watch;
   private final TimeLimitExtension exercise;
   private final Optional<Convergence> convergence;
+  private final RecoveryClock recovery;
+  private final ErrorCounts probeErrors = new ErrorCounts();
   private final FaultGate gate;
   private final FaultTrack faults;
   private final @Nullable FailoverSteering failover;
@@ -128,6 +129,7 @@ public final class Runner {
     this.journal = new Journal(parts.driver(), this::record);
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
     this.gate = new FaultGate(turns, parts.spec(), watch::lastSeenHealthy);
+    this.recovery = new RecoveryClock(settings, parts.spec().concurrency());
     this.convergence = parts.workload().convergence();
     this.exercise =
         new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), planned);
@@ -145,6 +147,9 @@ public final class Runner {
   private void record(Entry entry) {
     parts.sink().append(entry);
     gate.accept(entry);
+    if (stage == Stage.MAIN || stage == Stage.HEALING) {
+      recovery.accept(entry);
+    }
     struck |=
         entry.actor() instanceof Actor.Nemesis
             && Boolean.TRUE.equals(Events.fields(entry).get("proven"));
@@ -283,13 +288,14 @@ public final class Runner {
   }
 
   private void setUp() {
-    Generator once = Generators.phases(untilOk(), Generators.eachNode(untilOk()));
-    clients = unrecorded(once, () -> enterMain());
+    Generator once = untilOk(Operation.SET_UP);
+    clients =
+        unrecorded(Generators.phases(once, Generators.eachNode(once)), _ -> {}, this::enterMain);
     clients.start();
   }
 
-  private Generator untilOk() {
-    return Generators.untilOk(parts.workload().setUp(), FIRST_PAUSE_NANOS, MOST_PAUSE_NANOS);
+  private static Generator untilOk(Operation operation) {
+    return Generators.untilOk(Generators.once(operation), FIRST_PAUSE_NANOS, MOST_PAUSE_NANOS);
   }
 
   private void tooLate(Stage waitingIn, String what) {
@@ -399,22 +405,33 @@ public final class Runner {
       return;
     }
     stage = Stage.RECOVERING;
-    long healedAt = turns.now();
+    long probingSince = turns.now();
     firstProcess = firstFinalProcess();
-    journal.event("healed", Map.of("deadlineMillis", settings.recoveryNanos() / 1_000_000));
+    journal.event("healed", recovery.healedValue());
     watch.awaitHealth(() -> {
       clients =
           unrecorded(
-              Generators.eachNode(untilOk()),
-              () -> {
-                long millis = (turns.now() - healedAt) / 1_000_000;
-                journal.event("serving", Map.of("millis", millis));
-                enterReading();
-              });
+              Generators.eachNode(untilOk(Operation.PROBE)),
+              probeErrors::add,
+              () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
       clients.start();
     });
-    turns.after(Math.min(settings.recoveryNanos(), mostWaitNanos), this::giveUpRecovery);
+    turns.after(Math.min(recovery.leftNanos(), mostWaitNanos), this::giveUpRecovery);
     giveUpIfDead();
+  }
+
+  private void recovered(long nanos) {
+    if (nanos > settings.recoveryNanos()) {
+      recordProbeErrors();
+    }
+    journal.event("serving", Map.of("millis", nanos / 1_000_000));
+    enterReading();
+  }
+
+  private void recordProbeErrors() {
+    if (!probeErrors.toValue().isEmpty()) {
+      journal.event(Events.PROBE_ERRORS, probeErrors.toValue());
+    }
   }
 
   /** No node is restarted after healing. */
@@ -430,6 +447,7 @@ public final class Runner {
   private void giveUpRecovery() {
     if (stage == Stage.RECOVERING) {
       mostWaitNanos = scripted ? UNHEALED_WAIT_NANOS : mostWaitNanos;
+      recordProbeErrors();
       journal.event(Events.NOT_SERVING, watch.troubles(clients));
       watch.giveUpWaiting();
       closeClients();
@@ -475,15 +493,15 @@ public final class Runner {
 
   private ClientStage recorded(
       Scheduler.Settings schedule, Generator generator, Runnable begun, Runnable done) {
-    return new ClientStage(turns, parts.clients(), schedule, generator, journal, begun, done);
+    return new ClientStage(turns, parts, schedule, generator, journal, begun, done);
   }
 
   /** A stage with one slot per node, whose operations are not part of the history. */
-  private ClientStage unrecorded(Generator generator, Runnable done) {
+  private ClientStage unrecorded(Generator generator, HistorySink observer, Runnable done) {
     Scheduler.Settings schedule =
         new Scheduler.Settings(nodes().size(), 0, nodes(), settings.operationNanos());
-    Journal discarded = new Journal(parts.driver(), _ -> {});
-    return new ClientStage(turns, parts.clients(), schedule, generator, discarded, () -> {}, done);
+    Journal discarded = new Journal(parts.driver(), observer);
+    return new ClientStage(turns, parts, schedule, generator, discarded, () -> {}, done);
   }
 
   private void interrupt() {
@@ -529,31 +547,6 @@ public final class Runner {
   private void closeClients() {
     if (clients != null) {
       clients.closeQuietly();
-    }
-  }
-
-  /** The keys of invoked operations, in order of first use. */
-  static final class KeysSeen {
-    /** Bounds memory: a run that lasts for days keeps using new keys. */
-    private static final int MOST = 100_000;
-
-    private final Set<String> keys = new LinkedHashSet<>();
-
-    void note(@Nullable String key) {
-      if (key != null && keys.size() < MOST) {
-        keys.add(key);
-      }
-    }
-
-    /** Up to {@code most} keys, spread evenly over the run. */
-    List<String> sample(int most) {
-      List<String> all = List.copyOf(keys);
-      if (all.size() <= most) {
-        return all;
-      }
-      return LongStream.range(0, most)
-          .mapToObj(i -> all.get((int) (i * all.size() / most)))
-          .toList();
     }
   }
 

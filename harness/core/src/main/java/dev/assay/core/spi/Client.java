@@ -23,6 +23,14 @@ public interface Client extends AutoCloseable {
   /** The session id, or empty if there is none (yet). */
   String session();
 
+  /**
+   * For a client that chooses its server: the name of the node that handled the latest operation,
+   * or empty if unknown. Called on the driver after each completion; must not block.
+   */
+  default String answeredBy() {
+    return "";
+  }
+
   /** Closes the client; must not block or throw. */
   @Override
   void close();

@@ -20,14 +20,6 @@ public interface Workload {
     return RequiredCoverage.NOTHING;
   }
 
-  /**
-   * An idempotent operation that prepares the system. Before the main phase, the runner retries it
-   * until it succeeds, first on one process and then on every node; after healing, it probes
-   * whether each node serves. It is not part of the history, and must not touch the state under
-   * test.
-   */
-  Generator setUp();
-
   /** The generator of the main phase. It never ends: the runner applies the time limit. */
   Generator main(Seed seed, int concurrency);
 

@@ -11,6 +11,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Words;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.OutputException;
@@ -365,5 +366,24 @@ class RunnerTest {
         throw new OutputException("no space left", new IOException("no space left"));
       }
     }
+  }
+
+  private static List<String> explained(boolean followsLeader, String answeredBy) {
+    World world = new World(1);
+    world.rate = 10;
+    world.followsLeader = followsLeader;
+    world.answeredBy = answeredBy;
+    var _ = world.run(TEN_SECONDS, 60 * SECOND);
+    return Operations.ofClients(world.history).stream()
+        .map(operation -> Words.who(operation).replaceFirst("process \\d+", ""))
+        .toList();
+  }
+
+  @Test
+  void explanationsNameTheNodeThatAnsweredOrNone() {
+    assertThat(explained(true, "n3")).containsOnly(" on n3");
+    assertThat(explained(true, "")).containsOnly("");
+    assertThat(explained(true, "no such node")).containsOnly("");
+    assertThat(explained(false, "")).containsOnly(" on n1", " on n2", " on n3");
   }
 }

@@ -50,7 +50,7 @@ class SchedulerTest {
     public Entry completed(OpenOperation open, Outcome outcome) {
       return switch (outcome) {
         case Outcome.Ok _ -> entry(EntryType.OK, open, "");
-        case Outcome.Fail(String error) -> entry(EntryType.FAIL, open, error);
+        case Outcome.Fail fail -> entry(EntryType.FAIL, open, fail.error());
         case Outcome.Info(String error, @Nullable Object _) -> entry(EntryType.INFO, open, error);
       };
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,15 @@ final class World {
   boolean clientsThrow;
   boolean factoryThrows;
   boolean followersRefuse;
+  boolean followsLeader;
+  String answeredBy = "";
+
+  /**
+   * Whether an operation fails without an answer, given the time at which its client was opened.
+   */
+  LongPredicate unserved = _ -> false;
+
+  final List<Operation> unrecorded = new ArrayList<>();
   int opened;
   int closed;
   double rate;
@@ -99,6 +109,11 @@ final class World {
     @Override
     public String logEnd(String node) {
       return "last line of " + node;
+    }
+
+    @Override
+    public boolean clientsFollowLeader() {
+      return followsLeader;
     }
 
     void tell(NodeEvent event) {
@@ -165,6 +180,7 @@ final class World {
 
   private final class FakeClient implements Client {
     private final int process;
+    private final long openedNanos = driver.now();
 
     private FakeClient(int process) {
       this.process = process;
@@ -173,6 +189,13 @@ final class World {
     @Override
     public void invoke(Operation operation, Consumer<Outcome> completion) {
       boolean setUp = operation.f().equals("set-up");
+      if (setUp) {
+        unrecorded.add(operation);
+      }
+      if (unserved.test(openedNanos)) {
+        completion.accept(new Outcome.Fail("no such stream", false));
+        return;
+      }
       if (followersRefuse && process % NODES.size() != 0) {
         completion.accept(new Outcome.Fail("not the leader"));
         return;
@@ -214,6 +237,11 @@ final class World {
     }
 
     @Override
+    public String answeredBy() {
+      return answeredBy;
+    }
+
+    @Override
     public void close() {
       closed++;
     }
@@ -228,11 +256,6 @@ final class World {
     @Override
     public List<String> kinds() {
       return List.of("read", "write");
-    }
-
-    @Override
-    public Generator setUp() {
-      return Generators.once(new Operation("set-up", null, null));
     }
 
     @Override

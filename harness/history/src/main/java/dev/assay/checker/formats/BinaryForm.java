@@ -53,7 +53,9 @@ final class BinaryForm {
     ERROR,
     NODE,
     SESSION,
-    HINT
+    HINT,
+    /** Omitted from a chunk if it is empty. */
+    ANSWER
   }
 
   /** Which fields an entry has, as bits of the second byte of its shape. */
@@ -65,6 +67,7 @@ final class BinaryForm {
   static final int HAS_NODE = 16;
   static final int HAS_SESSION = 32;
   static final int HAS_HINT = 64;
+  static final int HAS_ANSWER = 128;
 
   /** The type tags that start a value. */
   static final int NIL = 0;

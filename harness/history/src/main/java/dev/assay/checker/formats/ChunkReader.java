@@ -34,7 +34,7 @@ final class ChunkReader {
       texts[at] = text(in.part());
     }
     for (Column column : Column.values()) {
-      columns.put(column, in.part());
+      columns.put(column, column == Column.ANSWER && in.left() == 0 ? in : in.part());
     }
   }
 
@@ -65,7 +65,9 @@ final class ChunkReader {
         text(Column.ERROR, fields & BinaryForm.HAS_ERROR),
         text(Column.NODE, fields & BinaryForm.HAS_NODE),
         text(Column.SESSION, fields & BinaryForm.HAS_SESSION),
-        (fields & BinaryForm.HAS_HINT) == 0 ? null : hint());
+        (fields & BinaryForm.HAS_HINT) == 0 ? null : hint(),
+        answer(fields) instanceof Boolean answered ? answered : null,
+        answer(fields) instanceof String by ? by : null);
   }
 
   private BinaryInput column(Column column) {
@@ -85,6 +87,10 @@ final class ChunkReader {
       case 2 -> new Actor.Node(text(Column.ACTOR));
       default -> throw new HistoryException("unknown kind of process " + kind);
     };
+  }
+
+  private Object answer(int fields) {
+    return (fields & BinaryForm.HAS_ANSWER) == 0 ? Nil.NIL : value(column(Column.ANSWER), 0);
   }
 
   private Hint hint() {

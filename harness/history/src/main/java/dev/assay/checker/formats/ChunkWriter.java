@@ -64,6 +64,7 @@ final class ChunkWriter {
     fields |= text(Column.NODE, entry.node(), BinaryForm.HAS_NODE);
     fields |= text(Column.SESSION, entry.session(), BinaryForm.HAS_SESSION);
     fields |= hint(entry.hint());
+    fields |= answer(entry);
     column(Column.SHAPE).octet(BinaryForm.number(entry.type()) | actor(entry.actor()) << 3);
     column(Column.SHAPE).octet(fields);
     entries++;
@@ -75,10 +76,12 @@ final class ChunkWriter {
     out.number(firstIndex);
     out.number(numbers.size());
     out.append(texts);
-    for (BinaryOutput column : columns.values()) {
-      out.number(column.length());
-      out.append(column);
-    }
+    columns.forEach((name, column) -> {
+      if (name != Column.ANSWER || column.length() > 0) {
+        out.number(column.length());
+        out.append(column);
+      }
+    });
     return out.toBytes();
   }
 
@@ -98,6 +101,15 @@ final class ChunkWriter {
         yield 2;
       }
     };
+  }
+
+  private int answer(Entry entry) {
+    if (entry.answered() == null && entry.answeredBy() == null) {
+      return 0;
+    }
+    value(column(Column.ANSWER), Objects.requireNonNullElse(entry.answered(), Nil.NIL));
+    value(column(Column.ANSWER), Objects.requireNonNullElse(entry.answeredBy(), Nil.NIL));
+    return BinaryForm.HAS_ANSWER;
   }
 
   private int hint(@Nullable Hint hint) {

@@ -98,6 +98,10 @@ final class EdnHistoryWriter implements EntrySink {
       line.append(", :assay/op ").append(entry.op());
     }
     optional(line, text, ":assay/session", entry.session());
+    if (entry.answered() != null) {
+      line.append(", :assay/answered ").append(entry.answered());
+    }
+    optional(line, text, ":assay/answeredBy", entry.answeredBy());
     Hint hint = entry.hint();
     if (hint != null) {
       line.append(", :assay/hint {:order ");

@@ -45,7 +45,7 @@ final class JsonHistoryWriter implements EntrySink {
         .forEach((name, value) ->
             fields.put(
                 switch (name) {
-                  case "op", "session", "hint" -> "assay/" + name;
+                  case "op", "session", "hint", "answered", "answeredBy" -> "assay/" + name;
                   default -> name;
                 },
                 value));

@@ -195,7 +195,9 @@ final class LooseEntries {
         text(fields, Field.ASSAY_SESSION),
         Boolean.TRUE.equals(fields.get(Field.FINAL))
             ? Hint.FINAL
-            : hint(fields.get(Field.ASSAY_HINT)));
+            : hint(fields.get(Field.ASSAY_HINT)),
+        fields.get(Field.ASSAY_ANSWERED) instanceof Boolean answered ? answered : null,
+        text(fields, Field.ASSAY_ANSWERED_BY));
   }
 
   /** Appends the rebalances that Jepsen's Kafka test logs to the transaction's steps. */

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that the client was connected to
  * @param session the session that the operation was part of
  * @param hint an order that the server reported
+ * @param answered for a {@code fail}: whether a working server refused the operation; null if the
+ *     client did not state it
+ * @param answeredBy for a completion of a client that chooses its server: the node that handled the
+ *     operation, or empty if that is unknown; null if the client uses only {@code node}
  */
 public record Entry(
     long index,
@@ -31,9 +35,28 @@ public record Entry(
     @Nullable String error,
     @Nullable String node,
     @Nullable String session,
-    @Nullable Hint hint) {
+    @Nullable Hint hint,
+    @Nullable Boolean answered,
+    @Nullable String answeredBy) {
   public Entry {
     value = value == null ? null : PlainValue.of(value);
+  }
+
+  /** An entry without {@code answered} and {@code answeredBy}. */
+  public Entry(
+      long index,
+      long time,
+      EntryType type,
+      Actor actor,
+      String f,
+      long op,
+      @Nullable String key,
+      @Nullable Object value,
+      @Nullable String error,
+      @Nullable String node,
+      @Nullable String session,
+      @Nullable Hint hint) {
+    this(index, time, type, actor, f, op, key, value, error, node, session, hint, null, null);
   }
 
   /** A minimal entry, with no time, operation id, key or other optional field. */
@@ -43,51 +66,225 @@ public record Entry(
   }
 
   public Entry withIndex(long other) {
-    return new Entry(other, time, type, actor, f, op, key, value, error, node, session, hint);
+    return new Entry(
+        other,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withTime(long other) {
-    return new Entry(index, other, type, actor, f, op, key, value, error, node, session, hint);
+    return new Entry(
+        index,
+        other,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withType(EntryType other) {
-    return new Entry(index, time, other, actor, f, op, key, value, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        other,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withActor(Actor other) {
-    return new Entry(index, time, type, other, f, op, key, value, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        other,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withF(String other) {
-    return new Entry(index, time, type, actor, other, op, key, value, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        other,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withOp(long other) {
-    return new Entry(index, time, type, actor, f, other, key, value, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        other,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withKey(@Nullable String other) {
-    return new Entry(index, time, type, actor, f, op, other, value, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        other,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withValue(@Nullable Object other) {
-    return new Entry(index, time, type, actor, f, op, key, other, error, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        other,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withError(@Nullable String other) {
-    return new Entry(index, time, type, actor, f, op, key, value, other, node, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        other,
+        node,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withNode(@Nullable String other) {
-    return new Entry(index, time, type, actor, f, op, key, value, error, other, session, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        other,
+        session,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withSession(@Nullable String other) {
-    return new Entry(index, time, type, actor, f, op, key, value, error, node, other, hint);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        other,
+        hint,
+        answered,
+        answeredBy);
   }
 
   public Entry withHint(@Nullable Hint other) {
-    return new Entry(index, time, type, actor, f, op, key, value, error, node, session, other);
+    return new Entry(
+        index,
+        time,
+        type,
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        other,
+        answered,
+        answeredBy);
+  }
+
+  /** A copy with other values of {@link #answered} and {@link #answeredBy}. */
+  public Entry withAnswer(@Nullable Boolean refused, @Nullable String by) {
+    return new Entry(
+        index, time, type, actor, f, op, key, value, error, node, session, hint, refused, by);
   }
 
   /** The time for display: {@code 12.5 ms}, or {@code line 7} if none was recorded. */

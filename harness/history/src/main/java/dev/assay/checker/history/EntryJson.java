@@ -54,6 +54,8 @@ public final class EntryJson {
     putIfPresent(fields, "error", entry.error());
     putIfPresent(fields, "node", entry.node());
     putIfPresent(fields, "session", entry.session());
+    putIfPresent(fields, "answered", entry.answered());
+    putIfPresent(fields, "answeredBy", entry.answeredBy());
     Hint hint = entry.hint();
     if (hint != null) {
       Map<String, Object> inner = new LinkedHashMap<>();
@@ -128,7 +130,9 @@ public final class EntryJson {
         error(fields.given(Field.ERROR)),
         text("node", fields.get(Field.NODE)),
         text("session", fields.get(Field.SESSION)),
-        hint(fields.given(Field.HINT)));
+        hint(fields.given(Field.HINT)),
+        fields.get(Field.ANSWERED) instanceof Boolean answered ? answered : null,
+        fields.get(Field.ANSWERED_BY) instanceof String by ? by : null);
   }
 
   private static long number(LineFields fields, Field field) {

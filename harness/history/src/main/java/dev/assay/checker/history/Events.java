@@ -53,14 +53,29 @@ public final class Events {
   /** The phase after healing, in which every node is read once more. */
   public static final String FINAL = "final";
 
-  /** All faults are healed; value: {@code deadlineMillis}, the time allowed to serve again. */
+  /**
+   * The main phase is over and all faults are healed; value: {@code deadlineMillis}, the time
+   * allowed to serve again, counted from the end of the last fault.
+   */
   public static final String HEALED = "healed";
+
+  /**
+   * A field of {@link #HEALED}, present if an outage after the last fault has outlasted the main
+   * phase or the deadline: the index of the entry that ended that fault.
+   */
+  public static final String OUTAGE_SINCE = "outageSince";
 
   /** The system serves again; value: {@code millis} since healing. */
   public static final String SERVING = "serving";
 
   /** The recovery deadline passed; value: the last response of each node that did not serve. */
   public static final String NOT_SERVING = "not-serving";
+
+  /**
+   * Precedes a late or missing recovery; value: the most frequent errors of the recovery probes,
+   * each with {@code error}, {@code count} and {@code nodes}.
+   */
+  public static final String PROBE_ERRORS = "probe-errors";
 
   /** The run ended normally; a history without this event is truncated. */
   public static final String END = "end";
@@ -111,7 +126,7 @@ public final class Events {
   public static final String FAILOVER_TEST = "failoverTest";
 
   private static final Set<String> OF_RUNNER =
-      Set.of(RUN, PHASE, HEALED, SERVING, NOT_SERVING, END);
+      Set.of(RUN, PHASE, HEALED, SERVING, NOT_SERVING, PROBE_ERRORS, END);
 
   /** A field of {@link #RUN}: the consistency model that transactions are checked against. */
   public static final String CONSISTENCY = "consistency";

@@ -34,6 +34,8 @@ public final class LineFields {
     NODE,
     SESSION,
     HINT,
+    ANSWERED,
+    ANSWERED_BY,
     FINAL,
     REBALANCE_LOG,
     ASSAY_TYPE,
@@ -42,12 +44,15 @@ public final class LineFields {
     ASSAY_KEY,
     ASSAY_SILENT,
     ASSAY_SESSION,
-    ASSAY_HINT;
+    ASSAY_HINT,
+    ASSAY_ANSWERED,
+    ASSAY_ANSWERED_BY;
 
     private final String word =
         name()
             .toLowerCase(Locale.ROOT)
             .replace("assay_", "assay/")
+            .replace("_by", "By")
             .replace('_', '-')
             .replace("final", "final?");
 

@@ -55,9 +55,15 @@ public record OperationRecord(Entry invoke, @Nullable Entry completion) {
         : invoke.session();
   }
 
-  /** The node, if either line names one. */
+  /** The node that the client was assigned to, if either line names one. */
   public @Nullable String node() {
     return completion != null && completion.node() != null ? completion.node() : invoke.node();
+  }
+
+  /** The node that handled the operation; null if unknown. Explanations name this node. */
+  public @Nullable String server() {
+    String stated = lastEntry().answeredBy();
+    return stated == null ? node() : stated.isEmpty() ? null : stated;
   }
 
   /** The position of its completion, or {@link Long#MAX_VALUE} when it may still take effect. */

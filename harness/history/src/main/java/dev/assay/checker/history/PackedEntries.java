@@ -35,6 +35,8 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   private static final int HINT = 1 << 9;
   private static final int INDEX = 1 << 10;
   private static final int NO_CLIENT = 1 << 11;
+  private static final int ANSWERED = 1 << 12;
+  private static final int ANSWERED_BY = 1 << 13;
 
   /** A value begins with one of these in its two lowest bits. */
   private static final int NUMBER = 0;
@@ -78,6 +80,8 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     optional(entry.node());
     optional(entry.session());
     optional(entry.hint());
+    optional(entry.answered());
+    optional(entry.answeredBy());
     Object value = entry.value();
     if (value != null) {
       value(value, 0);
@@ -94,6 +98,8 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
         | (entry.session() != null ? SESSION : 0)
         | (entry.error() != null ? ERROR : 0)
         | (entry.hint() != null ? HINT : 0)
+        | (entry.answered() != null ? ANSWERED : 0)
+        | (entry.answeredBy() != null ? ANSWERED_BY : 0)
         | (entry.index() != size() ? INDEX : 0)
         | (entry.actor() instanceof Actor.Client ? 0 : NO_CLIENT);
   }
@@ -208,9 +214,24 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     String node = (shape & NODE) == 0 ? null : (String) in.known();
     String session = (shape & SESSION) == 0 ? null : (String) in.known();
     Hint hint = (shape & HINT) == 0 ? null : (Hint) in.known();
+    Boolean answered = (shape & ANSWERED) == 0 ? null : (Boolean) in.known();
+    String by = (shape & ANSWERED_BY) == 0 ? null : (String) in.known();
     Object value = (shape & VALUE) == 0 ? null : in.lastValue();
     return new Entry(
-        index, time, TYPES[shape & TYPE], actor, f, op, key, value, error, node, session, hint);
+        index,
+        time,
+        TYPES[shape & TYPE],
+        actor,
+        f,
+        op,
+        key,
+        value,
+        error,
+        node,
+        session,
+        hint,
+        answered,
+        by);
   }
 
   /**

@@ -127,7 +127,9 @@ class RoundTripTest {
         maybe(text()),
         maybe(text()),
         maybe(text()),
-        maybe(new Hint("zxid", text(), Long.toString(random.nextLong()))));
+        maybe(new Hint("zxid", text(), Long.toString(random.nextLong()))),
+        maybe(random.nextBoolean()),
+        maybe(text()));
   }
 
   private <T> @Nullable T maybe(T thing) {

@@ -12,15 +12,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Adapts a description's client program for {@link dev.assay.plugin.OwnSystem}. It takes a node's
- * name in place of an address; {@code values} maps that name to the placeholders' values.
+ * name in place of an address; {@code values} maps that name to the placeholders' values. {@code
+ * names} maps a node's address to its name, and leaves other text as it is.
  */
 record ClientProgram(
     Description description,
     Map<String, String> settings,
-    Function<String, Map<String, String>> values)
+    Function<String, Map<String, String>> values,
+    UnaryOperator<String> names)
     implements OwnServer {
   private static final Set<String> WITHOUT_GREETING = Set.of("read", "write", "cas");
 
@@ -41,7 +44,7 @@ record ClientProgram(
 
   @Override
   public OwnClient open(String node) throws IOException {
-    return start(values.apply(node));
+    return start(values.apply(node)).naming(names);
   }
 
   ProgramClient start(Map<String, String> given) throws IOException {

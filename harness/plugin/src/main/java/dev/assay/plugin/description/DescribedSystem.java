@@ -46,6 +46,7 @@ public final class DescribedSystem implements SystemUnderTest {
   private final NodeHooks hooks;
   private final NodeProbes probes;
   private final Map<String, NodePlan> nodes = new ConcurrentHashMap<>();
+  private final Map<String, String> namesByAddress = new ConcurrentHashMap<>();
   private final Map<Path, String> written = new ConcurrentHashMap<>();
   private final Map<Map<String, String>, String> versions = new ConcurrentHashMap<>();
 
@@ -205,6 +206,7 @@ public final class DescribedSystem implements SystemUnderTest {
     for (NodePlan plan : plans) {
       nodes.put(plan.name(), plan);
       String host = plan.hosts().getOrDefault(plan.name(), "127.0.0.1");
+      namesByAddress.put(host + ":" + description.port, plan.name());
       addresses.put(plan.name(), InetSocketAddress.createUnresolved(host, description.port));
     }
     NodePlan first = plans.getFirst();
@@ -342,7 +344,11 @@ public final class DescribedSystem implements SystemUnderTest {
   }
 
   private ClientProgram program(Function<String, String> proxy) {
-    return new ClientProgram(description, settings, node -> clientValues(node, proxy));
+    return new ClientProgram(
+        description,
+        settings,
+        node -> clientValues(node, proxy),
+        address -> namesByAddress.getOrDefault(address, address));
   }
 
   private Map<String, String> clientValues(String node, Function<String, String> proxy) {

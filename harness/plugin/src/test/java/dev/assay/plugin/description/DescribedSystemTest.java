@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands, templates, hooks and clients. A socket of the test stands for the port of n1. */
@@ -270,5 +271,74 @@ final class DescribedSystemTest {
     assertThat(system.recoveryMillis()).isEqualTo(Duration.ofMinutes(2).toMillis());
     assertThat(system.keepsData()).isFalse();
     assertThat(system.durableFiles(List.of("1.wal", "lock")).log()).containsExactly("1.wal");
+  }
+
+  /** A client of n2 whose program logs each request and completes it with these fields. */
+  private Client completing(String workload, String operation, String fields) throws Exception {
+    Files.writeString(
+        folder.resolve("client.sh"),
+        """
+        echo '{"operations":["read","write","cas","%s"]}'
+        while read line; do
+          echo "$line" >> requests
+          id=$((id + 1)); echo '{"id":'$id',%s}'
+        done
+        """
+            .formatted(operation, fields.replace('`', '"')));
+    SystemUnderTest system = system("command: a\nclient: {program: sh client.sh, follows: leader}");
+    system.initialize(List.of(node(1), node(2), node(3)), () -> true);
+    return system.clients(workload, _ -> "proxy:1", "run", 1).orElseThrow().open(0, "n2");
+  }
+
+  /** On a slow machine, the first operations fail while the program starts. */
+  private static Outcome outcome(Client client, Operation operation) throws Exception {
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    client.invoke(operation, outcome::complete);
+    return outcome.get().toString().contains("still being opened")
+        ? outcome(client, operation)
+        : outcome.get();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"set-up, 1", "add, 0"})
+  void onlyAProgramThatDeclaresTheSetUpGetsItAndNeverFromAProbe(String declared, int times)
+      throws Exception {
+    try (Client client = completing("register", declared, "`type`:`ok`,`value`:null")) {
+      assertThat(outcome(client, Operation.SET_UP)).isInstanceOf(Outcome.Ok.class);
+      assertThat(outcome(client, Operation.PROBE)).isInstanceOf(Outcome.Ok.class);
+    }
+    List<String> requests = Files.readAllLines(folder.resolve("requests"));
+    assertThat(requests).filteredOn(line -> line.contains("\"f\":\"set-up\"")).hasSize(times);
+    assertThat(requests).filteredOn(line -> line.contains("run-set-up")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "register | `deadlock`,`answered`:true | true",
+        "register | `contended`,`answered`:false | false",
+        "register | `contended` | true",
+        "register | `deadlock` | false",
+        "register | `held` | false",
+        "set | `held` | true"
+      })
+  void aProgramMayStateWhetherTheServerAnswered(String workload, String error, boolean answered)
+      throws Exception {
+    try (Client client = completing(workload, "add", "`type`:`fail`,`error`:" + error)) {
+      assertThat(((Outcome.Fail) outcome(client, new Operation("read", "r", null))).answered())
+          .isEqualTo(answered);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n3", "127.0.0.3:PORT"})
+  void aProgramIdentifiesTheAnsweringNodeByNameOrAddress(String node) throws Exception {
+    String fields =
+        "`type`:`ok`,`answeredBy`:`%s`".formatted(node.replace("PORT", "" + port.getLocalPort()));
+    try (Client client = completing("register", "add", fields)) {
+      assertThat(outcome(client, new Operation("write", "r", 1L))).isInstanceOf(Outcome.Ok.class);
+      assertThat(client.answeredBy()).isEqualTo("n3");
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.report.history;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.KnownThen;
 import java.util.List;
 import java.util.Set;
@@ -50,8 +51,8 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
     return invocation.actor() instanceof Actor.Client(int number) ? number : 0;
   }
 
-  /** The node that the operation was sent to; null if not recorded. */
+  /** The node that handled the operation; null if unknown. */
   public @Nullable String node() {
-    return invocation.node() != null || completion == null ? invocation.node() : completion.node();
+    return new OperationRecord(invocation, completion).server();
   }
 }

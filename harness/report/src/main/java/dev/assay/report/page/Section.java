@@ -238,6 +238,8 @@ public record Section(String id, String title, Consumer<Html> content) {
             "still not serving at the recovery deadline: " + Wording.value(event.value());
         case "phase" -> "phase “" + Wording.value(event.value()) + "” begins";
         case "late" -> "the harness stalled" + lasting(event, " for ");
+        case Events.PROBE_ERRORS ->
+            "errors of the recovery probes: " + Wording.value(event.value());
         case "end" -> "run ends";
         case "interrupted" -> "run interrupted";
         default -> event.f() + " " + Wording.value(event.value());

@@ -1,6 +1,5 @@
 package dev.assay.systems.nats;
 
-import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.NotDoneException;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -43,7 +42,7 @@ final class BucketCalls {
 
   @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException {
-    KeyValue bucket = bucket(InstalledSystem.isSetUp(key));
+    KeyValue bucket = bucket();
     if (f.equals("write")) {
       return bucket.put(key, String.valueOf(value));
     }
@@ -66,18 +65,27 @@ final class BucketCalls {
     return before.equals(ABSENT) ? null : f.equals("list") ? List.of(before.split(" ")) : before;
   }
 
-  private KeyValue bucket(boolean create) throws IOException, JetStreamApiException {
+  /** Creates the bucket unless it exists. */
+  void create() throws IOException, JetStreamApiException {
+    try {
+      opened = connection.keyValue(BUCKET);
+    } catch (IOException e) {
+      if (!StreamCalls.noSuchStream(e.getCause())) {
+        throw e;
+      }
+      connection
+          .keyValueManagement()
+          .create(KeyValueConfiguration.builder().name(BUCKET).replicas(replicas).build());
+    }
+  }
+
+  private KeyValue bucket() throws NotDoneException {
     try {
       if (opened == null) {
         opened = connection.keyValue(BUCKET);
       }
       return opened;
     } catch (IOException e) {
-      if (create && StreamCalls.noSuchStream(e.getCause())) {
-        connection
-            .keyValueManagement()
-            .create(KeyValueConfiguration.builder().name(BUCKET).replicas(replicas).build());
-      }
       throw new NotDoneException("no bucket: " + e.getMessage());
     }
   }

@@ -18,6 +18,9 @@ final class NatsClient implements OperationClient {
   static final Duration LIMIT = Duration.ofSeconds(2);
   private static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
 
+  private static final Set<String> STREAM_WORKLOADS =
+      Set.of("set", "set-full", "queue", "total-queue");
+
   private final Connection connection;
   private final BucketCalls bucket;
   private final StreamCalls stream;
@@ -49,6 +52,14 @@ final class NatsClient implements OperationClient {
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException, InterruptedException {
+    if (f.equals(SET_UP)) {
+      if (STREAM_WORKLOADS.contains(String.valueOf(value))) {
+        stream.create();
+      } else {
+        bucket.create();
+      }
+      return null;
+    }
     boolean streamed = OF_STREAMS.contains(f);
     used.accept(streamed ? StreamCalls.STREAM : BucketCalls.STREAM);
     return streamed ? stream.call(f, key, value) : bucket.call(f, key, value);

@@ -124,7 +124,7 @@ public final class NatsSystem extends InstalledSystem {
     if (ofBucket && old && violation.nodes() > 1) {
       causes.add(SAME_REVISION);
     }
-    if ((ofBucket || ofStream)
+    if ((ofBucket || ofStream || violation.of("recovers"))
         && violation.after("power-loss")
         && !syncsAlways(violation.settings())) {
       causes.add(UNSYNCED);
@@ -190,6 +190,11 @@ public final class NatsSystem extends InstalledSystem {
     return cluster == null
         ? ServerStatus.ask(host, port)
         : ServerStatus.ask(host, port, cluster.security(), stream);
+  }
+
+  @Override
+  protected boolean needsSetUp() {
+    return true;
   }
 
   @Override

@@ -53,19 +53,21 @@ final class StreamCalls {
 
   @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException, InterruptedException {
-    if (InstalledSystem.isSetUp(key)) {
-      create();
+    if (InstalledSystem.isProbe(key)) {
+      // This reports a lost stream as such; a publication would only find no responders.
+      connection.jetStreamManagement().getStreamInfo(STREAM);
     }
     String subject = STREAM + "." + key;
     byte[] data = (value == null ? MARK : value.toString()).getBytes(StandardCharsets.UTF_8);
     long sequence = connection.jetStream().publish(subject, data).getSeqno();
-    if (value != null || InstalledSystem.isSetUp(key)) {
+    if (value != null || InstalledSystem.isProbe(key)) {
       return null;
     }
     return f.equals("dequeue") ? dequeued(subject, sequence) : elements(subject, sequence);
   }
 
-  private void create() throws IOException, JetStreamApiException {
+  /** Creates the stream unless it exists. */
+  void create() throws IOException, JetStreamApiException {
     try {
       connection.jetStreamManagement().getStreamInfo(STREAM);
     } catch (JetStreamApiException refused) {

@@ -21,9 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Runs each operation as one script on a master, followed by {@code WAIT}. Every script writes, so
  * reads and refusals also complete only once the replicas have everything that they observed. If
- * too few replicas acknowledge, the outcome is unknown.
+ * too few replicas acknowledge, the outcome is unknown. {@code answeredBy} is the master's name.
  */
-record RedisClient(Jedis master, int awaited) implements OperationClient {
+record RedisClient(Jedis master, int awaited, String answeredBy) implements OperationClient {
   static final int MILLIS = 2_000;
   private static final long WAIT_MILLIS = 1_000;
 

@@ -228,7 +228,7 @@ public final class RedisSystem extends InstalledSystem {
     if (outside != null) {
       String master = outside.master(node, address);
       HostAndPort at = HostAndPort.from(address.apply(master));
-      return new RedisClient(outside.connect(master, at, RedisClient.MILLIS), awaited);
+      return new RedisClient(outside.connect(master, at, RedisClient.MILLIS), awaited, master);
     }
     List<Object> role;
     try (Jedis own = RedisClient.connect(address.apply(node))) {
@@ -238,7 +238,7 @@ public final class RedisSystem extends InstalledSystem {
     if (master == null) {
       throw new IOException(node + " is a replica of an unknown master");
     }
-    return new RedisClient(RedisClient.connect(address.apply(master)), awaited);
+    return new RedisClient(RedisClient.connect(address.apply(master)), awaited, master);
   }
 
   private static String commonLines(String host, String announced) {
