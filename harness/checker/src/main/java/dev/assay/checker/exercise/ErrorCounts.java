@@ -43,12 +43,12 @@ public final class ErrorCounts {
     return counts;
   }
 
-  /** Counts a {@code fail} or {@code info}, and ignores any other entry. */
+  /** Counts the entry's error, if it has one. */
   public void add(Entry entry) {
-    if (entry.type() != EntryType.FAIL && entry.type() != EntryType.INFO) {
+    String error = entry.error(); if (error == null) {
       return;
     }
-    String error = Objects.requireNonNullElse(entry.error(), "(no error text)");
+    
     String server = new OperationRecord(entry, entry).server();
     String node = server == null && entry.node() != null ? "clients of " + entry.node() : server;
     add(error, 1, node == null ? List.of() : List.of(node));

@@ -1,5 +1,7 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
@@ -51,7 +53,8 @@ class MajorityProgressTest {
             .flatMap(String::lines)
             .sorted(Comparator.comparing(line -> Integer.valueOf(line.split("[@ ]", 3)[1])))
             .reduce(run, (before, line) -> before + line + "\n");
-    return new ProgressChecker().check(HistoryTable.of(sorted), Limits.DEFAULT).getFirst();
+    List<Entry> history = HistoryTable.of(sorted).stream().map(line -> line.type() == EntryType.FAIL ? line.withError("no leader") : line).toList();
+return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
   }
 
   private static void assertNothing(Guarantee guarantee) {
@@ -196,6 +199,6 @@ class MajorityProgressTest {
             asked("n2", 9_000, 10_000, "ok"),
             asked("n3", 9_000, 10_000, "ok"),
             asked("n2", 10_200, 17_000, "fail"));
-    assertThat(guarantee.story().getLast()).startsWith("10 operations (n2) ended with the error");
+    assertThat(guarantee.story().getLast()).isEqualTo("10 operations (n2) ended with the error \"no leader\".");
   }
 }
