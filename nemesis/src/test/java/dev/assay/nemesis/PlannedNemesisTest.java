@@ -331,7 +331,9 @@ class PlannedNemesisTest {
   }
 
   private void beginAndEnd(String kind) {
-    PlannedFault fault = fault(0, kind, Map.of("size", 2L)); begin(fault); runFor(60 * SECOND);
+    PlannedFault fault = fault(0, kind, Map.of("size", 2L));
+    begin(fault);
+    runFor(60 * SECOND);
     end(fault);
     runFor(SECOND);
   }

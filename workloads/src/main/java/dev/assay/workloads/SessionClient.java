@@ -57,7 +57,7 @@ record SessionClient(
         new Request.SetData(folder, Conversation.NOTHING, UNUSED_VERSION),
         "the probe of " + folder,
         _ -> next.run(),
-        Map.of(Refusal.BAD_VERSION, next, Refusal.NO_NODE, lost));
+        Maps.with(Map.of(Refusal.BAD_VERSION, next), Refusal.NO_NODE, lost));
   }
 
   private static void eachFolder(

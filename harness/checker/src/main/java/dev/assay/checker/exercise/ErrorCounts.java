@@ -1,14 +1,12 @@
 package dev.assay.checker.exercise;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,10 +43,11 @@ public final class ErrorCounts {
 
   /** Counts the entry's error, if it has one. */
   public void add(Entry entry) {
-    String error = entry.error(); if (error == null) {
+    String error = entry.error();
+    if (error == null) {
       return;
     }
-    
+
     String server = new OperationRecord(entry, entry).server();
     String node = server == null && entry.node() != null ? "clients of " + entry.node() : server;
     add(error, 1, node == null ? List.of() : List.of(node));

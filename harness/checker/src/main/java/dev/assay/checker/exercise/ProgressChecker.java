@@ -405,8 +405,7 @@ public final class ProgressChecker implements Checker {
               .filter(each -> isBetween(each, from, from + failoverNanos))
               .toList();
       String majority = String.join(" and ", window.majority());
-      List<OperationRecord> unanswered =
-          asked.stream().filter(each -> !answers.isAnswered(each)).toList();
+
       String wrong =
           window.faults().stream()
               .map(MajorityProgress::describe)
@@ -431,11 +430,16 @@ public final class ProgressChecker implements Checker {
                           from / NANOS_PER_MILLI),
                   "However, none of these operations was answered in that time."),
               evidence)
-          .followedBy(ErrorCounts.of(unanswered).sentences("operation"))
+          .followedBy(errors(asked))
           .knowing(
               List.of(
                   KnownThen.after(
                       window.from(), "%s must serve within %d ms".formatted(majority, millis))));
+    }
+
+    private List<String> errors(List<OperationRecord> asked) {
+      return ErrorCounts.of(asked.stream().filter(each -> !answers.isAnswered(each)).toList())
+          .sentences("operation");
     }
 
     private static String describe(RecordedFault fault) {

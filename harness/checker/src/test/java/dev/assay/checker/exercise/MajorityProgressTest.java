@@ -1,10 +1,10 @@
 package dev.assay.checker.exercise;
 
-import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -53,8 +53,11 @@ class MajorityProgressTest {
             .flatMap(String::lines)
             .sorted(Comparator.comparing(line -> Integer.valueOf(line.split("[@ ]", 3)[1])))
             .reduce(run, (before, line) -> before + line + "\n");
-    List<Entry> history = HistoryTable.of(sorted).stream().map(line -> line.type() == EntryType.FAIL ? line.withError("no leader") : line).toList();
-return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
+    List<Entry> history =
+        HistoryTable.of(sorted).stream()
+            .map(line -> line.type() == EntryType.FAIL ? line.withError("no leader") : line)
+            .toList();
+    return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
   }
 
   private static void assertNothing(Guarantee guarantee) {
@@ -82,7 +85,7 @@ return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
             "During the kill of n1, the nodes n2 and n3 were up and reachable by each other and by"
                 + " clients, but answered none of 20 operations for 5000 ms, the declared failover"
                 + " time.");
-    assertThat(guarantee.story()).hasSize(3);
+    assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(5);
   }
 
@@ -199,6 +202,7 @@ return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
             asked("n2", 9_000, 10_000, "ok"),
             asked("n3", 9_000, 10_000, "ok"),
             asked("n2", 10_200, 17_000, "fail"));
-    assertThat(guarantee.story().getLast()).isEqualTo("10 operations (n2) ended with the error \"no leader\".");
+    assertThat(guarantee.story().getLast())
+        .isEqualTo("10 operations (n2) ended with the error \"no leader\".");
   }
 }

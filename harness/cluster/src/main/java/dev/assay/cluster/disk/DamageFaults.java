@@ -86,7 +86,7 @@ final class DamageFaults implements FaultFamily {
           + " make the server start new log files sooner, or use bit-flip";
     }
     return " has synced too little of its log: only data that precedes a later synced write is"
-               + " damaged";
+        + " damaged";
   }
 
   /** Damages a file of the node and starts the node on it; returns whether both happened. */

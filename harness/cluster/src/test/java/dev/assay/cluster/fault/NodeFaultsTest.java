@@ -3,12 +3,14 @@ package dev.assay.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What counts as a kill, a stop and a restart, with nodes that only say that they run. */
 class NodeFaultsTest {
@@ -151,5 +154,23 @@ class NodeFaultsTest {
     node("n1").end(1);
     assertThat(impatient.inject(on(1, ActionKind.KILL, "n1")).wasSkipped()).isTrue();
     assertThat(impatient.inject(on(2, ActionKind.PAUSE, "n1")).wasSkipped()).isTrue();
+  }
+
+  @Test
+  void damageThatFindsNoSuitableFileIsSkippedAndSaysWhy(@TempDir Path folder) throws Exception {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    FaultFamily damage =
+        UnmountedDisk.faults(Map.of("n1", disk), faults, new PretendedNode.Always()).stream()
+            .filter(family -> family.kinds().contains(ActionKind.TRUNCATE))
+            .findFirst()
+            .orElseThrow();
+    assertThat(damage.inject(on(1, ActionKind.TRUNCATE, "n1")).proof()).contains("has no file");
+    disk.create("wal");
+    assertThat(damage.inject(on(2, ActionKind.BIT_FLIP, "n1")).proof())
+        .contains("synced too little");
+    disk.write("wal", 0, new byte[100], true);
+    Evidence cut = damage.inject(on(3, ActionKind.TRUNCATE, "n1"));
+    assertThat(cut.proof()).startsWith("n1 has only one log file, wal,");
+    assertThat(cut.wasSkipped()).isTrue();
   }
 }

@@ -136,6 +136,11 @@ final class PretendedNode implements FaultyNode {
     }
 
     @Override
+    public DurableFiles durableFiles(List<String> names) {
+      return new DurableFiles(names, List.of());
+    }
+
+    @Override
     public List<String> peerPorts() {
       return List.of();
     }
