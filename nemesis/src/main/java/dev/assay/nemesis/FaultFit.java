@@ -2,6 +2,7 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
@@ -79,18 +80,20 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     RunSpec spec = run.spec();
     FaultPolicy policy = spec.faultPolicy();
     List<String> notes = new ArrayList<>();
+    // A schedule sets its own times and targets.
+    boolean drawn = !spec.faults().isEmpty() && !PlanStep.isStepwise(run.plan());
     if (policy.paced()) {
       notes.add(
           "each fault lasts %s, with %s between faults; the run lasts %s"
               .formatted(
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
-    } else if (usual.duration().leastMillis() > DURATION.mostMillis() && !spec.faults().isEmpty()) {
+    } else if (usual.duration().leastMillis() > DURATION.mostMillis() && drawn) {
       int named = (int) spec.faults().stream().filter(run.faultWords()::contains).count();
       notes.add(
           "faults were shortened and may end before the system fails over: "
               + noRoom(usual, spec, named));
     }
-    if (!policy.keepsData() && !spec.faults().isEmpty()) {
+    if (!policy.keepsData() && drawn) {
       notes.add(
           "the system keeps no data across restarts, so a fault restarts at most a minority of the"
               + " nodes, and begins only when all nodes are serving");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
@@ -144,5 +145,16 @@ class FaultFitTest {
             "the fault bit-flip is not possible here: the system keeps no data across restarts");
     assertThat(FaultKinds.expand(List.of("process"), 2, means))
         .containsExactly("pause", "pause-leader");
+  }
+
+  @Test
+  void aScheduleGetsNoNotesOnTheTimesAndTargetsOfDrawnFaults() {
+    FaultPolicy usual = FaultFit.usual(60_000, false);
+    RunSpec spec = fitted(FaultFit.NONE, usual, MIXED, 3, 30, 1);
+    assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), List.of()), usual))
+        .hasSize(2);
+    var schedule = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanStep.STEPWISE, true)));
+    assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), schedule), usual))
+        .isEmpty();
   }
 }

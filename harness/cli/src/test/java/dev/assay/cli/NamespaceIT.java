@@ -55,7 +55,9 @@ final class NamespaceIT {
         AssayProcess.run(
             folder,
             store(
-                "",
+                "truncate -s 20M \"$ASSAY_DATA/wal\"; ",
+                "--keep-data",
+                "50m",
                 "--faults",
                 "partition-one",
                 "--time-limit",
@@ -70,6 +72,9 @@ final class NamespaceIT {
     assertThat(run.out())
         .contains("INVALID: During the partition-one of n1, the nodes n2 and n3 were up");
     assertThat(latest("history.jsonl")).containsPattern("\"droppedOfServers\":[1-9]");
+    assertThat(run.err()).containsOnlyOnce("node data exceeded 50 MiB: dropped 1 file (20 MiB)");
+    assertThat(folder.resolve("results/latest/nodes/n1/data/wal")).doesNotExist();
+    assertThat(folder.resolve("results/latest/nodes/n2/data/wal")).exists();
   }
 
   @Test
@@ -111,7 +116,7 @@ final class NamespaceIT {
     user.addAll(List.of(AssayProcess.java(), "--enable-native-access=ALL-UNNAMED", "-cp", "lib/*"));
     user.add("dev.assay.cli.Main");
     user.addAll(List.of(store(look, "--faults", "none", "--time-limit", "1s")));
-    assertThat(Program.run("", user)).contains("\nvalid, but thin: ");
+    assertThat(Program.run("", user)).contains("\nvalid: ");
     assertThat(latest("nodes/n2/server.log"))
         .contains("uid=" + (uid == 0 ? NOBODY : uid) + " n2 10.77.0.13 n3", "src 10.77.0.12")
         .doesNotContain("default", "inet6");

@@ -191,7 +191,7 @@ class RunningClustersIT {
       throws Exception {
     need("openssl", "curl", program);
     assertThat(run(0, "source \"$SCRIPTS/secured.sh\"; secured_" + system))
-        .contains("leader terms: 1", "password: 75", "authority: 75", "host: 75")
+        .contains("leaders seen: n", "password: 75", "authority: 75", "host: 75")
         .doesNotContain(SECRET, "io.grpc", "\tat ");
     try (Stream<Path> files = Files.walk(folder.resolve("results"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

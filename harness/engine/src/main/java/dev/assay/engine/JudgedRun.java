@@ -4,6 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.JudgementJson;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -110,8 +111,7 @@ public record JudgedRun(
 
   /** The evidence of the first violation that has any; empty if there is none. */
   static List<Entry> evidence(Judgement judgement) {
-    return judgement.guarantees().stream()
-        .filter(guarantee -> guarantee.verdict() == Verdict.INVALID)
+    return ReportOrder.violations(judgement.guarantees()).stream()
         .map(Guarantee::evidence)
         .filter(lines -> !lines.isEmpty())
         .findFirst()

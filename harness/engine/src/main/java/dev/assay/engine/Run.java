@@ -51,6 +51,7 @@ public final class Run {
   static JudgedRun execute(ChosenRun asked, Path out, RunListener around)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
+    DataLimit limit = around.dataLimit();
     Backend backend = Backends.of(asked.spec());
     // A simulated run is too fast for progress reports.
     RunListener listener = backend.simulated() ? _ -> {} : around;
@@ -66,20 +67,17 @@ public final class Run {
       writeDescription(run, files);
       announce(run, files, listener);
       FaultFit.notes(run, means.usual()).forEach(listener::tell);
-      Consumer<List<Entry>> explain =
-          backend.record(new Recording(chosen, prepared, run, files, clock, listener));
+      NodeData data = new NodeData(files, limit);
+      var explain = record(new Recording(chosen, prepared, run, files, clock, listener), data);
       files.requireWritable();
       List<Entry> history = History.read(files.history()).entries();
-      Judgement judgement = check(run.spec(), history);
-      if (prepared.system() != null) {
-        judgement = KnownHoles.explained(judgement, run, history, prepared.system()::knownCause);
-      }
+      Judgement judgement = explained(run, prepared, history);
       explain.accept(JudgedRun.evidence(judgement));
       boolean seeded = run.plan().equals(backend.plan(run.spec()));
       JudgedRun judged =
           new JudgedRun(chosen, files, judgement, watch.millis(), seeded, run.unavailable());
       judged.write(history);
-      keepDataUnlessValid(judged, listener);
+      keepDataUnlessValid(judged, data, listener);
       return judged;
     } catch (IOException | RuntimeException failed) {
       if (!(failed instanceof InterruptedRunException)) {
@@ -125,6 +123,14 @@ public final class Run {
   /** Checks a history with its workload's checkers. */
   public static Judgement check(RunSpec spec, List<Entry> history) {
     return Judge.judge(history, WorkloadCheckers.of(spec.workload()).orElseThrow(), Limits.DEFAULT);
+  }
+
+  private static Judgement explained(
+      RunDescription run, Backend.Prepared prepared, List<Entry> history) {
+    Judgement judgement = check(run.spec(), history);
+    return prepared.system() == null
+        ? judgement
+        : KnownHoles.explained(judgement, run, history, prepared.system()::knownCause);
   }
 
   private static RunDescription describe(
@@ -190,15 +196,37 @@ public final class Run {
     }
   }
 
-  private static void keepDataUnlessValid(JudgedRun judged, RunListener listener)
+  /** Limits the nodes' data as soon as they have stopped, even if the run gets no verdict. */
+  private static Consumer<List<Entry>> record(Recording recording, NodeData data)
+      throws IOException, InterruptedException {
+    Backend backend = Backends.of(recording.run().spec());
+    if (backend.simulated()) {
+      return backend.record(recording);
+    }
+    try (Interruption interruption = Interruption.watch()) {
+      boolean verdictFollows = false;
+      try {
+        Consumer<List<Entry>> explain = backend.record(recording);
+        verdictFollows = !interruption.asked();
+        return explain;
+      } finally {
+        data.trim();
+        if (!verdictFollows) {
+          data.notice().ifPresent(recording.listener()::dataDropped);
+        }
+      }
+    }
+  }
+
+  private static void keepDataUnlessValid(JudgedRun judged, NodeData data, RunListener listener)
       throws IOException, InterruptedException {
     boolean valid = judged.judgement().verdict() == Verdict.VALID;
     Backends.of(judged.spec()).collect(judged.spec(), !valid, listener);
-    for (String node : judged.spec().nodeNames()) {
-      Path data = judged.files().nodes().resolve(node).resolve("data");
-      if (valid && Files.isDirectory(data)) {
-        RunFiles.delete(data);
-      }
+    if (valid) {
+      data.discard();
     }
+    // Data from other hosts has only just arrived.
+    data.trim();
+    data.notice().ifPresent(listener::dataDropped);
   }
 }

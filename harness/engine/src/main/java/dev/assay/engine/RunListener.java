@@ -26,6 +26,16 @@ public interface RunListener {
   /** Directs the harness's log to this run's log file from now on. */
   default void logTo(Path file) {}
 
+  /** How much of the nodes' data the run keeps. */
+  default DataLimit dataLimit() {
+    return DataLimit.configured();
+  }
+
+  /** Reports in one line that node data was dropped. Must not throw. */
+  default void dataDropped(String line) {
+    tell(line);
+  }
+
   /** Whether the cluster stays up after a run, until the program is interrupted. */
   default boolean keep() {
     return false;

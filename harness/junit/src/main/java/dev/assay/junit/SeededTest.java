@@ -1,6 +1,7 @@
 package dev.assay.junit;
 
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
@@ -100,7 +101,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
     if (!judged.spec().bug().isEmpty()) {
       lines.add("  the seeded bug " + judged.spec().bug() + " is enabled");
     }
-    for (Guarantee guarantee : judgement.guarantees()) {
+    for (Guarantee guarantee : ReportOrder.withoutRepeats(judgement.guarantees())) {
       if (guarantee.verdict() == judgement.verdict()) {
         boolean said = guarantee.reason().equals(judgement.reason());
         lines.add("  " + guarantee.name() + (said ? "" : ": " + guarantee.reason()));

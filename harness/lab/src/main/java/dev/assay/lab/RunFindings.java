@@ -1,6 +1,7 @@
 package dev.assay.lab;
 
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
@@ -15,7 +16,7 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
   }
 
   public static List<Guarantee> violations(Judgement judgement) {
-    return judgement.guarantees().stream().filter(it -> it.verdict() == Verdict.INVALID).toList();
+    return ReportOrder.violations(judgement.guarantees());
   }
 
   public static String classOf(Guarantee guarantee) {

@@ -1,6 +1,7 @@
 package dev.assay.report;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
  *
  * @param history the run's history, in recorded order
  * @param verdict the merged verdict, with its one-sentence {@code reason}
- * @param guarantees each guarantee that was checked
+ * @param guarantees each guarantee that was checked; sorted by {@link ReportOrder}
  * @param versions by name: {@code assay}, {@code java}, the system under test, ..., and {@link
  *     #JUDGE} if another version of the harness checked the run
  * @param unavailable the fault kinds that a group requested but were impossible, with the reasons
@@ -46,7 +47,7 @@ public record ReportInput(
 
   public ReportInput {
     history = List.copyOf(history);
-    guarantees = List.copyOf(guarantees);
+    guarantees = ReportOrder.of(guarantees);
     versions = new TreeMap<>(versions);
     unavailable = new TreeMap<>(unavailable);
     logs = List.copyOf(logs);
@@ -54,9 +55,9 @@ public record ReportInput(
     stillBroken = List.copyOf(stillBroken);
   }
 
-  /** Whether the run is valid but unlikely to have found a bug. */
+  /** Whether the run is valid but, despite its faults, unlikely to have found a bug. */
   public boolean thin() {
-    return worth.map(Worth::thin).orElse(false);
+    return worth.flatMap(Worth::warning).isPresent();
   }
 
   /** The detection rate was measured on the reference server; others get only the thin warning. */

@@ -3,6 +3,7 @@ package dev.assay.report;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.OperationTally.Outcomes;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.core.run.RunSpec;
@@ -40,7 +41,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
     out.line("|---|---|---|");
     input.guarantees().forEach(this::row);
     out.line("");
-    input.broken().forEach(this::story);
+    ReportOrder.withoutRepeats(input.broken()).forEach(this::story);
     out.line(Markdown.text(exercised()));
     unavailable();
     return out.written();
@@ -58,7 +59,8 @@ public record RunMarkdown(ReportInput input, Markdown out) {
 
   private void row(Guarantee guarantee) {
     String verdict = Wording.mark(guarantee.verdict()) + " " + guarantee.verdict().word();
-    out.row(verdict, Markdown.text(guarantee.name()), Markdown.text(guarantee.reason()));
+    String reason = guarantee.reason().equals(input.reason()) ? "see above" : guarantee.reason();
+    out.row(verdict, Markdown.text(guarantee.name()), Markdown.text(reason));
   }
 
   private void story(Guarantee guarantee) {

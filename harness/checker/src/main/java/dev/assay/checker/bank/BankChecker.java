@@ -90,7 +90,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
               + " Pass --total to assay check.");
       return tally.conclude(
           Map.of("reads", reads, "transfers", transfers),
-          "All %d reads show the correct total balance (%d transfers)."
+          "All %d reads show the correct total balance (%d committed transfers)."
               .formatted(reads, transfers));
     }
 

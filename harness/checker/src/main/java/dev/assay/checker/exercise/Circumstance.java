@@ -28,6 +28,8 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
 
   private static final int MOST_FAULTS = 4;
   private static final int MOST_CHANGES = 3;
+  private static final String BEFORE = "Shortly before: ";
+  private static final String DURING = "Meanwhile: ";
 
   /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
@@ -55,12 +57,17 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     return of(history, evidence).stream().map(each -> each.sentence(begin)).toList();
   }
 
+  /** Whether a line of an explanation is one of {@link #sentences}. */
+  public static boolean isSentence(String line) {
+    return line.startsWith(BEFORE) || line.startsWith(DURING);
+  }
+
   private String sentence(long beginNanos) {
     String when =
         fault
             ? String.format(Locale.ROOT, "from %.1f ms to %.1f ms", fromNanos / 1e6, toNanos / 1e6)
             : String.format(Locale.ROOT, "seen at %.1f ms", fromNanos / 1e6);
-    return (toNanos < beginNanos ? "Shortly before: " : "Meanwhile: ") + text + ", " + when + ".";
+    return (toNanos < beginNanos ? BEFORE : DURING) + text + ", " + when + ".";
   }
 
   private static Stream<Circumstance> nearest(List<Circumstance> all, long[] times, int most) {

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.FaultTally;
-import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
@@ -12,7 +11,6 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -47,7 +45,7 @@ public final class Judge {
     List<OperationTally> operations = OperationTally.of(history);
     return new Judgement(
         verdict,
-        reason(verdict, guarantees),
+        reason(guarantees),
         guarantees,
         operations,
         FaultTally.kindsAskedFor(history),
@@ -82,11 +80,9 @@ public final class Judge {
         .formatted(megabytes, Math.max(2, Math.ceilDiv(2 * megabytes, 1024)));
   }
 
-  private static String reason(Verdict verdict, List<Guarantee> guarantees) {
-    return guarantees.stream()
-        .filter(guarantee -> guarantee.verdict() == verdict)
-        // Faults that missed the servers' traffic explain the other gaps.
-        .min(Comparator.comparing(each -> !each.details().containsKey(MissedTraffic.DETAIL)))
+  private static String reason(List<Guarantee> guarantees) {
+    return ReportOrder.of(guarantees).stream()
+        .findFirst()
         .map(Guarantee::reason)
         .orElse("Nothing was checked.");
   }

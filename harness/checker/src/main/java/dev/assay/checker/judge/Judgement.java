@@ -11,11 +11,11 @@ import java.util.Optional;
  * What a history proves, and what it exercised.
  *
  * @param verdict the merged verdict of all guarantees: invalid over unknown over valid
- * @param reason one sentence, from the first guarantee that decided the verdict
+ * @param reason one sentence, from the most serious result that has a short counterexample
  * @param operations client operations by kind and outcome, during and outside faults
  * @param faultsAskedFor the fault kinds that the run was asked to inject
  * @param faults the fault counts by kind
- * @param leaders each observed leadership once, in order
+ * @param leaders each observed pair of a leader and its epoch once, in order
  * @param worth the estimated bug-finding power of a valid run; empty if there is no estimate
  */
 public record Judgement(
@@ -50,8 +50,7 @@ public record Judgement(
 
   /** The graph of the first violated guarantee that has one; empty if none does. */
   public FailureGraph graph() {
-    return guarantees.stream()
-        .filter(guarantee -> guarantee.verdict() == Verdict.INVALID)
+    return ReportOrder.violations(guarantees).stream()
         .map(Guarantee::graph)
         .filter(graph -> !graph.isEmpty())
         .findFirst()

@@ -1,5 +1,6 @@
 package dev.assay.checker.judge;
 
+import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
@@ -17,9 +18,15 @@ import java.util.Set;
  * @param density the number of successful operations that overlapped a fault
  * @param found how many bugs such runs find; empty if the run is thinner than all measured levels
  * @param bugs how many bugs were seeded
+ * @param faultsRequested false if the run was meant to have no faults
  */
-public record Worth(long density, OptionalInt found, int bugs) {
+public record Worth(long density, OptionalInt found, int bugs, boolean faultsRequested) {
   private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
+
+  /** The estimate for a run with faults. */
+  public Worth(long density, OptionalInt found, int bugs) {
+    this(density, found, bugs, true);
+  }
 
   /** The number of successful operations that overlapped a fault. */
   public static long density(List<OperationTally> operations) {
@@ -29,9 +36,12 @@ public record Worth(long density, OptionalInt found, int bugs) {
   /** The estimate for a valid run on a measured kind of cluster; otherwise empty. */
   static Optional<Worth> of(List<Entry> history, Verdict verdict, List<OperationTally> operations) {
     boolean asMeasured = MEASURED.contains(String.valueOf(Events.run(history).get("cluster")));
-    return verdict == Verdict.VALID && asMeasured
-        ? Optional.of(SeededRuns.measured().worth(density(operations)))
-        : Optional.empty();
+    if (verdict != Verdict.VALID || !asMeasured) {
+      return Optional.empty();
+    }
+    Worth measured = SeededRuns.measured().worth(density(operations));
+    boolean faults = !FaultTally.of(history).isEmpty();
+    return Optional.of(new Worth(measured.density, measured.found, measured.bugs, faults));
   }
 
   /** Whether such runs find less than half of the bugs. */
@@ -39,9 +49,9 @@ public record Worth(long density, OptionalInt found, int bugs) {
     return found.isEmpty() || found.getAsInt() * 2 < bugs;
   }
 
-  /** The warning for a thin run. Unlike {@link #text}, it holds for every system. */
+  /** The warning for a thin run with faults. Unlike {@link #text}, it holds for every system. */
   public Optional<String> warning() {
-    return thin()
+    return faultsRequested && thin()
         ? Optional.of("Thin run: %s, so a bug is easily missed.".formatted(operations()))
         : Optional.empty();
   }
@@ -52,6 +62,9 @@ public record Worth(long density, OptionalInt found, int bugs) {
 
   /** The measured detection rate in words; it holds for the reference server only. */
   public String text() {
+    if (!faultsRequested) {
+      return "No faults were requested, so the run tested only normal operation.";
+    }
     String operations = operations();
     if (found.isEmpty()) {
       return ("Thin run: %s, fewer than Assay needs to estimate how many bugs such a run finds."
@@ -71,6 +84,7 @@ public record Worth(long density, OptionalInt found, int bugs) {
     json.put("operations", density);
     found.ifPresent(many -> json.put("found", (long) many));
     json.put("of", (long) bugs);
+    json.put("faultsRequested", faultsRequested);
     json.put("text", text());
     return json;
   }

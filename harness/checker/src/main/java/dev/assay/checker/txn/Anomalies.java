@@ -1,18 +1,20 @@
 package dev.assay.checker.txn;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The anomalies found so far: all are counted, and a few of each kind are reported. */
+/** The anomalies found so far: all are counted, and the first of each kind is reported. */
 final class Anomalies {
-  private static final int TOLD = 3;
+  /** The most transactions in a counterexample that counts as short. */
+  private static final int SHORT = 4;
 
-  private final Map<AnomalyKind, List<Anomaly>> told = new EnumMap<>(AnomalyKind.class);
+  private final Map<AnomalyKind, Anomaly> examples = new EnumMap<>(AnomalyKind.class);
   final Map<AnomalyKind, Long> counts = new EnumMap<>(AnomalyKind.class);
 
   /** If not empty, overrides the broken models derived from the anomaly kinds. */
@@ -20,15 +22,19 @@ final class Anomalies {
 
   void add(AnomalyKind kind, Supplier<Anomaly> anomaly) {
     counts.merge(kind, 1L, Long::sum);
-    List<Anomaly> some = told.computeIfAbsent(kind, _ -> new ArrayList<>());
-    if (some.size() < TOLD) {
-      some.add(anomaly.get());
-    }
+    examples.computeIfAbsent(kind, _ -> anomaly.get());
   }
 
-  /** Adds an anomaly that needs no explanation beyond its sentence. */
-  void add(AnomalyKind kind, String sentence, Integer... transactions) {
-    add(kind, () -> new Anomaly(kind, sentence, List.of(), List.of(transactions)));
+  /** Adds an anomaly without a cycle. The explanation calls the transactions T1 and T2. */
+  void add(AnomalyKind kind, String sentence, Supplier<String> explanation, Integer... involved) {
+    add(
+        kind,
+        () ->
+            new Anomaly(
+                kind,
+                sentence,
+                List.of(explanation.get()),
+                Stream.of(involved).distinct().toList()));
   }
 
   Set<AnomalyKind> kinds() {
@@ -47,19 +53,22 @@ final class Anomalies {
   }
 
   /**
-   * The anomaly to report first among these kinds, which must occur: one without a cycle, else the
-   * shortest cycle; ties go to the most severe.
+   * The anomaly to report first among these kinds, which must occur: the most serious one with a
+   * short counterexample, or else the shortest.
    */
   Anomaly first(List<AnomalyKind> kinds) {
     return kinds.stream()
-        .map(kind -> of(kind).getFirst())
-        .min(
-            Comparator.comparingInt(
-                each -> each.graph().isEmpty() ? 0 : each.transactions().size()))
+        .map(this::of)
+        .min(Comparator.comparingInt(Anomalies::excess).thenComparing(Anomaly::kind))
         .orElseThrow();
   }
 
-  List<Anomaly> of(AnomalyKind kind) {
-    return told.getOrDefault(kind, List.of());
+  private static int excess(Anomaly anomaly) {
+    return Math.max(0, anomaly.transactions().size() - SHORT);
+  }
+
+  /** The example of a kind, which must occur. */
+  Anomaly of(AnomalyKind kind) {
+    return Objects.requireNonNull(examples.get(kind));
   }
 }

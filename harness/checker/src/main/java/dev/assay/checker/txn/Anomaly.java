@@ -7,7 +7,7 @@ import java.util.List;
  * An anomaly and the transactions that show it.
  *
  * @param sentence a summary, without a final period
- * @param story the explanation, one sentence per element
+ * @param story the explanation, one sentence per element; T1 is the first of the transactions
  * @param graph the explanation as a graph, if it is a cycle
  */
 record Anomaly(

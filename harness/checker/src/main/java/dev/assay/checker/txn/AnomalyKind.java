@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Transaction anomalies: Adya's phenomena ("Weak consistency", 1999) as Elle (Kingsbury and Alvaro,
  * VLDB 2020) infers them from histories. The suffixes {@code -process} and {@code -realtime} mark
- * cycles that need process-order or real-time edges.
+ * cycles that need process-order or real-time edges. The most serious kinds come first.
  */
 enum AnomalyKind {
   /** A read shows an element that was never written. */
@@ -20,12 +20,12 @@ enum AnomalyKind {
   G1B("G1b"),
   /** A transaction read a value that it wrote only later. */
   FUTURE_READ("future-read"),
+  G0("G0"),
+  G1C("G1c"),
   /** A read contradicts its own transaction's earlier reads or writes. */
   INTERNAL("internal"),
   /** Two transactions read one version and both replaced it. */
   LOST_UPDATE("lost-update"),
-  G0("G0"),
-  G1C("G1c"),
   /** A transaction saw one write of another transaction and missed a second. */
   FRACTURED_READ("fractured-read"),
   G_SINGLE("G-single"),

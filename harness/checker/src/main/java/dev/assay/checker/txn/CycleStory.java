@@ -29,13 +29,8 @@ record CycleStory(TxnHistory history, boolean lists) {
 
   Anomaly tell(Cycles.Cycle cycle) {
     int[] nodes = cycle.transactions();
-    List<String> story = new ArrayList<>();
-    List<Integer> transactions = new ArrayList<>();
-    for (int at = 0; at < nodes.length; at++) {
-      story.add(
-          "%s T%d be %s.".formatted(at == 0 ? "Let" : "Then let", at + 1, describe(nodes[at])));
-      transactions.add(nodes[at]);
-    }
+    List<Integer> transactions = IntStream.of(nodes).boxed().toList();
+    List<String> story = new ArrayList<>(introduce(transactions));
     List<FailureGraph.Edge> edges = new ArrayList<>();
 
     for (int at = 0; at < nodes.length; at++) {
@@ -60,6 +55,15 @@ record CycleStory(TxnHistory history, boolean lists) {
         story,
         transactions,
         new FailureGraph(cycle.kind().word() + ": " + sentence, drawn(nodes), edges));
+  }
+
+  /** Names the transactions T1, T2 and so on, and lists their operations. */
+  List<String> introduce(List<Integer> transactions) {
+    return IntStream.range(0, transactions.size())
+        .mapToObj(at ->
+            "%s T%d be %s."
+                .formatted(at == 0 ? "Let" : "Then let", at + 1, describe(transactions.get(at))))
+        .toList();
   }
 
   private List<FailureGraph.Node> drawn(int[] transactions) {
@@ -94,7 +98,11 @@ record CycleStory(TxnHistory history, boolean lists) {
 
   /** E.g. "the transaction of process 3 from line 4 to 9: append 1 to x, read x as [1]". */
   private String describe(int txn) {
-    return "the transaction%s: %s".formatted(whoAndWhen(txn), String.join(", ", operations(txn)));
+    return "the %stransaction%s: %s"
+        .formatted(
+            history.outcome[txn] == TxnHistory.FAIL ? "aborted " : "",
+            whoAndWhen(txn),
+            String.join(", ", operations(txn)));
   }
 
   private String whoAndWhen(int txn) {

@@ -87,12 +87,18 @@ final class ListVersions {
           AnomalyKind.PHANTOM_READ,
           "a read of key %s shows %s, which no transaction appended"
               .formatted(history.key(key), history.value(element)),
+          () ->
+              "T1 saw %s in key %s, but no transaction tried to append it."
+                  .formatted(history.value(element), history.key(key)),
           who);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
           "a read of key %s shows %s, which only a failed transaction appended"
               .formatted(history.key(key), history.value(element)),
+          () ->
+              "T2 saw T1's append of %s to key %s, although T1 aborted."
+                  .formatted(history.value(element), history.key(key)),
           writer,
           who);
     }
@@ -106,12 +112,17 @@ final class ListVersions {
         before--;
       }
       if (before >= history.opStart[txn] && !inOrder(before, op)) {
+        String earlier = history.written(before);
+        String later = history.written(op);
         int key = history.opKey[op];
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
             ("a read of key %1$s shows %2$s without %3$s before it, although one transaction"
                     + " appended %3$s and then %2$s")
-                .formatted(history.key(key), history.written(op), history.written(before)),
+                .formatted(history.key(key), later, earlier),
+            () ->
+                "T1 appended %1$s before %2$s, but in %3$s's read, no %1$s precedes %2$s."
+                    .formatted(earlier, later, longestReader(txn, key)),
             txn,
             reader[key]);
       }
@@ -165,15 +176,40 @@ final class ListVersions {
                 history.key(key),
                 history.listText(from, history.opLength[op]),
                 history.listText(start[key], length[key])),
+        () -> divergence(txn, op),
         txn,
         reader[key]);
     return false;
+  }
+
+  /** Names the first difference, which the abbreviated text of a long list may not show. */
+  private String divergence(int txn, int op) {
+    int key = history.opKey[op];
+    int at = 0;
+    while (history.shown(op, at) == element(key, at)) {
+      at++;
+    }
+    return "At position %d of key %s, T1 saw %s and %s saw %s, but appends never change a position."
+        .formatted(
+            at + 1,
+            history.key(key),
+            history.value(history.shown(op, at)),
+            longestReader(txn, key),
+            history.value(element(key, at)));
+  }
+
+  /** The name of the transaction with the key's longest read, where {@code first} is T1. */
+  private String longestReader(int first, int key) {
+    return reader[key] == first ? "T1" : "T2";
   }
 
   private void duplicate(int txn, int key, int element) {
     anomalies.add(
         AnomalyKind.DUPLICATE_ELEMENTS,
         "a read of key %s shows %s twice".formatted(history.key(key), history.value(element)),
+        () ->
+            "T1 saw %s twice in key %s, but no value is appended to a key twice."
+                .formatted(history.value(element), history.key(key)),
         txn);
   }
 
@@ -191,6 +227,9 @@ final class ListVersions {
           ("a read of key %s shows an intermediate state: it ends with %s, but the"
                   + " transaction that appended that element went on to append more")
               .formatted(history.keyOf(op), history.value(last)),
+          () ->
+              "T2's read of key %s ends with T1's append of %s, without T1's next append to it."
+                  .formatted(history.keyOf(op), history.value(last)),
           writer,
           txn);
     }
@@ -201,10 +240,13 @@ final class ListVersions {
       if (history.opKind[write] == TxnHistory.WRITE
           && history.opKey[write] == history.opKey[op]
           && shows(op, history.opElement[write], prefix)) {
+        String value = history.written(write);
         anomalies.add(
             AnomalyKind.FUTURE_READ,
             "a transaction read key %s and saw %s before it appended that element itself"
-                .formatted(history.keyOf(op), history.written(write)),
+                .formatted(history.keyOf(op), value),
+            () ->
+                "Only T1 appended %s, and it did so after the read that shows it.".formatted(value),
             txn);
         return;
       }
@@ -245,11 +287,25 @@ final class ListVersions {
       agrees = history.shown(op, surplus + at) == expected.get(at);
     }
     if (!agrees) {
-      anomalies.add(
-          AnomalyKind.INTERNAL,
-          "a transaction read key %s as %s, which contradicts its own earlier operations"
-              .formatted(history.key(key), history.readText(op, true)),
-          txn);
+      internal(txn, op, expected, known);
     }
+  }
+
+  /** With {@code whole}, the read had to equal the expected elements, and else to end with them. */
+  private void internal(int txn, int op, List<Integer> expected, boolean whole) {
+    String key = history.keyOf(op);
+    String read = history.readText(op, true);
+    anomalies.add(
+        AnomalyKind.INTERNAL,
+        "a transaction read key %s as %s, which contradicts its own earlier operations"
+            .formatted(key, read),
+        () ->
+            "After T1's earlier operations, key %s must %s %s, but T1 then read %s."
+                .formatted(
+                    key,
+                    whole ? "be" : "end with",
+                    history.listText(expected::get, expected.size()),
+                    read),
+        txn);
   }
 }

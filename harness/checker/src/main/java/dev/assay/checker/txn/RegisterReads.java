@@ -1,5 +1,7 @@
 package dev.assay.checker.txn;
 
+import java.util.function.Supplier;
+
 /** Finds the anomalies of individual register reads, which involve no cycle. */
 record RegisterReads(TxnHistory history, Anomalies anomalies) {
 
@@ -32,25 +34,35 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
     int writer = history.writer[shown];
     if (writer == TxnHistory.NONE) {
       anomalies.add(
-          AnomalyKind.PHANTOM_READ, what(op, shown) + ", which no transaction wrote", txn);
+          AnomalyKind.PHANTOM_READ,
+          what(op, shown) + ", which no transaction wrote",
+          explain("T1 read key %s as %s, but no transaction tried to write that value.", op),
+          txn);
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
           what(op, shown) + ", which only a failed transaction wrote",
+          explain("T2 read key %s as %s, which T1 wrote, although T1 aborted.", op),
           writer,
           txn);
     } else if (writer == txn && history.writerOp[shown] > op) {
       anomalies.add(
           AnomalyKind.FUTURE_READ,
           what(op, shown) + ", which the reading transaction wrote only later",
+          explain("T1 read key %s as %s before T1, the only writer of that value, wrote it.", op),
           txn);
     } else if (writer != txn && !history.lastWriteOfKey(writer, history.writerOp[shown])) {
       anomalies.add(
           AnomalyKind.G1B,
           what(op, shown) + ", which the writing transaction itself overwrote",
+          explain("T2 read key %s as %s, but only T1's last write to a key may be visible.", op),
           writer,
           txn);
     }
+  }
+
+  private Supplier<String> explain(String pattern, int read) {
+    return () -> pattern.formatted(history.keyOf(read), history.readText(read, false));
   }
 
   private String what(int op, int shown) {
@@ -71,6 +83,9 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
             AnomalyKind.INTERNAL,
             "a transaction read key %s as %s, although it had just written or read the value %s"
                 .formatted(history.keyOf(op), history.value(shown), history.value(expected)),
+            () ->
+                "After T1's earlier operations, key %s must be %s, but T1 then read %s."
+                    .formatted(history.keyOf(op), history.value(expected), history.value(shown)),
             txn);
       }
       return;

@@ -289,7 +289,15 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         String sentence =
             "two transactions read key %s as %s, and both replaced that version"
                 .formatted(history.keyOf(op), history.readText(op, lists));
-        anomalies.add(AnomalyKind.LOST_UPDATE, sentence, other, txn);
+        anomalies.add(
+            AnomalyKind.LOST_UPDATE,
+            sentence,
+            () ->
+                ("T1 and T2 read the same version of key %s, wrote to that key and committed, so"
+                        + " the later one missed the other's write.")
+                    .formatted(history.keyOf(op)),
+            other,
+            txn);
       }
     }
   }

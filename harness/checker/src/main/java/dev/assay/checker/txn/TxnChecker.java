@@ -105,7 +105,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     List<AnomalyKind> against =
         analysis.anomalies().kinds().stream().filter(consistency::forbids).toList();
     if (!against.isEmpty()) {
-      return invalid(analysis, against, operations);
+      return invalid(history, analysis, against, operations);
     }
     if (history.committed() == 0) {
       return Guarantee.unknown(name, "No transaction is known to be committed.");
@@ -115,6 +115,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     }
     Map<String, Object> details = new TreeMap<>(counts(analysis));
     details.put("transactions", (long) history.size());
+    details.put("committed", (long) history.committed());
+    details.put("aborted", (long) history.count(TxnHistory.FAIL));
+    details.put("indeterminate", (long) history.count(TxnHistory.INFO));
     details.put("operations", (long) history.operations());
     int[] order = analysis.order();
     if (witness && consistency.ordered() && order.length <= LONGEST_WITNESS) {
@@ -124,21 +127,33 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return Guarantee.valid(
         name,
         consistency.ordered()
-            ? "All %d transactions that took effect have a valid serial order."
-                .formatted(analysis.order().length)
-            : noAnomaly(history.size()),
+            ? "All %d transactions that took effect have a valid serial order%s."
+                .formatted(order.length, outcomes(history))
+            : noAnomaly(history),
         details);
   }
 
-  private String noAnomaly(int transactions) {
+  private String noAnomaly(TxnHistory history) {
     String name = consistency.word();
+    String all = history.size() + " transactions" + outcomes(history);
     return consistency
         .checkedFor()
         .map(covered ->
-            "No anomaly was found in the %d transactions, but for %s Assay looks only for %s."
-                .formatted(transactions, name, covered))
-        .orElse(
-            "The %d transactions have no anomaly that %s prohibits.".formatted(transactions, name));
+            "No anomaly was found in the %s, but for %s Assay looks only for %s."
+                .formatted(all, name, covered))
+        .orElse("The %s have no anomaly that %s prohibits.".formatted(all, name));
+  }
+
+  /** The counts by outcome in parentheses; empty if every transaction committed. */
+  private static String outcomes(TxnHistory history) {
+    int unknown = history.count(TxnHistory.INFO);
+    return history.committed() == history.size()
+        ? ""
+        : " (%d committed, %d aborted%s)"
+            .formatted(
+                history.committed(),
+                history.count(TxnHistory.FAIL),
+                unknown == 0 ? "" : ", " + unknown + " with an unknown outcome");
   }
 
   private static Map<String, Object> counts(TxnAnalysis analysis) {
@@ -148,20 +163,21 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
   }
 
   private Guarantee invalid(
-      TxnAnalysis analysis, List<AnomalyKind> against, List<OperationRecord> operations) {
+      TxnHistory history,
+      TxnAnalysis analysis,
+      List<AnomalyKind> against,
+      List<OperationRecord> operations) {
     Anomaly first = analysis.anomalies().first(against);
     List<Consistency> broken = analysis.anomalies().broken();
     List<String> notEven = words(Consistency.weakest(broken));
     String not = String.join(" or ", notEven);
     String weaker = notEven.contains(consistency.word()) ? "" : "; not even " + not + " holds";
-    List<String> story = new ArrayList<>(first.story());
-    for (AnomalyKind kind : against) {
-      for (Anomaly each : analysis.anomalies().of(kind)) {
-        if (!each.equals(first)) {
-          story.add("Also %s: %s.".formatted(kind.word(), each.sentence()));
-        }
-      }
+    List<String> story = new ArrayList<>();
+    if (first.graph().isEmpty()) {
+      story.addAll(new CycleStory(history, lists).introduce(first.transactions()));
     }
+    story.addAll(first.story());
+    story.addAll(others(analysis.anomalies(), first, against));
     story.add(
         "The weakest violated %s %s. All violated models: %s."
             .formatted(
@@ -184,12 +200,25 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         List.of());
   }
 
-  /** The graph of the first anomaly that is a cycle, if any. */
+  /** One line for each kind of anomaly that the history has besides the counterexample. */
+  private static List<String> others(Anomalies found, Anomaly first, List<AnomalyKind> against) {
+    List<String> lines = new ArrayList<>();
+    for (AnomalyKind kind : against) {
+      long more = found.counts.getOrDefault(kind, 1L) - 1;
+      if (kind != first.kind()) {
+        String rest = more == 0 ? "" : " (and %d more like it)".formatted(more);
+        lines.add("Also %s: %s%s.".formatted(kind.word(), found.of(kind).sentence(), rest));
+      } else if (more > 0) {
+        lines.addFirst("Also %s: %d more like this one.".formatted(kind.word(), more));
+      }
+    }
+    return lines;
+  }
+
+  /** The graph of the counterexample or, if that is no cycle, of the most serious cycle. */
   private static FailureGraph graph(
       TxnAnalysis analysis, Anomaly first, List<AnomalyKind> against) {
-    Stream<Anomaly> others =
-        against.stream().flatMap(kind -> analysis.anomalies().of(kind).stream());
-    return Stream.concat(Stream.of(first), others)
+    return Stream.concat(Stream.of(first), against.stream().map(analysis.anomalies()::of))
         .map(Anomaly::graph)
         .filter(graph -> !graph.isEmpty())
         .findFirst()

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -95,7 +96,12 @@ public final class TxnHistory {
 
   /** The number of transactions known to have committed. */
   int committed() {
-    return (int) IntStream.range(0, size()).filter(txn -> outcome[txn] == OK).count();
+    return count(OK);
+  }
+
+  /** The number of transactions with this outcome. */
+  int count(byte wanted) {
+    return (int) IntStream.range(0, size()).filter(txn -> outcome[txn] == wanted).count();
   }
 
   /** The total number of reads and writes. */
@@ -193,13 +199,17 @@ public final class TxnHistory {
 
   /** A read's result as text, such as {@code [1 2]}; only the last elements if it is long. */
   String listText(int start, int length) {
+    return listText(at -> pool[start + at], length);
+  }
+
+  String listText(IntUnaryOperator elements, int length) {
     StringBuilder text = new StringBuilder("[");
     int shown = Math.min(length, 8);
     if (shown < length) {
       text.append("… ");
     }
-    for (int at = start + length - shown; at < start + length; at++) {
-      text.append(value(pool[at])).append(at + 1 < start + length ? " " : "");
+    for (int at = length - shown; at < length; at++) {
+      text.append(value(elements.applyAsInt(at))).append(at + 1 < length ? " " : "");
     }
     return text.append(']').toString();
   }

@@ -10,6 +10,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.judge.SeededRuns.Level;
 import dev.assay.checker.judge.SeededRuns.Run;
+import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,5 +133,14 @@ final class WorthTest {
     assertThat(judged("process", 2).worth()).isEmpty();
     List<Entry> recorded = new RunHistory().operation("write", 1L, EntryType.OK).build();
     assertThat(Judge.judge(recorded, List.of(), Limits.DEFAULT).worth()).isEmpty();
+  }
+
+  @Test
+  void aRunWithoutFaultsGetsNoWarningButKeepsItsJsonFields() {
+    var history = new RunHistory().event("run", Map.of("cluster", "process", "faults", List.of()));
+    Worth worth = Worth.of(history.build(), Verdict.VALID, List.of()).orElseThrow();
+    assertThat(worth.warning()).isEmpty();
+    assertThat(worth.text()).startsWith("No faults were requested");
+    assertThat(worth.json()).containsEntry("thin", true).containsEntry("faultsRequested", false);
   }
 }

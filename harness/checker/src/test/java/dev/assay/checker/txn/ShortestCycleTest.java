@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A cycle is told by the fewest transactions that break the model. */
 class ShortestCycleTest {
   private static final long SEED = 20_261_219;
+  private static final Pattern CYCLE = Pattern.compile("(\\d+) transactions form a cycle");
 
   /** How many: more with {@code -Dassay.histories=1000000}. */
   private static final int HISTORIES = Histories.count(2_000);
@@ -105,15 +107,22 @@ class ShortestCycleTest {
           && fewest < Integer.MAX_VALUE
           && graph.title().startsWith(guarantee.anomaly())) {
         String about = "seed %d: %s%n%s".formatted(seed, Recording.text(history), guarantee);
-        if (lists) {
-          assertThat(graph.nodes()).as(about).hasSize(fewest);
-        } else {
-          assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(fewest);
-        }
+        assertThat(shortest(guarantee)).as(about).isBetween(lists ? fewest : 0, fewest);
+        assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(Math.max(4, fewest));
         compared++;
       }
     }
     assertThat(compared).isGreaterThan(HISTORIES / 100);
+  }
+
+  /** A more serious cycle may lead while it is short; the shortest then gets a line. */
+  private static int shortest(Guarantee guarantee) {
+    return CYCLE
+        .matcher(guarantee.reason() + guarantee.story())
+        .results()
+        .mapToInt(cycle -> Integer.parseInt(cycle.group(1)))
+        .min()
+        .orElseThrow();
   }
 
   /** A class is compared where no graver one has a cycle: else the search may pass it over. */

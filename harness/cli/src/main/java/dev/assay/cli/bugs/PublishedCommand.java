@@ -5,6 +5,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.Trials;
@@ -97,7 +98,8 @@ final class PublishedCommand extends Subcommand.WithJson {
           new Trials(
               Math.max(1, Trials.CORES / 2), budget == null ? Duration.ofMinutes(20) : budget);
       try (Interruption interruption = trials.cancelOnInterrupt()) {
-        Optional<Reproduction.Run> run = runner.explore(bug, seed, trials, new ExploreProgress());
+        Optional<Reproduction.Run> run =
+            runner.explore(bug, seed, trials, new ExploreProgress(DataLimit.configured()));
         long millis = run.map(Reproduction.Run::millis).orElse(trials.elapsedNanos() / 1_000_000);
         printJson(
             Map.of(

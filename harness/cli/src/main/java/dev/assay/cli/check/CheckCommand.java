@@ -12,6 +12,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.recorded.Remarks;
@@ -366,7 +367,7 @@ public final class CheckCommand extends Subcommand.WithJson {
             Optional.empty());
     printJson(checked);
     if (!json) {
-      headline(checked, checked.verdict(), TerminalText.line(checked.reason()));
+      headline(checked, 0, checked.verdict(), TerminalText.line(checked.reason()));
       guarantee.story().forEach(each -> System.out.println("    " + TerminalText.line(each)));
     }
   }
@@ -374,14 +375,14 @@ public final class CheckCommand extends Subcommand.WithJson {
   /** Lists every guarantee of a workload, but only the counterexample of a model. */
   private void print(Checked checked, Judgement judgement, List<Entry> entries, CheckOptions used) {
     String verdict = Screen.OUT.coloured(judgement.verdict(), checked.verdict());
-    headline(checked, verdict, shown(checked.reason()));
+    headline(checked, judgement.operationsInAll().fail(), verdict, shown(checked.reason()));
     if (used.ofWorkload()) {
       boolean cutOff =
           Events.of(entries, Events.RUN).findAny().isPresent()
               && Events.of(entries, Events.END).findAny().isEmpty();
-      VerdictText.guarantees(judgement.guarantees(), cutOff, CheckCommand::shown);
+      VerdictText.guarantees(judgement, cutOff, CheckCommand::shown);
     } else {
-      judgement.guarantees().stream()
+      ReportOrder.withoutRepeats(judgement.guarantees()).stream()
           .filter(guarantee -> guarantee.verdict() != Verdict.VALID)
           .flatMap(guarantee -> guarantee.story().stream())
           .forEach(each -> System.out.println("    " + shown(each)));
@@ -394,10 +395,15 @@ public final class CheckCommand extends Subcommand.WithJson {
     checked.hints().orElseThrow().forEach(each -> System.out.println("    hint: " + shown(each)));
   }
 
-  private static void headline(Checked checked, String verdict, String reason) {
+  private static void headline(Checked checked, long failed, String verdict, String reason) {
     System.out.printf(
-        "%s: %s (%d operations, %d ms): %s%n",
-        checked.file(), verdict, checked.operations(), checked.millis(), reason);
+        "%s: %s (%d operations, %s%d ms): %s%n",
+        checked.file(),
+        verdict,
+        checked.operations(),
+        failed == 0 ? "" : failed + " of them failed, ",
+        checked.millis(),
+        reason);
   }
 
   /** The text for a terminal, with line numbers instead of indexes. */

@@ -1,17 +1,28 @@
 package dev.assay.cli.output;
 
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.RunListener;
 import dev.assay.lab.explore.Explorer;
 import dev.assay.report.text.TerminalText;
 import java.nio.file.Path;
 
 /** Prints one line for each trial of a search, and suppresses the trials' own messages. */
-public final class ExploreProgress implements Explorer.Listener {
+public record ExploreProgress(DataLimit dataLimit) implements Explorer.Listener {
   @Override
   public RunListener ofRun() {
     return new RunListener() {
       @Override
       public void tell(String line) {}
+
+      @Override
+      public DataLimit dataLimit() {
+        return dataLimit;
+      }
+
+      @Override
+      public void dataDropped(String line) {
+        ended(line);
+      }
 
       @Override
       public void logTo(Path file) {

@@ -1,5 +1,6 @@
 package dev.assay.cli.output;
 
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.ResultsIndex;
 import dev.assay.report.text.TerminalText;
@@ -56,6 +57,17 @@ public abstract class Subcommand implements Callable<Integer> {
 
     protected static void refreshIndex(Path results) {
       ResultsIndex.refresh(results, System.err::println);
+    }
+  }
+
+  /** A command whose runs leave their nodes' data in the results folder. */
+  public abstract static class WithNodeData extends WithResults {
+    @Option(names = "--keep-data", paramLabel = "SIZE")
+    private @Nullable String keepData;
+
+    /** Throws {@code UsageException} if the limit is malformed. */
+    protected final DataLimit dataLimit() {
+      return keepData == null ? DataLimit.configured() : DataLimit.parse("--keep-data", keepData);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.cli.output;
 
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.RunListener;
 import dev.assay.report.text.TerminalText;
 import java.io.PrintStream;
@@ -18,6 +19,7 @@ public class TerminalListener implements RunListener {
 
   private static final String WRAP = "\033[?7h";
 
+  private final DataLimit dataLimit;
   private final boolean keep;
   private final boolean stopEarly;
   private final PrintStream out;
@@ -25,18 +27,29 @@ public class TerminalListener implements RunListener {
   private boolean shown;
 
   public TerminalListener() {
-    this(false, false);
+    this(DataLimit.configured());
   }
 
-  public TerminalListener(boolean keep, boolean stopEarly) {
-    this(keep, stopEarly, System.err, Screen.ERR.terminal());
+  public TerminalListener(DataLimit dataLimit) {
+    this(dataLimit, false, false);
   }
 
-  TerminalListener(boolean keep, boolean stopEarly, PrintStream out, boolean terminal) {
+  public TerminalListener(DataLimit dataLimit, boolean keep, boolean stopEarly) {
+    this(dataLimit, keep, stopEarly, System.err, Screen.ERR.terminal());
+  }
+
+  TerminalListener(
+      DataLimit dataLimit, boolean keep, boolean stopEarly, PrintStream out, boolean terminal) {
+    this.dataLimit = dataLimit;
     this.keep = keep;
     this.stopEarly = stopEarly;
     this.out = out;
     this.terminal = terminal;
+  }
+
+  @Override
+  public DataLimit dataLimit() {
+    return dataLimit;
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.assay.cli.output;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.JudgementJson;
+import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.judge.OperationTally;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -37,7 +39,7 @@ public final class VerdictText {
     out.println();
     String word = judgement.verdict().word();
     String shown = judgement.verdict() == Verdict.INVALID ? word.toUpperCase(Locale.ROOT) : word;
-    boolean thin = judgement.worth().map(Worth::thin).orElse(false);
+    boolean thin = judgement.worth().flatMap(Worth::warning).isPresent();
     out.println(
         screen.coloured(judgement.verdict(), shown)
             + (thin ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
@@ -47,14 +49,12 @@ public final class VerdictText {
       out.println("  the seeded bug " + bug + " is enabled");
     }
     judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
-    for (Guarantee each : judgement.guarantees()) {
-      boolean repeats = each.reason().equals(judgement.reason());
-      guarantee(each, repeats ? "(see above)" : firstLine(each), TerminalText::line, out, screen);
+    for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
+      guarantee(each, reason(each, judgement), TerminalText::line, out, screen);
     }
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
-        "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s); leader"
-            + " terms: %d%n",
+        "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s)%s%n",
         operations.ok(),
         operations.fail(),
         operations.info(),
@@ -63,8 +63,15 @@ public final class VerdictText {
         judgement.kindsProven().isEmpty()
             ? "none"
             : TerminalText.line(String.join(", ", judgement.kindsProven())),
-        judgement.leaders().size());
+        leaders(judgement));
     printNotes(judged, out);
+  }
+
+  /** Names the nodes. A count would be taken for the server's terms, of which polls miss some. */
+  private static String leaders(Judgement judgement) {
+    List<String> nodes =
+        judgement.leaders().stream().map(LeaderSeen::node).distinct().sorted().toList();
+    return nodes.isEmpty() ? "" : "; leaders seen: " + TerminalText.line(String.join(", ", nodes));
   }
 
   private static void printNotes(JudgedRun judged, PrintStream out) {
@@ -84,11 +91,11 @@ public final class VerdictText {
   }
 
   /** Lists guarantees; {@code cutOff} qualifies "valid", and {@code shown} escapes each text. */
-  public static void guarantees(List<Guarantee> all, boolean cutOff, UnaryOperator<String> shown) {
-    for (Guarantee each : all) {
+  public static void guarantees(Judgement judgement, boolean cutOff, UnaryOperator<String> shown) {
+    for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
       boolean partial = cutOff && each.verdict() == Verdict.VALID;
       String scope = partial ? "Until the recording broke off: " : "";
-      guarantee(each, scope + firstLine(each), shown, System.out, Screen.OUT);
+      guarantee(each, scope + reason(each, judgement), shown, System.out, Screen.OUT);
     }
   }
 
@@ -99,7 +106,9 @@ public final class VerdictText {
     row.story().forEach(each -> out.println("      " + shown.apply(each)));
   }
 
-  private static String firstLine(Guarantee guarantee) {
-    return guarantee.reason().lines().findFirst().orElse("");
+  private static String reason(Guarantee guarantee, Judgement judgement) {
+    return guarantee.reason().equals(judgement.reason())
+        ? "(see above)"
+        : guarantee.reason().lines().findFirst().orElse("");
   }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 
 /** Searches for bugs at the crash points of a server. */
 @Command(name = "explore")
-public final class ExploreCommand extends Subcommand.WithResults {
+public final class ExploreCommand extends Subcommand.WithNodeData {
   private static final int MOST_FINDINGS = 100;
 
   @Option(names = "--system")
@@ -64,6 +64,7 @@ public final class ExploreCommand extends Subcommand.WithResults {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    var _ = dataLimit();
     int atOnce = target.parallel(parallel, Trials.CORES / 2);
     int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
     UsageException.refuse(
@@ -105,7 +106,8 @@ public final class ExploreCommand extends Subcommand.WithResults {
     notice("explore " + folder + ", seed " + from);
     Trials trials = new Trials(atOnce, budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      ExploreTable table = explorer.run(trials, mostFindings, new ExploreProgress(), _ -> {});
+      ExploreTable table =
+          explorer.run(trials, mostFindings, new ExploreProgress(dataLimit()), _ -> {});
       print(table, files.page());
       int code = ExitCode.of(table.overall());
       part.write(

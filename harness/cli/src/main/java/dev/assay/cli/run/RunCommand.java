@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 
 /** Runs a workload under faults and checks it. {@code --replay}, if given, supplies defaults. */
 @Command(name = "run")
-public final class RunCommand extends Subcommand.WithResults {
+public final class RunCommand extends Subcommand.WithNodeData {
   @Option(names = "--system")
   private @Nullable String system;
 
@@ -77,7 +77,7 @@ public final class RunCommand extends Subcommand.WithResults {
       Systems.requireReady(chosen);
     }
     for (ChosenRun chosen : all) {
-      JudgedRun judged = chosen.run(out, new TerminalListener(keep, stopEarly));
+      JudgedRun judged = chosen.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
       refreshIndex(out);
       VerdictText.print(judged, json);
       new GitHubActions(System.getenv()).summarize(Files.readString(judged.files().summary()));

@@ -7,6 +7,7 @@ import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Option;
 
 /** Runs a suite: many combinations of workloads and faults. */
 @Command(name = "suite")
-public final class SuiteCommand extends Subcommand.WithResults {
+public final class SuiteCommand extends Subcommand.WithNodeData {
   private static final int MOST_KEPT = 1_000_000;
   private static final int MOST_SEEDS = 1_000;
 
@@ -96,6 +97,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    DataLimit dataLimit = dataLimit();
     int _ = UsageException.within("--keep-runs", keepRuns == null ? 0 : keepRuns, 0, MOST_KEPT);
     int _ = UsageException.within("--keep-days", keepDays == null ? 0 : keepDays, 0, MOST_KEPT);
     int atOnce = target.parallel(parallel, Trials.CORES / (simulated() ? 1 : CORES_OF_A_RUN));
@@ -110,7 +112,7 @@ public final class SuiteCommand extends Subcommand.WithResults {
     Suite suite = new Suite(request, waivers, out, shard, again);
     System.err.printf("suite %s: %d runs, seed %d%n", suite.folder(), suite.size(), from);
     Trials trials = new Trials(atOnce, budget());
-    RunListener listener = atOnce == 1 ? new TerminalListener() : new OneOfMany();
+    RunListener listener = atOnce == 1 ? new TerminalListener(dataLimit) : new OneOfMany(dataLimit);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       SuiteSummary summary = suite.run(trials, listener, run -> progress(run, suite));
       summary.unusedWaivers().forEach(waiver -> notes.add(unused(waiver)));
@@ -253,6 +255,10 @@ public final class SuiteCommand extends Subcommand.WithResults {
 
   /** Shows no status, because the lines of parallel runs would be interleaved. */
   private static final class OneOfMany extends TerminalListener {
+    OneOfMany(DataLimit dataLimit) {
+      super(dataLimit);
+    }
+
     @Override
     public synchronized void status(String line) {}
   }

@@ -1,12 +1,14 @@
 package dev.assay.cli.shrink;
 
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RecordedRun;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
 
 /** Reduces an invalid run to the smallest one found that fails in the same way. */
 @Command(name = "shrink")
-public final class ShrinkCommand extends Subcommand.WithResults {
+public final class ShrinkCommand extends Subcommand.WithNodeData {
   private static final int MOST_TRIES = 100;
 
   @Parameters(paramLabel = "RUN", descriptionKey = "run")
@@ -45,6 +47,7 @@ public final class ShrinkCommand extends Subcommand.WithResults {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    DataLimit dataLimit = dataLimit();
     int _ = UsageException.within("--tries", tries, 1, MOST_TRIES);
     RecordedRun recorded = RecordedRun.read(run);
     boolean simulated = Backends.of(recorded.description().spec()).simulated();
@@ -52,7 +55,8 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     Consumer<String> progress = line -> System.err.println("shrink: " + TerminalText.line(line));
     try (Interruption _ = trials.cancelOnInterrupt()) {
       Shrunk shrunk =
-          new ShrinkRuns(trials, out, TerminalListener::new, progress).recorded(recorded, tries);
+          new ShrinkRuns(trials, out, () -> new TerminalListener(dataLimit), progress)
+              .recorded(recorded, tries);
       refreshIndex(out);
       String spent = "the time budget of " + TimeRange.text(budget.toMillis()) + " is used up";
       String stopped = trials.cancelled() ? "interrupted" : trials.over() ? spent : "";
@@ -98,7 +102,8 @@ public final class ShrinkCommand extends Subcommand.WithResults {
     }
     var done = judged.judgement().operationsInAll();
     text.printf("  %d operations ok, %d failed, %d unknown%n", done.ok(), done.fail(), done.info());
-    judged.judgement().guarantees().stream()
+    text.println("  " + TerminalText.line(judged.judgement().reason()));
+    ReportOrder.withoutRepeats(judged.judgement().guarantees()).stream()
         .flatMap(guarantee -> guarantee.story().stream())
         .forEach(each -> text.println("      " + TerminalText.line(each)));
     text.printf("  run:    %s%n  again:  %s%n", judged.files().folder(), judged.fromCommand());

@@ -243,15 +243,17 @@ final class CheckFolderTest {
   }
 
   @Test
-  void theHeadlineAndTheGuaranteeBelowItNameTheSameLine() throws IOException {
+  void theHeadlineNamesALineAndTheGuaranteeBelowItDoesNotRepeatIt() throws IOException {
     String noAccounts = "{:accounts [], :balance 1}";
     Path file = Files.writeString(store.resolve("bank.edn"), ok("open", noAccounts, noAccounts));
     String place = "line 1: the field accounts of an open";
     Result result = assay("check", "--workload", "bank", file);
     result.is(ExitCode.UNKNOWN, place);
     assertThat(result.output().lines().filter(line -> line.contains(place)))
-        .anyMatch(line -> line.startsWith(file + ": unknown"))
-        .anyMatch(line -> line.startsWith("  atomic "));
+        .singleElement()
+        .asString()
+        .startsWith(file + ": unknown");
+    assertThat(result.output()).containsPattern("atomic +unknown +\\(see above\\)");
     assertThat(result.output()).doesNotContain("index 0");
   }
 

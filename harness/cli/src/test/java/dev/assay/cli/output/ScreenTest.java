@@ -3,6 +3,7 @@ package dev.assay.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.engine.DataLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,11 @@ final class ScreenTest {
 
   private TerminalListener lines(boolean terminal) {
     return new TerminalListener(
-        false, false, new PrintStream(bytes, true, StandardCharsets.UTF_8), terminal);
+        DataLimit.configured(),
+        false,
+        false,
+        new PrintStream(bytes, true, StandardCharsets.UTF_8),
+        terminal);
   }
 
   private String written() {

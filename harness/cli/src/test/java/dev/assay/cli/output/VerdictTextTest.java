@@ -3,6 +3,7 @@ package dev.assay.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -77,6 +78,26 @@ final class VerdictTextTest {
   void aSeededBugIsNamedBelowTheVerdict() {
     assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10)), "stale-read", Map.of()))
         .startsWith("\nvalid: Fine.\n  the seeded bug stale-read is enabled\n");
+  }
+
+  @Test
+  void aRunWithoutFaultsIsNotCalledThin() {
+    assertThat(text(worth(new Worth(0, OptionalInt.empty(), 10, false))))
+        .doesNotContainIgnoringCase("thin");
+  }
+
+  @Test
+  void leadersAreNamedInsteadOfCountedAsTerms() {
+    var leaders =
+        List.of(
+            new LeaderSeen(1, "n3", "2"),
+            new LeaderSeen(2, "n1", "9"),
+            new LeaderSeen(3, "n3", "40"));
+    assertThat(
+            text(
+                new Judgement(
+                    Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), List.of(), leaders)))
+        .contains("; leaders seen: n1, n3\n");
   }
 
   private static Judgement worth(Worth worth) {

@@ -1,9 +1,14 @@
 package dev.assay.cluster.linux;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The host's mount table. */
 public final class Mounts {
@@ -25,6 +30,19 @@ public final class Mounts {
         .filter(words -> words.length > 1 && words[0].equals(source))
         .map(words -> Path.of(words[1].replace(SPACE, " ")))
         .toList();
+  }
+
+  /** All mount points; none on a system without a mount table. */
+  public static Set<String> points() throws IOException {
+    if (!Files.exists(TABLE)) {
+      return Set.of();
+    }
+    // The table escapes white space and backslashes in octal, as Java does.
+    return Stream.of(new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8).split("\n"))
+        .map(line -> line.split(" ", -1))
+        .filter(words -> words.length > 1)
+        .map(words -> words[1].translateEscapes())
+        .collect(Collectors.toSet());
   }
 
   /** Unmounts lazily, even if the mount is in use; returns whether that succeeded. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -103,7 +104,8 @@ final class NodeReporter implements AutoCloseable {
   void sendData() throws IOException {
     Path data = folder.resolve(NodeDisk.DATA);
     try (Stream<Path> tree = Files.exists(data) ? Files.walk(data) : Stream.empty()) {
-      for (Path file : tree.filter(Files::isRegularFile).toList()) {
+      for (Path file :
+          tree.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
         send(folder.relativize(file).toString(), Long.MAX_VALUE);
       }
     }

@@ -184,6 +184,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("assay.log");
   }
 
+  /** Exists only if node data exceeded its limit: the size and path of the deleted files. */
+  public Path droppedData() {
+    return folder.resolve("dropped-data.txt");
+  }
+
   /** Holds one folder for each node. */
   public Path nodes() {
     return folder.resolve("nodes");

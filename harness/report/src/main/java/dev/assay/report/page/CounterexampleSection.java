@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** For each violated guarantee, the explanation and its operations as bars and as a table. */
@@ -26,6 +27,10 @@ record CounterexampleSection(PageModel picture) {
   private static final int SHOWN_GUARANTEES = 5;
   private static final int SHOWN_SENTENCES = 30;
   private static final int SHOWN_OPERATIONS = 40;
+
+  /** Starts the lines on the whole history, which follow the counterexample's conclusion. */
+  private static final Pattern REMARK =
+      Pattern.compile("Also \\S+: |Anomalies: |The weakest violated ");
 
   /** A graph with more nodes starts collapsed. */
   private static final int SHOWN_CONFIGURATIONS = 8;
@@ -41,7 +46,7 @@ record CounterexampleSection(PageModel picture) {
       story(html, guarantee, around);
       around.forEach(
           each -> html.leaf("p", Wording.shortened(each, 1000), "class", "circumstance"));
-      orders(html, guarantee.graph());
+      orders(html, guarantee);
       evidence(html, guarantee);
       html.close();
     }
@@ -57,7 +62,16 @@ record CounterexampleSection(PageModel picture) {
   }
 
   private static void story(Html html, Guarantee guarantee, List<String> around) {
-    List<String> story = guarantee.story().stream().filter(each -> !around.contains(each)).toList();
+    List<String> all = guarantee.story().stream().filter(each -> !around.contains(each)).toList();
+    List<String> steps = all.stream().takeWhile(each -> !REMARK.matcher(each).lookingAt()).toList();
+    steps(html, guarantee, steps);
+    all.stream()
+        .skip(steps.size())
+        .limit(SHOWN_SENTENCES)
+        .forEach(each -> html.note(Wording.shortened(each, 1000)));
+  }
+
+  private static void steps(Html html, Guarantee guarantee, List<String> story) {
     if (story.isEmpty()) {
       html.leaf("p", guarantee.reason());
       return;
@@ -77,15 +91,19 @@ record CounterexampleSection(PageModel picture) {
   }
 
   /** Draws the graph, collapsed if large: the explanation already covers its last orders. */
-  private static void orders(Html html, FailureGraph graph) {
+  private static void orders(Html html, Guarantee guarantee) {
+    FailureGraph graph = guarantee.graph();
     if (graph.isEmpty()) {
       return;
     }
     html.open("details", "class", "orders");
-    if (graph.nodes().size() <= SHOWN_CONFIGURATIONS) {
+    // If the counterexample is no cycle, the graph shows a further anomaly with its own T1 and T2.
+    boolean other =
+        guarantee.story().stream().anyMatch(line -> line.startsWith("Also " + graph.title()));
+    if (!other && graph.nodes().size() <= SHOWN_CONFIGURATIONS) {
       html.with("open", "open");
     }
-    html.leaf("summary", "Show as a graph");
+    html.leaf("summary", other ? "Show another anomaly, a cycle, as a graph" : "Show as a graph");
     new GraphDiagram(graph).write(html);
     html.close();
   }

@@ -82,9 +82,9 @@ public record PageModel(
     return operation.hasLine(flagged::contains);
   }
 
-  /** The number of leadership periods seen. */
-  int leaders() {
-    return nodes.stream().mapToInt(node -> node.reigns().size()).sum();
+  /** The nodes that were seen as leader. */
+  List<String> leaders() {
+    return nodes.stream().filter(node -> !node.reigns().isEmpty()).map(NodeStory::name).toList();
   }
 
   /** The run's exit code, as documented for the command line. */

@@ -72,10 +72,7 @@ public record Section(String id, String title, Consumer<Html> content) {
   /** Each guarantee that was checked, worst first. */
   record GuaranteesSection(PageModel picture) {
     void write(Html html) {
-      List<Guarantee> worstFirst =
-          picture.input().guarantees().stream()
-              .sorted(Comparator.comparingInt(guarantee -> Wording.badness(guarantee.verdict())))
-              .toList();
+      List<Guarantee> worstFirst = picture.input().guarantees();
       if (worstFirst.isEmpty()) {
         html.note("No guarantee was checked.");
         return;

@@ -96,7 +96,7 @@ record VerdictSection(PageModel picture) {
     html.open("dl", "class", "facts");
     html.fact("Exit code", picture.exitCode() + (history.interrupted() ? " (interrupted)" : ""));
     if (picture.input().recorded()) {
-      html.fact("Operations", Wording.count(history.operations().size()));
+      operations(html);
       Map<String, String> said = picture.input().spec().settings();
       if (!said.containsKey(RecordedInput.TIMES)) {
         html.fact("Recorded over", Wording.lasting(history.end()));
@@ -104,9 +104,11 @@ record VerdictSection(PageModel picture) {
       said.forEach((heading, text) -> html.fact(heading, text));
     } else {
       html.fact("Seed", Long.toString(picture.input().spec().seed()));
-      html.fact("Operations", Wording.count(history.operations().size()));
+      operations(html);
       html.fact("Faults proven", proven + " of " + history.faults().size());
-      html.fact("Leaders seen", Integer.toString(picture.leaders()));
+      if (!picture.leaders().isEmpty()) {
+        html.fact("Leaders seen", String.join(", ", picture.leaders()));
+      }
       html.fact("Ran for", Wording.lasting(history.end()));
     }
     SystemLabel system = picture.input().system();
@@ -116,6 +118,12 @@ record VerdictSection(PageModel picture) {
     version(html, "assay", "Assay");
     version(html, ReportInput.JUDGE, "Checked by Assay");
     html.close();
+  }
+
+  private void operations(Html html) {
+    long failed = picture.exercised().stream().mapToLong(kind -> kind.total().fail()).sum();
+    String all = Wording.count(picture.history().operations().size());
+    html.fact("Operations", failed == 0 ? all : all + " (" + Wording.count(failed) + " failed)");
   }
 
   private void version(Html html, String name, String said) {

@@ -154,7 +154,7 @@ public final class Comparison {
   }
 
   private void faults() {
-    number("faults", "leaders seen", figures -> figures.run().findings().leaders());
+    number("faults", "leaders seen, once per epoch", figures -> figures.run().findings().leaders());
     for (String kind : names(RunFigures::faults)) {
       add("faults", kind, Unit.TEXT, figures -> tally(figures.faults().get(kind)));
     }

@@ -1,0 +1,94 @@
+package dev.assay.checker.judge;
+
+import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Arranges guarantees for a reader. JSON keeps the checkers' order and whole explanations. */
+public final class ReportOrder {
+  /** The most history entries in a counterexample that counts as short: ten operations. */
+  private static final int SHORT = 20;
+
+  private enum Rank {
+    SHORT_COUNTEREXAMPLE,
+    LONG_COUNTEREXAMPLE,
+    LIVENESS,
+    NO_COUNTEREXAMPLE,
+    /** Faults that missed the servers' traffic explain the other unknown verdicts. */
+    MISSED_TRAFFIC,
+    UNKNOWN,
+    VALID
+  }
+
+  private ReportOrder() {}
+
+  /** The guarantees, led by the one that gives the verdict its reason. Ties keep their order. */
+  public static List<Guarantee> of(List<Guarantee> guarantees) {
+    return guarantees.stream().sorted(Comparator.comparing(ReportOrder::rank)).toList();
+  }
+
+  /** The violated guarantees, in the order of {@link #of}. */
+  public static List<Guarantee> violations(List<Guarantee> guarantees) {
+    return of(guarantees).stream().filter(each -> each.verdict() == Verdict.INVALID).toList();
+  }
+
+  private static Rank rank(Guarantee guarantee) {
+    if (guarantee.verdict() == Verdict.VALID) {
+      return Rank.VALID;
+    }
+    if (guarantee.verdict() == Verdict.UNKNOWN) {
+      return guarantee.details().containsKey(MissedTraffic.DETAIL)
+          ? Rank.MISSED_TRAFFIC
+          : Rank.UNKNOWN;
+    }
+    if (guarantee.evidence().isEmpty()) {
+      return Rank.NO_COUNTEREXAMPLE;
+    }
+    if (Judge.LIVENESS.contains(guarantee.name())) {
+      return Rank.LIVENESS;
+    }
+    return guarantee.evidence().size() <= SHORT
+        ? Rank.SHORT_COUNTEREXAMPLE
+        : Rank.LONG_COUNTEREXAMPLE;
+  }
+
+  /**
+   * Like {@link #of}, for one continuous text: an explanation repeats neither its own reason, nor
+   * an earlier explanation, nor the faults and leader changes listed there. A counterexample keeps
+   * the steps that it shares with a different one.
+   */
+  public static List<Guarantee> withoutRepeats(List<Guarantee> guarantees) {
+    Map<List<String>, String> explained = new HashMap<>();
+    Set<String> circumstances = new HashSet<>();
+    List<Guarantee> all = new ArrayList<>();
+    for (Guarantee each : of(guarantees)) {
+      List<String> lines = new ArrayList<>(each.story());
+      lines.remove(each.reason());
+      String same =
+          lines.stream().allMatch(Circumstance::isSentence)
+              ? null
+              : explained.putIfAbsent(each.story(), each.name());
+      lines.removeIf(line -> Circumstance.isSentence(line) && !circumstances.add(line));
+      all.add(
+          new Guarantee(
+              each.name(),
+              each.verdict(),
+              each.anomaly(),
+              each.reason(),
+              same == null ? lines : List.of("The explanation is the same as for " + same + "."),
+              each.evidence(),
+              each.details(),
+              each.graph(),
+              each.known()));
+    }
+    return all;
+  }
+}
