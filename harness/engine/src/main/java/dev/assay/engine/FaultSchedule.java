@@ -9,12 +9,11 @@ import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.WrittenPlan.Step;
 import dev.assay.engine.backend.Backends;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,31 +86,39 @@ public final class FaultSchedule {
 
   /** Reads a file; throws {@link UsageException} with the line number if it is malformed. */
   public static FaultSchedule read(Path file) {
-    byte[] bytes =
-        NoInputException.unlessRead(
-            file,
-            () -> {
-              try (InputStream in = Files.newInputStream(file)) {
-                return in.readNBytes(MOST_BYTES + 1);
-              }
-            });
-    UsageException.refuse(bytes.length > MOST_BYTES, file + ": a schedule must not exceed 64 KiB");
-    FaultSchedule schedule = parse(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+    FaultSchedule schedule = parse(file.toString(), text(file));
     UsageException.refuse(
         schedule.keys.isEmpty() && schedule.steps.isEmpty(),
         file + " contains no schedule (see docs/explore.md)");
     return schedule;
   }
 
+  private static TextFile text(Path file) {
+    try {
+      return TextFile.read(file, MOST_BYTES);
+    } catch (IOException unreadable) {
+      throw NoInputException.of(file, unreadable);
+    } catch (IllegalArgumentException large) {
+      throw new UsageException(file + ": a schedule must not exceed 64 KiB");
+    }
+  }
+
   /** Like {@link #read}; {@code name} identifies the text in messages. */
   public static FaultSchedule parse(String name, String text) {
+    return parse(name, TextFile.of(text));
+  }
+
+  private static FaultSchedule parse(String name, TextFile text) {
     FaultSchedule schedule = new FaultSchedule();
-    List<String> lines = text.lines().toList();
+    List<String> lines = text.plainLines();
     for (int at = 0; at < lines.size(); at++) {
+      String line = lines.get(at).replaceFirst("(?s)#.*", "");
       try {
-        schedule.add(lines.get(at).replaceFirst("(?s)#.*", "").strip());
+        text.requireDecoded(line);
+        schedule.add(line.strip());
       } catch (IllegalArgumentException wrong) {
-        throw new UsageException("%s, line %d: %s".formatted(name, at + 1, wrong.getMessage()));
+        throw new UsageException(
+            "%s, line %d: %s%s".formatted(name, at + 1, wrong.getMessage(), TextFile.hint(line)));
       }
     }
     return schedule;
@@ -139,7 +146,7 @@ public final class FaultSchedule {
         forms.put(
             name,
             switch (usual) {
-              case Long _ -> "-?\\d{1,9}";
+              case Long _ -> numberForm(name);
               case Boolean _ -> "true|false";
               default -> "write|sync";
             }));
@@ -164,6 +171,16 @@ public final class FaultSchedule {
     return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
   }
 
+  private static String numberForm(String parameter) {
+    return switch (parameter) {
+      case "offsetMillis", "file" -> "-?\\d{1,9}";
+      case "lossPercent" -> "\\d{1,2}|100";
+      case "millionths" -> "\\d{1,6}|1000000";
+      case "bit" -> "[0-7]";
+      default -> "\\d{1,9}";
+    };
+  }
+
   /** Draws the kind-specific parameters of a fault, such as the length of a delay. */
   public static Map<String, Object> figures(FaultKind kind, RandomGenerator random) {
     Map<String, Object> drawn = Parameters.draw(kind, List.of("n1", "n2", "n3"), random);
@@ -175,6 +192,7 @@ public final class FaultSchedule {
       String what, Map<String, String> forms, String name, List<String> values) {
     require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
     String hint = ROLE.equals(forms.get(name)) ? "use leader, f1, n1, ..." : "see docs/explore.md";
+    require(!values.isEmpty(), name + " has no value");
     for (String value : values) {
       require(
           value.matches(forms.getOrDefault(name, "")),

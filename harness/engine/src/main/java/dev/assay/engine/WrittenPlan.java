@@ -59,7 +59,10 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     for (int i = 3; i < words.length; i++) {
       int equals = words[i].indexOf('=');
       Arguments.refuse(equals < 1, "a parameter must be name=value, not " + words[i]);
-      parameters.put(words[i].substring(0, equals), value(words[i].substring(equals + 1)));
+      String name = words[i].substring(0, equals);
+      Object value = value(words[i].substring(equals + 1));
+      Object earlier = parameters.put(name, value);
+      Arguments.refuse(earlier != null && !earlier.equals(value), name + " is given twice");
     }
     return new Step(words[0], number(words[1]), number(words[2]), parameters);
   }

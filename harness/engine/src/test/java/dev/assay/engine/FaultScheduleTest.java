@@ -1,13 +1,19 @@
 package dev.assay.engine;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +52,12 @@ class FaultScheduleTest {
           disk-slow 1 1 at=read:x | is not a valid value for at
           disk-slow 1 1 after=write:x | after= needs at=
           delay 1 1 delayMillis=long | is not a valid value for delayMillis
+          kill 1 1 roles=f1 roles=f2 | roles is given twice
+          kill 1 1 roles=+ | roles has no value
+          delay 1 1 delayMillis=-5 | is not a valid value for delayMillis
+          loss 1 1 lossPercent=101 | is not a valid value for lossPercent
+          bit-flip 1 1 bit=8 | is not a valid value for bit
+          power–loss 1 1 | column 6 has the character U+2013, EN DASH
           nodes=0 | is not a valid value for nodes
           rate=2 | given twice
           speed=3 | unknown key
@@ -67,5 +79,30 @@ class FaultScheduleTest {
   void aNodeThatDoesNotExistIsRefusedBeforeTheRun(String text) {
     assertThatThrownBy(() -> FaultSchedule.parse("s", text).on(RunRequest.DEFAULTS))
         .isInstanceOf(UsageException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void theEncodingAndTheKindOfSpacesDoNotMatter(Charset charset, @TempDir Path folder)
+      throws IOException {
+    String clean = "millis=900\nkill 100 500 roles=f1\n";
+    String saved =
+        Character.toString(0xfeff) + clean.replace(' ', (char) 0xa0).replace("\n", "\r\n");
+    Path file = Files.write(folder.resolve("s"), saved.getBytes(charset));
+    assertThat(FaultSchedule.read(file).on(RunRequest.DEFAULTS))
+        .isEqualTo(FaultSchedule.parse("s", clean).on(RunRequest.DEFAULTS));
+  }
+
+  @Test
+  void anotherEncodingIsAcceptedOnlyInComments(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("s"), "rate=5 # café\nworkload=café", ISO_8859_1);
+    assertThatThrownBy(() -> FaultSchedule.read(file))
+        .hasMessageContaining("line 2: the text is not valid UTF-8");
+  }
+
+  @Test
+  void aParameterMayBeRepeatedWithTheSameValue() {
+    assertThat(FaultSchedule.parse("s", "kill 1 1 roles=f1 roles=f1").kinds())
+        .containsExactly("kill");
   }
 }

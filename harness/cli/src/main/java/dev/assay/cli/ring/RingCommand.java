@@ -4,6 +4,7 @@ import static dev.assay.engine.UsageException.refuse;
 
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
+import dev.assay.core.run.TextFile;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
@@ -13,7 +14,6 @@ import dev.assay.ring.view.Movement;
 import dev.assay.ring.view.View;
 import dev.assay.ring.view.ViewText;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +41,8 @@ import picocli.CommandLine.Parameters;
       RingLoadCommand.class
     })
 public final class RingCommand extends Subcommand.WithJson {
+  private static final int MOST_VIEW_BYTES = 16 << 20;
+
   @Option(names = "--ensembles", split = ",", paramLabel = "NAME[=WEIGHT]")
   private List<String> ensembles = List.of();
 
@@ -94,7 +96,8 @@ public final class RingCommand extends Subcommand.WithJson {
   }
 
   private static View read(Path file) {
-    return NoInputException.unlessRead(file, () -> ViewText.read(Files.readString(file)));
+    return NoInputException.unlessRead(
+        file, () -> ViewText.read(TextFile.read(file, MOST_VIEW_BYTES).text()));
   }
 
   /** Checks the value of {@code --at}. */

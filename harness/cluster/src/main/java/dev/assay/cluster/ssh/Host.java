@@ -1,6 +1,7 @@
 package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.TextFile;
 import java.net.InetAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +19,10 @@ public record Host(String name, String address) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "--hosts takes [USER@]HOST or [USER@]HOST=IPV4-ADDRESS, not '" + text + "'");
+          "--hosts takes [USER@]HOST or [USER@]HOST=IPV4-ADDRESS, not '"
+              + text
+              + "'"
+              + TextFile.hint(text));
     }
     String address = parts.group(2);
     return new Host(

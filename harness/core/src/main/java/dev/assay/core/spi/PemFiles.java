@@ -1,10 +1,10 @@
 package dev.assay.core.spi;
 
 import dev.assay.core.run.Arguments;
+import dev.assay.core.run.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,13 +44,16 @@ final class PemFiles {
     try {
       Path path = Path.of(file);
       if (Files.isRegularFile(path) && Files.size(path) <= MOST_BYTES) {
-        return Files.readString(path, StandardCharsets.UTF_8);
+        TextFile content = TextFile.read(path, MOST_BYTES);
+        if (!content.lossy()) {
+          return content.text();
+        }
       }
     } catch (IOException _) {
       // Reported below.
     }
     throw new IllegalArgumentException(
-        "--connect " + option + "=FILE must name a readable text file");
+        "--connect " + option + "=FILE must name a readable text file in UTF-8");
   }
 
   /** Trusts the certificates of the file; without a file, the JDK's authorities. */

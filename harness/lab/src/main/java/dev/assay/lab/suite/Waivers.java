@@ -3,12 +3,12 @@ package dev.assay.lab.suite;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TextFile;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.RunFindings;
 import dev.assay.workloads.Workloads;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -34,25 +34,32 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       "expected: workload | system | guarantee | anomaly | yyyy-mm-dd | reason";
   private static final int FIELDS = 6;
   private static final int MOST = 1_000;
+  private static final int MOST_BYTES = 1 << 20;
 
   /** Reads a file; throws {@link NoInputException} if it is unreadable or malformed. */
   public static Waivers read(Path file) {
     LocalDate today = LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
     return NoInputException.unlessRead(
-        file, () -> parse(Files.readAllLines(file), Workloads.all(), today));
+        file, () -> parse(TextFile.read(file, MOST_BYTES), Workloads.all(), today));
   }
 
   /**
    * Parses a file's lines; {@code today} is in UTC. A malformed line throws {@link
    * IllegalArgumentException} with a message that starts with its number and names the fix.
    */
-  public static Waivers parse(List<String> lines, Collection<String> workloads, LocalDate today) {
+  public static Waivers parse(TextFile file, Collection<String> workloads, LocalDate today) {
+    List<String> lines = file.plainLines();
     List<Waiver> live = new ArrayList<>();
     List<Waiver> expired = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String text = lines.get(i).strip();
       if (text.isEmpty() || text.startsWith("#")) {
         continue;
+      }
+      try {
+        file.requireDecoded(text);
+      } catch (IllegalArgumentException encoding) {
+        throw wrong(i + 1, String.valueOf(encoding.getMessage()));
       }
       Waiver waiver = waiver(i + 1, text, workloads);
       (waiver.until().isBefore(today) ? expired : live).add(waiver);
@@ -66,7 +73,9 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   private static Waiver waiver(int line, String text, Collection<String> workloads) {
     String[] fields = text.split("\\|", FIELDS);
     if (fields.length < FIELDS) {
-      throw wrong(line, "only %d of %d fields; %s".formatted(fields.length, FIELDS, FORM));
+      throw wrong(
+          line,
+          "only %d of %d fields; %s".formatted(fields.length, FIELDS, FORM) + TextFile.hint(text));
     }
     for (int i = 0; i < FIELDS; i++) {
       fields[i] = fields[i].strip();

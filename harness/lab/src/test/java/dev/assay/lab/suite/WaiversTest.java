@@ -1,16 +1,24 @@
 package dev.assay.lab.suite;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.TextFile;
 import dev.assay.engine.ChosenRun;
 import dev.assay.lab.suite.Waivers.Waiver;
 import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +43,21 @@ final class WaiversTest {
                 "stale",
                 LocalDate.of(2027, 3, 31),
                 "issue 7 | and 8"));
+  }
+
+  @Test
+  void aFileIsReadHoweverItWasSavedOrTheCauseIsNamed(@TempDir Path folder) throws IOException {
+    String line = "set | reference | durable | * | 9999-01-01 | café";
+    String saved = Character.toString(0xfeff) + line.replace(' ', (char) 0xa0) + "\r\n";
+    Path file = folder.resolve("waivers");
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      assertThat(Waivers.read(Files.write(file, saved.getBytes(charset)))).isEqualTo(parsed(line));
+    }
+    Files.writeString(file, "# café\n" + line, ISO_8859_1);
+    assertThatThrownBy(() -> Waivers.read(file))
+        .hasMessageContaining("line 2: the text is not valid UTF-8");
+    Files.writeString(file, "#".repeat(2 << 20));
+    assertThatThrownBy(() -> Waivers.read(file)).hasMessageContaining("larger than 1024 KiB");
   }
 
   @Test
@@ -101,6 +124,6 @@ final class WaiversTest {
   }
 
   private static Waivers parsed(String... lines) {
-    return Waivers.parse(List.of(lines), List.of("register", "set"), TODAY);
+    return Waivers.parse(TextFile.of(String.join("\n", lines)), List.of("register", "set"), TODAY);
   }
 }

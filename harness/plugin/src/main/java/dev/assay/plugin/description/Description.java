@@ -64,27 +64,28 @@ public final class Description {
 
   /** Throws {@link IllegalArgumentException}, with file and line, for a mistake in the file. */
   public static Description read(Path file) throws IOException {
-    return new Description(YamlValue.read(file).withKeys(KEYS));
+    return new Description(YamlFile.read(file).withKeys(KEYS));
   }
 
   private Description(YamlValue top) {
     name = top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
     port = top.get("port").integer(1, 65_535);
     placeholders = new Placeholders(top, port);
-    Set<String> global = placeholders.global(Map.of()).keySet();
+    Map<String, String> global = placeholders.global(Map.of());
     Map<String, String> node = placeholders.withoutCluster(Map.of());
     Set<String> known = node.keySet();
     command = top.get("command").optional(value -> Template.script(value, known));
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
     top.require(command.isPresent() || image.isPresent(), "command or image is missing");
-    arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), known));
+    arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
-    environment = templates(top.get("environment"), "[A-Za-z_]\\w*", "a variable's name", known);
+    environment = templates(top.get("environment"), "[A-Za-z_]\\w*", "a variable's name", node);
     files =
-        templates(top.get("files"), RELATIVE_PATH, "a relative path in the node's folder", known);
+        templates(top.get("files"), RELATIVE_PATH, "a relative path in the node's folder", node);
     top.get("version")
-        .optional(value -> new Hook("version", Template.script(value, global), INIT_TIMEOUT))
+        .optional(
+            value -> new Hook("version", Template.script(value, global.keySet()), INIT_TIMEOUT))
         .ifPresent(hook -> hooks.put(hook.name(), hook));
     readHooks(top.get("hooks").withKeys("init ready leader leave join members"), node);
     YamlValue client = top.get("client").withKeys("program protocol follows");
@@ -104,7 +105,7 @@ public final class Description {
   }
 
   private static Map<String, Template> templates(
-      YamlValue map, String keyPattern, String keyForm, Set<String> known) {
+      YamlValue map, String keyPattern, String keyForm, Map<String, String> known) {
     return map.map(keyPattern, keyForm, value -> Template.of(value, value.scalar(), known));
   }
 

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The placeholders of a description, and their values. */
@@ -45,11 +43,10 @@ final class Placeholders {
   private record NodeList(Template each, String separator, boolean self) {}
 
   Placeholders(YamlValue top, int port) {
-    this.here = top.file().toAbsolutePath().normalize().resolveSibling("");
+    this.here = top.file().path.toAbsolutePath().normalize().resolveSibling("");
     this.port = port;
     this.settings = top.get("settings").map(KEY, KEY_FORM, Placeholders::setting);
-    Set<String> ofEach = new TreeSet<>(global(Map.of()).keySet());
-    ofEach.addAll(node(NO_NODE, "n1").keySet());
+    Map<String, String> ofEach = node(NO_NODE, "n1");
     this.lists = top.get("lists").map(KEY, KEY_FORM, list -> list(list, ofEach));
   }
 
@@ -58,7 +55,7 @@ final class Placeholders {
         value.isList() ? value.list(YamlValue::scalar) : List.of(value.scalar()), value.isList());
   }
 
-  private static NodeList list(YamlValue list, Set<String> known) {
+  private static NodeList list(YamlValue list, Map<String, String> known) {
     if (!list.isMapping()) {
       return new NodeList(Template.of(list, list.text(), known), ",", true);
     }

@@ -4,6 +4,7 @@ import dev.assay.checker.KnownNames;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -14,17 +15,31 @@ import java.util.regex.Pattern;
 record Template(String text) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\\\\\{\\{|\\{\\{ *([A-Za-z][\\w.-]*) *}}");
+  private static final int MOST_LEVELS = 1_000;
   private static final Pattern NUMERIC = Pattern.compile("(member\\.)?(number|index)|port|nodes");
 
-  static Template of(YamlValue value, String text, Collection<String> known) {
-    PLACEHOLDER
-        .matcher(text)
-        .results()
-        .map(found -> found.group(1))
-        .filter(Objects::nonNull)
-        .forEach(name ->
-            value.require(known.contains(name), KnownNames.unknown("placeholder", name, known)));
+  /** The example {@code values} of the placeholders count towards the file's size limit. */
+  static Template of(YamlValue value, String text, Map<String, String> values) {
+    for (String name : placeholders(value, text, values.keySet())) {
+      value.file().count(value.line(), values.getOrDefault(name, "").length());
+    }
     return new Template(text);
+  }
+
+  private static List<String> placeholders(YamlValue value, String text, Collection<String> known) {
+    List<String> names =
+        PLACEHOLDER
+            .matcher(text)
+            .results()
+            .map(found -> found.group(1))
+            .filter(Objects::nonNull)
+            .toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw value.wrong(KnownNames.unknown("placeholder", name, known));
+      }
+    }
+    return names;
   }
 
   String fill(Map<String, String> values) {
@@ -46,7 +61,8 @@ record Template(String text) {
    * is ever part of the script, so a quoting mistake cannot turn a value into syntax.
    */
   static String script(YamlValue value, Collection<String> known) {
-    String text = of(value, value.text(), known).text;
+    String text = value.text();
+    var _ = placeholders(value, text, known);
     StringBuilder script = new StringBuilder("cd \"$ASSAY_HERE\" || exit\n");
     Quoting quoting = new Quoting();
     Matcher found = PLACEHOLDER.matcher(text);
@@ -56,6 +72,8 @@ record Template(String text) {
         at = found.end();
       } else {
         int next = Math.min(text.length(), at + quoting.advance(text, at));
+        value.require(
+            quoting.open.size() <= MOST_LEVELS, "more than 1,000 open parentheses and quotes");
         script.append(text, at, next);
         at = next;
       }

@@ -1,12 +1,6 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.KnownNames;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,10 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -31,36 +21,14 @@ import org.yaml.snakeyaml.nodes.Tag;
  * (of the enclosing key if absent). Each accessor checks the type, and throws {@link
  * IllegalArgumentException} with the file and line. No objects are constructed from tags.
  */
-record YamlValue(Path file, String path, int line, @Nullable Node node) {
-  private static final int MOST_BYTES = 256 << 10;
-  private static final int MOST_ALIASES = 20;
-  private static final List<Tag> SCALARS = List.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL);
-
-  static YamlValue read(Path file) throws IOException {
-    YamlValue top = new YamlValue(file, "", 1, null);
-    byte[] bytes;
-    try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(MOST_BYTES + 1);
-    }
-    top.require(bytes.length <= MOST_BYTES, "the file is larger than 256 KiB");
-    LoaderOptions limits = new LoaderOptions();
-    limits.setMaxAliasesForCollections(MOST_ALIASES);
-    try {
-      String text = new String(bytes, StandardCharsets.UTF_8);
-      return new YamlValue(file, "", 1, new Yaml(limits).compose(new StringReader(text)));
-    } catch (MarkedYAMLException e) {
-      throw new YamlValue(file, "", e.getProblemMark().getLine() + 1, null)
-          .wrong(
-              "not YAML: %s; check indentation, and quote values that contain ': ' or begin '{{'"
-                  .formatted(e.getProblem()));
-    } catch (YAMLException e) {
-      throw top.wrong("not usable as YAML: " + e.getMessage());
-    }
-  }
+record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
+  private static final String MERGE = "<<";
+  private static final int LONGEST_KEY = 1_024;
+  private static final List<Tag> SCALARS =
+      List.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.TIMESTAMP);
 
   IllegalArgumentException wrong(String what) {
-    return new IllegalArgumentException(
-        "%s:%d: %s%s".formatted(file, line, path.isEmpty() ? "" : path + ": ", what));
+    return file.wrong(line, path.isEmpty() ? what : path + ": " + what);
   }
 
   void require(boolean holds, String otherwise) {
@@ -97,7 +65,7 @@ record YamlValue(Path file, String path, int line, @Nullable Node node) {
     return present() ? Optional.of(read.apply(this)) : Optional.empty();
   }
 
-  /** The entries of a mapping, in order; none if it is absent. */
+  /** The entries of a mapping, then those that its merge key adds; none if it is absent. */
   private Map<String, YamlValue> entries() {
     if (present() && !isMapping()) {
       throw expected("a mapping (KEY: VALUE)");
@@ -105,9 +73,20 @@ record YamlValue(Path file, String path, int line, @Nullable Node node) {
     Map<String, YamlValue> entries = new LinkedHashMap<>();
     for (NodeTuple entry :
         node instanceof MappingNode map ? map.getValue() : List.<NodeTuple>of()) {
-      String key = element(entry.getKeyNode()).scalar();
-      YamlValue value = child(key, element(entry.getKeyNode()).line, entry.getValueNode());
+      YamlValue name = element(entry.getKeyNode());
+      boolean merges = entry.getKeyNode().getTag().equals(Tag.MERGE);
+      String key = merges ? MERGE : name.scalar();
+      name.require(key.length() <= LONGEST_KEY, "a key is longer than 1,024 characters");
+      YamlValue value = child(key, name.line, entry.getValueNode());
       value.require(entries.put(key, value) == null, "the key appears twice");
+    }
+    YamlValue merge = entries.remove(MERGE);
+    if (merge != null) {
+      for (YamlValue source : merge.isList() ? merge.list(each -> each) : List.of(merge)) {
+        source
+            .entries()
+            .forEach((key, value) -> entries.putIfAbsent(key, child(key, value.line, value.node)));
+      }
     }
     return entries;
   }
@@ -186,12 +165,13 @@ record YamlValue(Path file, String path, int line, @Nullable Node node) {
   }
 
   boolean bool() {
-    return Boolean.parseBoolean(matching(List.of(Tag.BOOL), "(?i)true|false", "true or false"));
+    return Boolean.parseBoolean(
+        matching(List.of(Tag.BOOL, Tag.STR), "(?i)true|false", "true or false"));
   }
 
   int integer(int least, int most) {
     String type = "a whole number from %d to %d".formatted(least, most);
-    int number = Integer.parseInt(matching(List.of(Tag.INT), "0|[1-9]\\d{0,8}", type));
+    int number = Integer.parseInt(matching(List.of(Tag.INT, Tag.STR), "0|[1-9]\\d{0,8}", type));
     if (number < least || number > most) {
       throw expected(type);
     }

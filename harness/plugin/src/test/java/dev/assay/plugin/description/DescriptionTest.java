@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -8,14 +9,17 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,6 +56,7 @@ final class DescriptionTest {
   private static final String VALUES =
       """
       ["text", "Two Words", "", "5s", "0s", "none", "etcd", "node", 0, 5, 10, 501, 70000, -1, 1.5,
+       "0", "5", "500", "501", "65535", "65536", "false",
        true, null, [], ["text"], ["set"], ["kill"], [5], [[]], {}, {"a": "b"}, {"A b": "c"},
        {"../a": "b"}, {"run": "a"}, {"each": "a"}, {"protocol": "etcd"},
        {"protocol": "etcd", "program": "a"}, {"protocol": "etcd", "follows": "node"}]
@@ -87,7 +92,11 @@ final class DescriptionTest {
           image: {{set.a}}:1 | :5: not YAML
           defaults: {workloads: [regster]} | (did you mean register?)
           version: !!java.net.URL [a] | :5: not YAML: Global tag is not allowed
-          files: &a {b: *a} | :5: files.b: expected text or a number, not a mapping
+          files: &a {b: *a} | :5: an alias refers to itself
+          hooks: &a {<<: *a} | :5: an alias refers to itself
+          hooks: {<<: a} | :5: hooks.<<: expected a mapping
+          hooks: {<<: {redy: a}} | :5: hooks: unknown key redy
+          ``` | (remove the Markdown code fence)
           """)
   void aMistakeIsReportedWithFileAndLine(String added, String message) {
     assertThatIllegalArgumentException()
@@ -108,6 +117,71 @@ final class DescriptionTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("a: &a [x]\nb: [" + "*a,".repeat(30) + "]"))
         .withMessageContaining("aliases");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void everyUnicodeEncodingAndLineEndingGivesTheSameText(Charset charset) throws IOException {
+    for (String mark : List.of("", Character.toString(0xfeff))) {
+      for (String ending : List.of("\n", "\r\n", "\r")) {
+        String text = mark + (LEAST + "files:\n  a: |\n    café\n    😀\n").replace("\n", ending);
+        Path file = Files.write(folder.resolve("assay.yaml"), text.getBytes(charset));
+        assertThat(Description.read(file).files).containsEntry("a", new Template("café\n😀\n"));
+      }
+    }
+  }
+
+  @Test
+  void anotherEncodingIsAcceptedOnlyInComments() throws IOException {
+    Path file = Files.writeString(folder.resolve("assay.yaml"), LEAST + "# café", ISO_8859_1);
+    assertThat(Description.read(file).name).isEqualTo("a");
+    Files.writeString(file, LEAST + "version: echo café", ISO_8859_1);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Description.read(file))
+        .withMessageContaining(":5: the text is not valid UTF-8");
+  }
+
+  @Test
+  void anInvisibleCharacterIsNamedWithItsLine() {
+    String space = Character.toString(0xa0);
+    refused(LEAST.replace("name: ", "name:" + space), ":1: ", "column 6", "NO-BREAK SPACE");
+    refused(LEAST.replace("port: ", "port:" + space), ":2: ", "NO-BREAK SPACE");
+    refused(LEAST + "hooks:\n" + space + "ready: a", ":6: ", "NO-BREAK SPACE");
+    refused(LEAST + "version: a\0", ":5: ", "U+0000");
+  }
+
+  @Test
+  void ownKeysOverrideMergedOnesAndEarlierMergesOverrideLaterOnes() throws IOException {
+    String merged = "files: &f {A: 1, B: 1}\nenvironment: {<<: [*f, {B: 2, C: 2}], A: 3}";
+    assertThat(read(LEAST + merged).environment)
+        .isEqualTo(Map.of("A", new Template("3"), "B", new Template("1"), "C", new Template("2")));
+  }
+
+  @Test
+  void numbersAndBooleansMayBeQuotedAndDatesNeedNotBe() throws IOException {
+    String more = "claims: {keeps-data: 'false'}\nfiles: {day: 2026-01-31}";
+    Description quoted = read(LEAST.replace("port: 1", "port: '80'") + more);
+    assertThat(quoted.port).isEqualTo(80);
+    assertThat(quoted.claims.keepsData()).isFalse();
+    assertThat(quoted.files).containsEntry("day", new Template("2026-01-31"));
+  }
+
+  @Test
+  void limitsApplyToTheExpandedContent() {
+    String large = LEAST + "settings:\n  a: &a " + "z".repeat(50_000) + "\n";
+    refused(large + "  b: [" + "*a,".repeat(100) + "]", "4 million characters");
+    refused(large + "lists: {b: '" + "{{set.a}}".repeat(100) + "'}", "4 million characters");
+    String list = "lists: {b: '" + "{{set.a}}".repeat(10) + "'}\n";
+    refused(large + list + "files: {c: '" + "{{list.b}}".repeat(10) + "'}", ":8: ", "4 million");
+    refused(LEAST + "settings: {a: &a [" + "1,".repeat(3_000) + "], b: *a}", "5,000 keys");
+    refused(LEAST + "files:\n  ? " + "a/".repeat(50_000) + "a\n  : b", "a key is longer");
+    refused(LEAST + "version: a" + "(".repeat(2_000), "open parentheses");
+  }
+
+  private void refused(String text, String... messages) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(text))
+        .withMessageContainingAll(messages);
   }
 
   private static ObjectNode json(String yaml) {
