@@ -99,7 +99,8 @@ public final class ModelCheckers {
    */
   public static Optional<Checker> of(String model, ModelSettings settings) {
     return Optional.ofNullable(ALL.get(model))
-        .map(checker -> IgnoredResults.of(model, settings, checker.apply(settings)));
+        .map(checker -> IgnoredResults.of(model, settings, checker.apply(settings)))
+        .map(checker -> UnrelatedOperations.of(model, checker));
   }
 
   private static RegisterModel register(ModelSettings settings) {

@@ -9,6 +9,7 @@ import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
@@ -311,8 +312,12 @@ public final class CheckCommand extends Subcommand.WithJson {
       RecordedHistory recorded = HistoryFiles.recorded(in, form);
       // A lone log is read as porcupine reads it, but a store's history.txt is Jepsen's.
       boolean jepsens = used.ofFolder() && recorded.meaning() == Meaning.PORCUPINE;
+      History history = recorded.history();
+      if (used.ofFolder() && used.subject().equals("kafka")) {
+        history = PollResults.completed(history, file);
+      }
       return new RecordedHistory(
-          used.splitsKeys() ? Independent.split(recorded.history()) : recorded.history(),
+          used.splitsKeys() ? Independent.split(history) : history,
           jepsens ? Meaning.JEPSEN : recorded.meaning());
     } catch (IOException | RuntimeException unreadable) {
       throw NoInputException.of(file, unreadable);

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,28 +87,40 @@ record HistoryStart(List<Entry> entries) {
 
   private List<String> candidates(Set<String> names) {
     Set<String> steps = steps();
-    if (any(names, "send", "poll") || any(steps, "send", "poll")) {
+    if (any(steps, "send", "poll")) {
       return List.of("kafka");
     } else if (steps.contains("append")) {
       return List.of("list-append");
     } else if (any(steps, "r", "w", "read", "write")) {
       return List.of("rw-register", "multi-register");
-    } else if (any(names, "create", "exists", "children")) {
-      return List.of("znodes");
-    } else if (any(names, "enqueue", "dequeue", "drain")) {
-      return List.of("queue", "unordered-queue", "total-queue");
-    } else if (any(names, "acquire", "release")) {
-      return List.of("mutex", "owned-mutex", "reentrant-mutex", "fenced-mutex");
-    } else if (any(names, "cas", "write")) {
-      return names.contains("cas") ? List.of("cas-register") : List.of("register", "cas-register");
-    } else if (any(names, "put", "append")) {
-      return List.of("kv");
-    } else if (any(names, "add", "increase")) {
-      return setsOrCounters();
-    } else if (names.contains("broadcast")) {
-      return List.of("set-full");
     }
-    return names.contains("generate") ? List.of("unique-ids") : List.of();
+    // Tests mix in other operations, so the family that has most of the lines wins.
+    return Stream.of(
+            new Family("create exists children", "get set delete", List.of("znodes")),
+            new Family(
+                "enqueue dequeue drain", "", List.of("queue", "unordered-queue", "total-queue")),
+            new Family(
+                "acquire release",
+                "",
+                List.of("mutex", "owned-mutex", "reentrant-mutex", "fenced-mutex")),
+            new Family("cas", "read write", List.of("cas-register")),
+            new Family("write", "read", List.of("register", "cas-register")),
+            new Family("put append", "get", List.of("kv")),
+            new Family("add increase", "read", setsOrCounters()),
+            new Family("broadcast", "read", List.of("set-full")),
+            new Family("generate", "", List.of("unique-ids")))
+        .filter(family -> any(names, family.typical().split(" ")))
+        .max(Comparator.comparingLong(this::linesOf))
+        .map(Family::models)
+        .orElse(List.of());
+  }
+
+  /** Models, the operations that indicate them, and their other operations. */
+  private record Family(String typical, String others, List<String> models) {}
+
+  private long linesOf(Family family) {
+    List<String> all = List.of((family.typical() + " " + family.others()).split(" "));
+    return ofClients().filter(entry -> all.contains(entry.f())).count();
   }
 
   /** Both have adds and reads, so the result of a read decides. */
@@ -116,7 +129,8 @@ record HistoryStart(List<Entry> entries) {
         .filter(entry -> entry.type() == EntryType.OK && entry.f().equals("read"))
         .flatMap(entry -> present(entry.value()))
         .findFirst()
-        .map(read -> read instanceof List<?> pair && paired() ? pair.getLast() : read)
+        .map(read ->
+            read instanceof List<?> pair && !pair.isEmpty() && paired() ? pair.getLast() : read)
         .map(read ->
             read instanceof Number ? List.of("counter", "pn-counter") : List.of("set", "set-full"))
         .orElse(List.of("set", "set-full", "counter", "pn-counter"));
@@ -150,7 +164,7 @@ record HistoryStart(List<Entry> entries) {
   private Set<String> steps() {
     boolean paired = paired();
     return ofClients()
-        .filter(entry -> entry.type() == EntryType.INVOKE || entry.f().equals("txn"))
+        .filter(entry -> entry.type() == EntryType.INVOKE || entry.f().matches("txn|send|poll"))
         .flatMap(entry -> elements(entry.value()))
         .flatMap(element -> paired ? elements(element) : Stream.of(element))
         .flatMap(step -> elements(step).limit(1))

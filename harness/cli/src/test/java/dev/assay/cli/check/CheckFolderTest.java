@@ -263,4 +263,94 @@ final class CheckFolderTest {
     assay("check", "--model", "list-append", "--consistency", "PRAM", "h.edn")
         .isOneLine(ExitCode.USAGE, "single objects");
   }
+
+  private Result check(String model, String history) throws IOException {
+    return assay("check", "--model", model, Files.writeString(store.resolve("h.edn"), history));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unique-ids, generate, generate, 2, 1",
+    "total-queue, enqueue, drain, [1], []",
+    "unordered-queue, enqueue, drain, [1], []",
+    "queue, enqueue, drain, [1], []",
+    "set, add, read, [1], []",
+    "set-full, add, read, [1], []",
+    "counter, add, read, 1, 0",
+    "pn-counter, add, read, 1 :final? true, 0 :final? true",
+  })
+  void unrelatedOperationsAreSkippedAndNamed(
+      String model, String change, String read, String good, String bad) throws IOException {
+    String start =
+        ok("connect", ":a", ":a") + ok(read.equals("read") ? read : "size", "nil", "nil");
+    String others = start + ok(change, "1", "1") + ok("size", "nil", "1");
+    String note = "Skipped operations: connect, size.";
+    check(model, others + ok(read, "nil", good)).is(ExitCode.VALID, note);
+    check(model, others + ok(read, "nil", bad)).is(ExitCode.INVALID, note);
+    check(model, ok("connect", "1", "1")).is(ExitCode.UNKNOWN, "unknown operation connect");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"poll, 1", "purgeQueue, nil", "grab, {:body 1}"})
+  void anOperationThatMayHaveTakenTheElementRaisesNoFalseAlarm(String f, String result)
+      throws IOException {
+    check("total-queue", ok("enqueue", "1", "1") + ok(f, "nil", result) + ok("drain", "nil", "[]"))
+        .is(ExitCode.UNKNOWN, "unknown operation " + f);
+  }
+
+  @Test
+  void aReadWithAnotherNameIsNotSkipped() throws IOException {
+    check(
+            "set-full",
+            ok("add", "1", "1") + ok("read", "nil", "[1]") + ok("final-read", "nil", "[]"))
+        .is(ExitCode.UNKNOWN, "unknown operation final-read");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"poll", "send", "create"})
+  void oneOperationOfAnotherModelDoesNotDecideTheSuggestion(String f) throws IOException {
+    String history = ok(f, "nil", "1") + ok("enqueue", "1", "1") + ok("dequeue", "nil", "1");
+    assay("check", Files.writeString(store.resolve("h.edn"), history))
+        .isOneLine(ExitCode.USAGE, "try --model queue|");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8, [[0 7] [1 8]], 0, 1 of 1 missing poll results",
+    "8, [[1 8]], 1, lost-write",
+    "8, [[0 7] ...], 2, 0 of 1 missing poll results",
+    "8, [[0 7, 2, cannot supply",
+    "9, [[0 7] [1 8]], 2, it lists other operations",
+  })
+  void missingPollResultsAreTakenFromAMatchingTextHistory(
+      String sent, String polled, int code, String message) throws IOException {
+    String sends = ok("send", "[[:send 1 7] [:send 1 8]]", "[[:send 1 [0 7]] [:send 1 [1 8]]]");
+    write("kafka", EARLY, "history.edn", sends + ok("poll", "[[:poll]]", "[[:poll]]"));
+    String text =
+        """
+        0\t:invoke\t:send\t[[:send 1 7] [:send 1 %1$s]]
+        :nemesis\t:info\t:kill\tnil
+        0\t:ok\t:send\t[[:send 1 [0 7]] [:send 1 [1 %1$s]]]
+        0\t:invoke\t:poll\t[[:poll]]
+        0\t:ok\t:poll\t[[:poll {1 %2$s}]]
+        """
+            .formatted(sent, polled);
+    assay("check", write("kafka", EARLY, "history.txt", text)).is(code, message);
+  }
+
+  /** Jepsen rejects both histories, so the model that the page recommends must too. */
+  @ParameterizedTest
+  @CsvSource({"set, [], [1 9], [1 9]", "counter, 0, 5, 1 :final? true"})
+  void theModelsRecommendedToJepsenUsersAreNotWeaker(
+      String checker, String first, String second, String last) throws IOException {
+    String row =
+        Files.readAllLines(Path.of("../../docs/jepsen.md")).stream()
+            .filter(line -> line.startsWith("| `checker/" + checker + "`"))
+            .findFirst()
+            .orElseThrow();
+    String model = row.replaceFirst(".*\\| `([a-z-]+)`[^|]*\\|$", "$1");
+    String start = ok("read", "nil", first) + ok("add", "1", "1");
+    check(model, start + ok("read", "nil", second) + ok("read", "nil", last))
+        .is(ExitCode.INVALID, ": invalid");
+  }
 }

@@ -15,25 +15,33 @@ import org.jspecify.annotations.Nullable;
 /** Reads an EDN history: a series of maps, or one vector or list of maps. */
 final class EdnHistoryReader implements EntrySource {
   private final EdnLines lines;
+  private final EntryLimit limit;
   private final EdnReader reader;
   private final LooseEntries entries = new LooseEntries();
   private boolean inSequence;
 
   EdnHistoryReader(InputStream utf8) {
     this.lines = new EdnLines(utf8);
-    this.reader = new EdnReader(TextInput.characters(lines));
+    this.limit = new EntryLimit(lines);
+    this.reader = new EdnReader(TextInput.characters(limit));
   }
 
   @Override
   public @Nullable Entry next() throws IOException {
-    LineFields scanned = reader.finishLine() ? lines.scan() : null;
+    // Only the full parser keeps the unknown fields that reveal an unsupported format.
+    LineFields scanned = !entries.atStart() && reader.finishLine() ? lines.scan() : null;
     if (scanned != null) {
       Entry entry = entry(scanned);
       reader.countLine();
       return entry;
     }
-    Object value = nextValue();
-    return value == null ? null : entry(fields(value));
+    try {
+      limit.beginEntry();
+      Object value = nextValue();
+      return value == null ? null : entry(fields(value));
+    } catch (EntryLimit.Exceeded e) {
+      throw broken(String.valueOf(e.getMessage()));
+    }
   }
 
   @Override
@@ -58,6 +66,9 @@ final class EdnHistoryReader implements EntrySource {
     Object bare = value instanceof Edn.Tagged(String _, Object inner) ? inner : value;
     if (!(bare instanceof Map<?, ?> map)) {
       throw broken("expected a map, not " + EdnValues.text(value));
+    }
+    if (entries.atStart()) {
+      UnsupportedFormats.reject(map);
     }
     return LineFields.of(name -> field(map, name));
   }

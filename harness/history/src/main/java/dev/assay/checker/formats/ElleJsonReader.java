@@ -24,6 +24,7 @@ final class ElleJsonReader implements EntrySource {
 
   private static final Pattern NUMBER = Pattern.compile("\\s*\\d{1,9}\\s*");
 
+  private final EntryLimit limit;
   private final JsonParser parser;
   private final LooseEntries entries = new LooseEntries();
   private final boolean guessed;
@@ -32,16 +33,18 @@ final class ElleJsonReader implements EntrySource {
   /** If the format was only {@code guessed}, a notice reports that. */
   ElleJsonReader(InputStream in, boolean guessed) {
     this.guessed = guessed;
-    this.parser = JsonValues.LENIENT.createParser(ObjectReadContext.empty(), in);
+    this.limit = new EntryLimit(in);
+    this.parser = JsonValues.LENIENT.createParser(ObjectReadContext.empty(), limit);
   }
 
   @Override
   public @Nullable Entry next() {
     try {
+      limit.beginEntry();
       return read();
     } catch (JacksonException e) {
       throw located(JsonValues.notJson(e));
-    } catch (HistoryException e) {
+    } catch (HistoryException | EntryLimit.Exceeded e) {
       throw located(e);
     }
   }
@@ -64,6 +67,9 @@ final class ElleJsonReader implements EntrySource {
       return null;
     }
     if (JsonValues.read(parser) instanceof Map<?, ?> map) {
+      if (entries.atStart()) {
+        UnsupportedFormats.reject(map);
+      }
       return entries.entry(LineFields.of(name -> field(map, name)));
     }
     throw new HistoryException("expected an object");
@@ -103,7 +109,7 @@ final class ElleJsonReader implements EntrySource {
     return value instanceof String word && word.startsWith(":") ? word.substring(1) : value;
   }
 
-  private HistoryException located(HistoryException cause) {
+  private HistoryException located(RuntimeException cause) {
     int line = parser.currentLocation().getLineNr();
     return new HistoryException("line %d: %s".formatted(line, cause.getMessage()), cause);
   }

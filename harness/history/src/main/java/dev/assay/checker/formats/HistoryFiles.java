@@ -104,7 +104,7 @@ public final class HistoryFiles {
       case AUTO -> throw new IllegalArgumentException("the format auto must be resolved first");
       case JSONL -> new HistoryReader(plain);
       case EDN, KV_EDN -> new EdnHistoryReader(plain);
-      case JEPSEN_LOG -> new JepsenLogReader(TextInput.characters(plain));
+      case JEPSEN_LOG -> new JepsenLogReader(plain);
       case ELLE_JSON -> new ElleJsonReader(plain, guessed);
       case BINARY -> new BinaryHistoryReader(plain);
     };

@@ -5,13 +5,12 @@ import dev.assay.checker.edn.EdnReader;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
-import dev.assay.checker.history.HistoryReader;
 import dev.assay.checker.history.LineFields;
 import dev.assay.checker.history.LineFields.Field;
 import dev.assay.checker.history.PlainValue;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +31,7 @@ final class JepsenLogReader implements EntrySource {
   private static final Pattern NAME = Pattern.compile("nemesis|:[\\w.*+!?<>=/-]+");
 
   private final BufferedReader lines;
-  private final int longestLine;
+  private final EntryLimit limit;
   private final LooseEntries entries = new LooseEntries();
 
   /** Most tests use few values, so what follows {@code f} is parsed once. */
@@ -41,24 +40,24 @@ final class JepsenLogReader implements EntrySource {
   private long line;
   private long skipped;
 
-  JepsenLogReader(Reader in) {
-    this(in, HistoryReader.LONGEST_LINE_BYTES);
+  JepsenLogReader(InputStream utf8) {
+    this.limit = new EntryLimit(utf8);
+    this.lines = new BufferedReader(TextInput.characters(limit));
   }
 
-  /** Accepts lines of at most {@code longestLine} characters. */
-  JepsenLogReader(Reader in, int longestLine) {
-    this.lines = new BufferedReader(in);
-    this.longestLine = longestLine;
+  private @Nullable String nextLine() throws IOException {
+    line++;
+    try {
+      limit.beginEntry();
+      return lines.readLine();
+    } catch (EntryLimit.Exceeded e) {
+      throw new HistoryException("line %d: %s".formatted(line, e.getMessage()), e);
+    }
   }
 
   @Override
   public @Nullable Entry next() throws IOException {
-    for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-      line++;
-      if (text.length() > longestLine) {
-        throw new HistoryException(
-            "line %d is longer than the limit of %d characters".formatted(line, longestLine));
-      }
+    for (String text = nextLine(); text != null; text = nextLine()) {
       if (text.isBlank()) {
         continue;
       }

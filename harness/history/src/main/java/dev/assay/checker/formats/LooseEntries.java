@@ -46,6 +46,10 @@ final class LooseEntries {
   /** Whether a completion came before any invocation. */
   private boolean completionsAlone;
 
+  boolean atStart() {
+    return index == 0;
+  }
+
   /**
    * Builds the next entry. Throws {@code HistoryException}, without a line number, if a field is
    * missing or of the wrong type, or the line completes an operation that is not open.

@@ -142,7 +142,7 @@ public final class Events {
   }
 
   /** Whether the line invokes or completes a client's operation. */
-  static boolean isOfOperation(Entry entry) {
+  public static boolean isOfOperation(Entry entry) {
     return entry.type() != EntryType.EVENT && entry.actor() instanceof Actor.Client;
   }
 

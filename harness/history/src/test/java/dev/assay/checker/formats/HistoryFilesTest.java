@@ -10,12 +10,20 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.Operations;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each format in the shapes in which it occurs. */
 class HistoryFilesTest {
@@ -132,5 +140,51 @@ class HistoryFilesTest {
     assertThatThrownBy(() -> Independent.split(read(MAPS).entries()))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining("index 0: not a [key value] pair");
+  }
+
+  /** The start, and then N copies of a text, which are not held in memory together. */
+  private static InputStream repeated(String start, String text, int copies) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    List<InputStream> parts = new ArrayList<>();
+    parts.add(new ByteArrayInputStream(start.getBytes(StandardCharsets.UTF_8)));
+    Collections.nCopies(copies, bytes).forEach(copy -> parts.add(new ByteArrayInputStream(copy)));
+    return new BufferedInputStream(new SequenceInputStream(Collections.enumeration(parts)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {:process 0 :type :invoke :f :read} | {:value [
+          {"process":0,"type":"invoke","f":"read"} | {"value":[
+          0 :invoke :read nil | 0 :ok :read [
+          """)
+  void readingStopsAtTheLimitOfAnEntry(String first, String second) {
+    InputStream huge = repeated(first + "\n" + second, " ".repeat(1 << 20), 4_000);
+    assertThatThrownBy(() -> HistoryFiles.read(huge, HistoryFormat.AUTO))
+        .hasMessage("line 2: an entry is longer than the limit of 64 MiB");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{:type :ok :f :read}", "{\"type\":\"ok\",\"f\":\"read\"}"})
+  void aLineOfManyEntriesMayExceedTheLimit(String entry) throws IOException {
+    InputStream line = repeated("", entry + " ".repeat(1 << 20), 66);
+    assertThat(History.read(HistoryFiles.open(line, HistoryFormat.AUTO)).entries()).hasSize(66);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"params":{},"data":[]} | dbcop
+          [{"ClientId":0,"Input":1,"Output":2}] | porcupine
+          {:valid? true :count 3} | the results of a Jepsen test
+          {"client":1,"method":"get"} | the fields client, method
+          """)
+  void jsonOrEdnOfAnotherKindIsNamed(String text, String message) {
+    assertThatThrownBy(() -> Reading.entries(text + "\n"))
+        .hasMessageContainingAll("unsupported history format", message);
   }
 }
