@@ -225,7 +225,7 @@ final class Conversation {
   /** As {@link #names}, for a folder that must exist. */
   void names(String folder, String error, Consumer<List<String>> present) {
     Reply absent = new Reply.Refused(Refusal.NO_NODE);
-    names(folder, error, present, () -> fail(error + " " + absent));
+    names(folder, error, present, () -> unserved(error + " " + absent));
   }
 
   /** Reads after a change; without a definite reply, the operation's outcome is unknown. */

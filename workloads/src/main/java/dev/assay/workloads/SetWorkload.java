@@ -81,7 +81,9 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
         buckets -> {
           Stream<String> sorted = buckets.stream().filter(name -> name.startsWith("s")).sorted();
           readBuckets(sorted.iterator(), new ArrayList<>(), conversation);
-        });
+        },
+        // A server that has lost the folder has lost every element.
+        () -> conversation.ok(List.of(), null));
   }
 
   private void readBuckets(

@@ -173,4 +173,10 @@ class OperationsTest {
     assertThat(ofRegister(WRITE, refused(Refusal.OTHER)))
         .isEqualTo(new Outcome.Fail("the write was refused: OTHER", false));
   }
+
+  @Test
+  void aSetWhoseFolderIsLostIsReadAsEmpty() {
+    assertThat(outcome("set", new Operation("read", null, null), DONE, refused(Refusal.NO_NODE)))
+        .isEqualTo(new Outcome.Ok(List.of(), null));
+  }
 }
