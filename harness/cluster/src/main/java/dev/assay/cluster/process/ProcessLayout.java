@@ -106,8 +106,10 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     Map<String, Route> routes = new TreeMap<>();
     for (Node to : nodes) {
       if (!to.equals(from)) {
-        to.listen()
-            .forEach((port, target) -> routes.put(host(to) + ":" + target, to.route(from, port)));
+        // Some servers can announce only the address on which they listen.
+        for (String host : List.of(host(to), "127.0.0.1")) {
+          to.listen().forEach((port, own) -> routes.put(host + ":" + own, to.route(from, port)));
+        }
       }
     }
     return proxy.openGateway(routes);

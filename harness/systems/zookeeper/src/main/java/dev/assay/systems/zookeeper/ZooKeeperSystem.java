@@ -29,14 +29,6 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   private static final String ELECTION = "election";
   private static final String LOOPBACK = "127.0.0.1";
 
-  /**
-   * A server that connects to a peer announces its own election address, and a peer with a higher
-   * id disconnects and calls back there, bypassing the proxy. An announced wildcard is ignored
-   * (QuorumCnxManager.InitialMessage) and the peer uses its own configuration, which names the
-   * proxy's port. So each server lists itself by the wildcard.
-   */
-  private static final String ANYWHERE = "0.0.0.0";
-
   private static final long RECOVERY_MILLIS = 20_000;
 
   /** Usually one second, but over five if the leader fails soon after another node restarts. */
@@ -89,6 +81,15 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   @Override
   public List<String> peerPorts() {
     return List.of(QUORUM, ELECTION);
+  }
+
+  /**
+   * A server announces the election address on which it listens, and a peer with a higher id calls
+   * back there. Only a gateway leads that call through the proxy.
+   */
+  @Override
+  public boolean announcesAddresses() {
+    return true;
   }
 
   @Override
@@ -174,6 +175,12 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     List<String> words = new ArrayList<>();
     words.add(Path.of(java, "bin", "java").toString());
     words.addAll(ServerJvm.options(plan.settings()));
+    if (plan.gateway() != 0) {
+      words.add("-DsocksProxyHost=" + LOOPBACK);
+      words.add("-DsocksProxyPort=" + plan.gateway());
+      // By default, Java connects to loopback addresses directly.
+      words.add("-DsocksNonProxyHosts=");
+    }
     words.addAll(LOGGING);
     words.addAll(jars.logging(plan.folder()));
     words.addAll(List.of("-cp", classPath, MAIN, configuration.toString()));
@@ -201,14 +208,11 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   }
 
   private static String address(NodePlan plan, String node) {
-    Map<String, Integer> ports = plan.peers().get(node);
-    // Without the proxy no wildcard is needed, and 3.5.7 would elect no leader with one.
-    String own = plan.listenHost().equals(LOOPBACK) ? ANYWHERE : plan.listenHost();
-    return ports == null ? address(own, plan.listen()) : address(host(plan, node), ports);
+    return address(host(plan, node), plan.peers().getOrDefault(node, plan.listen()));
   }
 
   private static String host(NodePlan plan, String node) {
-    return plan.hosts().getOrDefault(node, LOOPBACK);
+    return plan.gateway() == 0 ? plan.hosts().getOrDefault(node, LOOPBACK) : LOOPBACK;
   }
 
   private static String address(String host, Map<String, Integer> ports) {

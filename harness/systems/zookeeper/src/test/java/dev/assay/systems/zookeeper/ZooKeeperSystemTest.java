@@ -25,8 +25,8 @@ final class ZooKeeperSystemTest {
         Map.of("quorum", 5002, "election", 5003),
         Map.of("n1", Map.of("quorum", 6002, "election", 6003)),
         Map.of("n1", 1, "n2", 2),
-        Map.of("n1", "127.0.0.1", "n2", "127.0.0.1"),
-        0,
+        Map.of("n1", "192.0.2.1", "n2", "192.0.2.2"),
+        7000,
         settings);
   }
 
@@ -84,20 +84,18 @@ final class ZooKeeperSystemTest {
         .containsExactly("zookeeper");
   }
 
-  /**
-   * What a server announces is what it lists for itself; a wildcard sends nobody past the proxy.
-   */
   @Test
-  void aServerListsItselfByTheWildcardAndOthersByTheProxy() throws Exception {
+  void aServerListensOnLoopbackAndConnectsThroughItsGateway() throws Exception {
     List<String> words = new ZooKeeperSystem().command(plan(Map.of())).words();
     assertThat(words.getFirst()).endsWith("bin/java");
+    assertThat(words).contains("-DsocksProxyPort=7000", "-DsocksNonProxyHosts=");
     assertThat(words.getLast()).isEqualTo(folder.resolve("zoo.cfg").toString());
     assertThat(Files.readAllLines(folder.resolve("zoo.cfg")))
         .contains(
             "clientPortAddress=127.0.0.1",
             "clientPort=5001",
             "server.1=127.0.0.1:6002:6003",
-            "server.2=0.0.0.0:5002:5003",
+            "server.2=127.0.0.1:5002:5003",
             "reconfigEnabled=false",
             "admin.enableServer=false",
             "tickTime=200");
