@@ -135,6 +135,29 @@ class RunningClustersIT {
         .contains("was restarted at once");
   }
 
+  @Test
+  @Tag("runs")
+  void aNamesakeThatStartsAfterTheFirstChecksGetsNoSignal() throws Exception {
+    need("etcd");
+    // The last of a host's first checks is `systemctl start`.
+    String script =
+        """
+        ln -s "$(command -v sleep)" "${program}h0"
+        cat >bin/systemctl <<END
+        #!/bin/sh
+        [ \\$1\\$host != starth0 ] || [ -e other ] ||
+          { ./${program}h0 200 >/dev/null 2>&1 & echo \\$! >other; }
+        END
+        echo 'kill 100 100 roles=n1' >faults
+        assay run "${cluster[@]}" --schedule faults || true
+        ps -o stat= -p "$(cat other)" | grep ^S && kill "$(cat other)"
+        """;
+    var _ = run(0, HOSTS + script);
+    assertThat(folder.resolve("results/latest/history.jsonl"))
+        .content()
+        .contains("not injected: there must be exactly one process");
+  }
+
   /** The stand-in answers as a healthy host does, except for the pattern of each row. */
   @ParameterizedTest
   @CsvSource(
@@ -142,11 +165,13 @@ class RunningClustersIT {
       textBlock =
           """
           ssh:java | *ppid*) echo 7 1 S; echo 9 1 S;; | exactly one process named java
+          ssh:a.b  | *'pgrep -l'*) echo 9 a-b;;       | reads a.b as a pattern
           ssh:etcd | *'pkill -0'*) exit 1;;           | not permitted to send signals to etcd
           ssh:etcd | *is-active*) exit 3;;            | unit etcd is not active
           ssh:etcd | *'systemctl start'*) exit 4;;    | `systemctl start etcd` fails
           ssh:etcd | *) exit 255;;                    | stop.proof must exit with 1
           docker   | *AutoRemove*) echo true;;        | --rm
+          docker --node-names db | *.Name*) echo /x;; | no container has this name
           kubectl  | *owner*) echo ReplicaSet;;       | StatefulSet
           """)
   @Tag("runs")

@@ -33,14 +33,33 @@ public final class CommandChecks {
           + " echo owner: ${s:-none}; case $s in ''|ReplicaSet|ReplicationController|DaemonSet|Job"
           + "|Node) exit 1; esac";
 
-  /** Ordered: read-only checks come before those that run a heal command. */
-  private static final List<Check> CHECKS =
+  /** Docker takes a name that no container has, such as "db", for the start of any id. */
+  private static final String EXACT_CONTAINER =
+      "case {node} in ?????*|*[!0-9a-f]*) exit; esac;"
+          + " s=$(docker inspect -f '{{.Name}}' {node}) && echo $s && [ ${s#/} = {node} ]";
+
+  /** These show that a command affects only the node, which may change during a run. */
+  private static final List<Check> TARGET_CHECKS =
       List.of(
           new Check(
               PKILL,
               SSH + ONE_PROCESS,
               "there must be exactly one process named NAME, because pkill signals all of them",
               "give a --fault-command that signals only the server"),
+          new Check(
+              "(?=.*\\.)" + PKILL,
+              "! " + SSH + " pgrep -l -x NAME | cut -d' ' -f2- | grep -vFx NAME",
+              "pkill reads NAME as a pattern, which another program matches too",
+              "give a --fault-command that signals only the server"),
+          new Check(
+              "docker (?:kill|stop|pause) \\{node}",
+              EXACT_CONTAINER,
+              "no container has this name, and Docker would take it for the start of an id",
+              "give the containers' names with --node-names"));
+
+  /** Ordered: read-only checks come before those that run a heal command. */
+  private static final List<Check> CHECKS =
+      List.of(
           new Check(
               PKILL,
               SSH + " pkill -0 -x NAME",
@@ -102,20 +121,39 @@ public final class CommandChecks {
             .map(name -> commands.commands().getOrDefault(name, ""))
             .toList();
     List<Check> checks =
-        CHECKS.stream().flatMap(check -> lines.stream().flatMap(check::of)).distinct().toList();
+        Stream.concat(TARGET_CHECKS.stream(), CHECKS.stream())
+            .flatMap(check -> lines.stream().flatMap(check::of))
+            .distinct()
+            .toList();
     for (String name : names) {
       for (ActionKind kind : kinds) {
         requireHealthy(commands.line(kind, FaultCommands.PROOF, name), kind, name, limit);
       }
-      for (Check check : checks) {
-        String line = check.command().replace("{node}", PastedCommand.quoted(name));
-        ShellCommand result = ShellCommand.run(line, limit);
-        EnvironmentException.refuse(
-            result.status() != 0,
-            "cannot inject faults on %s: %s; %s. Assay's test command %s"
-                .formatted(name, check.problem(), check.remedy(), result.outcome()));
+      String problem = firstProblem(checks, name, limit);
+      EnvironmentException.refuse(
+          !problem.isEmpty(), "cannot inject faults on %s: %s".formatted(name, problem));
+    }
+  }
+
+  /** Why injecting this fault now might affect more than the node; empty if it would not. */
+  static String wrongTarget(FaultCommands commands, ActionKind kind, String name, Duration limit)
+      throws IOException, InterruptedException {
+    String line = commands.commands().getOrDefault(kind.word(), "");
+    return firstProblem(
+        TARGET_CHECKS.stream().flatMap(check -> check.of(line)).toList(), name, limit);
+  }
+
+  private static String firstProblem(List<Check> checks, String name, Duration limit)
+      throws IOException, InterruptedException {
+    for (Check check : checks) {
+      String line = check.command().replace("{node}", PastedCommand.quoted(name));
+      ShellCommand result = ShellCommand.run(line, limit);
+      if (result.status() != 0) {
+        return "%s; %s. Assay's test command %s"
+            .formatted(check.problem(), check.remedy(), result.outcome());
       }
     }
+    return "";
   }
 
   private static void requireHealthy(String proof, ActionKind kind, String name, Duration limit)

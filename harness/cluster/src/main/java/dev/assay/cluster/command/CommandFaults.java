@@ -111,6 +111,10 @@ public final class CommandFaults implements FaultFamily {
       }
     }
     String id = id(node, deadline);
+    String wrong = CommandChecks.wrongTarget(commands, node.kind(), node.name(), deadline.left());
+    if (!wrong.isEmpty()) {
+      return Evidence.unproven("not injected: " + wrong);
+    }
     broken.put(node, NOT_HEALED);
     ShellCommand done = run(node, "", deadline);
     if (done.status() != 0) {
