@@ -6,6 +6,8 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.WaitResponse;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.fault.FaultyNode;
+import dev.assay.cluster.linux.KernelText;
+import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -14,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,12 +52,17 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
 
   private boolean retired;
 
-  /** One process in the container. */
+  /** One process in the container; its pid is 0 if this machine does not show it. */
   record Life(String container, long pid, CompletableFuture<Integer> end, AtomicBoolean provoked)
       implements FaultyNode.Life {
     @Override
     public boolean running() {
       return !end.isDone();
+    }
+
+    @Override
+    public List<ProcessState> processes() {
+      return pid == 0 ? List.of() : FaultyNode.Life.super.processes();
     }
 
     @Override
@@ -182,11 +190,29 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     engine.run(client -> client.startContainerCmd(id));
     Long pid = engine.inspect(id).getState().getPidLong();
     Life started =
-        new Life(id, pid == null ? 0 : pid, new CompletableFuture<>(), new AtomicBoolean());
+        new Life(
+            id,
+            pid != null && isIn(pid, id) ? pid : 0,
+            new CompletableFuture<>(),
+            new AtomicBoolean());
     life = started;
     watch(started);
     events.accept(new NodeEvent(name(), "started", true, "pid " + started.pid()));
     return started;
+  }
+
+  /**
+   * Whether a local process is in the container. The pid from an engine in a virtual machine or
+   * another PID namespace may be that of an unrelated process, which must get no signal or rule.
+   */
+  static boolean isIn(long pid, String container) {
+    try {
+      return KernelText.read(Path.of("/proc/" + pid, "cgroup")).contains(container)
+          || KernelText.lines(Path.of("/proc/" + pid, "mountinfo")).stream()
+              .anyMatch(mount -> mount.contains(container) && mount.contains(" /etc/"));
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** Streams the container's future output to the node's log on the host. */

@@ -40,11 +40,19 @@ public final class ContainerReaper {
     return Files.readSymbolicLink(NAMESPACE).toString();
   }
 
-  /** A container, a network or a volume of some run. */
+  /** A container, a network, a volume or an image of some run. */
   private record Item(String id, String name, @Nullable Map<String, String> labels) {
     String owner() {
-      return labels == null ? "" : labels.getOrDefault(OWNER, "");
+      return label(OWNER);
     }
+
+    String label(String key) {
+      return labels == null ? "" : labels.getOrDefault(key, "");
+    }
+  }
+
+  private interface Selection {
+    boolean includes(Item item) throws IOException;
   }
 
   private interface Listing {
@@ -75,9 +83,7 @@ public final class ContainerReaper {
   public static List<String> clean(boolean needed) throws IOException {
     List<String> done = new ArrayList<>();
     try (ContainerEngine engine = ContainerEngine.open()) {
-      sweep(engine, "container", ContainerReaper::containers, ContainerReaper::remove, done);
-      sweep(engine, "network", ContainerReaper::networks, ContainerReaper::releaseAndRemove, done);
-      sweep(engine, "volume", ContainerReaper::volumes, ContainerReaper::removeVolume, done);
+      sweep(engine, ContainerReaper::ownerIsDead, done);
     } catch (EnvironmentException e) {
       if (needed) {
         throw e;
@@ -86,11 +92,35 @@ public final class ContainerReaper {
     return done;
   }
 
+  /** Removes everything that has the labels of this run. */
+  static void removeRun(ContainerEngine engine, String mark) throws IOException {
+    sweep(engine, item -> item.label(RUN).equals(mark), new ArrayList<>());
+  }
+
+  private static void sweep(ContainerEngine engine, Selection which, List<String> done)
+      throws IOException {
+    sweep(engine, which, "container", ContainerReaper::containers, ContainerReaper::remove, done);
+    sweep(
+        engine,
+        which,
+        "network",
+        ContainerReaper::networks,
+        ContainerReaper::releaseAndRemove,
+        done);
+    sweep(engine, which, "volume", ContainerReaper::volumes, ContainerReaper::removeVolume, done);
+    sweep(engine, which, "image", ContainerReaper::images, ContainerReaper::removeImage, done);
+  }
+
   private static void sweep(
-      ContainerEngine engine, String kind, Listing all, Remover remover, List<String> done)
+      ContainerEngine engine,
+      Selection which,
+      String kind,
+      Listing all,
+      Remover remover,
+      List<String> done)
       throws IOException {
     for (Item item : all.of(engine)) {
-      if (ownerIsDead(item)) {
+      if (which.includes(item)) {
         beside(
             () -> remover.remove(engine, item.id()),
             () -> all.of(engine).stream().noneMatch(each -> each.id().equals(item.id())),
@@ -157,6 +187,21 @@ public final class ContainerReaper {
         .flatMap(List::stream)
         .map(each -> new Item(each.getName(), each.getName(), each.getLabels()))
         .toList();
+  }
+
+  /** The images built for a Compose project. One that a user derived has only their labels. */
+  private static List<Item> images(ContainerEngine engine) throws IOException {
+    return engine.ask(client -> client.listImagesCmd().withLabelFilter(RUN).exec()).stream()
+        .flatMap(each ->
+            Stream.ofNullable(each.getRepoTags())
+                .flatMap(Stream::of)
+                .map(tag -> new Item(tag, tag, each.getLabels())))
+        .filter(item -> item.name().contains("assay-" + item.label(RUN)))
+        .toList();
+  }
+
+  private static void removeImage(ContainerEngine engine, String tag) throws IOException {
+    engine.run(client -> client.removeImageCmd(tag).withForce(true));
   }
 
   private static void removeVolume(ContainerEngine engine, String name) throws IOException {

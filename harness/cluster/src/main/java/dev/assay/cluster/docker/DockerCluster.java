@@ -323,6 +323,9 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
 
     @Override
     public boolean killWithoutWaiting(Life life) throws IOException, InterruptedException {
+      if (life.pid() == 0) {
+        return false;
+      }
       for (ProcessState process : life.processes()) {
         var _ = Signal.KILL.to(process.pid());
       }

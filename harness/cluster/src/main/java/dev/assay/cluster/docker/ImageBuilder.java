@@ -116,20 +116,24 @@ public final class ImageBuilder {
   /** Each build of the server adds an image; keeps only the newest and those in use. */
   private static void removeOld(ContainerEngine engine, String name) throws IOException {
     var all = engine.ask(client -> client.listImagesCmd().withReferenceFilter(name).exec());
-    for (var each :
+    // A user's image may have the same name, but not such a tag.
+    String built = ".*" + Pattern.quote(name) + ":[0-9a-f]{" + TAG_DIGITS + "}";
+    for (String tag :
         all.stream()
             .sorted(Comparator.comparingLong(one -> -one.getCreated()))
+            .flatMap(one -> Stream.ofNullable(one.getRepoTags()).flatMap(Stream::of))
+            .filter(one -> one.matches(built))
             .skip(KEPT)
             .toList()) {
       try {
-        engine.run(client -> client.removeImageCmd(each.getId()));
+        engine.run(client -> client.removeImageCmd(tag));
       } catch (IOException inUse) {
-        LOG.debug("cannot remove the image {}: {}", each.getId(), inUse.toString());
+        LOG.debug("cannot remove the image {}: {}", tag, inUse.toString());
       }
     }
   }
 
-  private static boolean exists(ContainerEngine engine, String name) throws IOException {
+  static boolean exists(ContainerEngine engine, String name) throws IOException {
     return engine.ask(client -> {
       try {
         return client.inspectImageCmd(name).exec() != null;

@@ -64,6 +64,13 @@ public final class Program {
   /** Like {@link #run(String, List)}, with additional environment variables. */
   public static String run(String input, List<String> words, Map<String, String> environment)
       throws IOException, InterruptedException {
+    return run(input, words, environment, LIMIT);
+  }
+
+  /** Like {@link #run(String, List, Map)}, with another time limit than two minutes. */
+  public static String run(
+      String input, List<String> words, Map<String, String> environment, Duration limit)
+      throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
     builder.environment().putAll(environment);
     Process process;
@@ -73,16 +80,24 @@ public final class Program {
       throw new EnvironmentException("cannot start " + words.getFirst(), e);
     }
     // Reading blocks while the program runs, so the limit must not wait for it.
+    var exit = process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     var _ =
-        process
-            .onExit()
-            .orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete((_, _) -> process.toHandle().destroyForcibly());
+        exit.exceptionally(_ -> {
+          // A child, such as a plugin of docker, would keep the output open.
+          List<ProcessHandle> children = process.descendants().toList();
+          process.toHandle().destroyForcibly();
+          children.forEach(ProcessHandle::destroyForcibly);
+          return process;
+        });
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!succeeded(process, words, LIMIT)) {
-      throw new IOException(String.join(" ", words) + " failed: " + said.strip());
+    if (!succeeded(process, words, limit)) {
+      String why =
+          exit.isCompletedExceptionally()
+              ? "it did not finish within " + limit.toSeconds() + " s"
+              : said.strip();
+      throw new IOException(String.join(" ", words) + " failed: " + why);
     }
     return said;
   }

@@ -8,6 +8,11 @@ import org.junit.jupiter.api.Test;
 
 final class ContainerLayoutTest {
   @Test
+  void aLocalProcessWithThePidThatTheEngineReportsIsNotTakenForTheContainer() {
+    assertThat(ContainerNode.isIn(ProcessHandle.current().pid(), "5e".repeat(32))).isFalse();
+  }
+
+  @Test
   void findsTheLibrariesThatALoaderNames() {
     String said =
         """

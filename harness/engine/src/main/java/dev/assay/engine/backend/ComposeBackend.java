@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The containers of a user's Compose file. */
 public final class ComposeBackend extends RealBackend {
-  /** Bind mounts may keep data from run to run, and the images' versions are unknown. */
+  /** Mounted folders may hold earlier data, and the images' versions are unknown. */
   ComposeBackend() {
     super("compose", "no Compose file: give --compose FILE");
   }
@@ -51,7 +51,7 @@ public final class ComposeBackend extends RealBackend {
   RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     try {
-      return read(chosen.spec().own()).open(system, files.folder());
+      return read(chosen.spec().own()).open(system, files.folder(), listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
