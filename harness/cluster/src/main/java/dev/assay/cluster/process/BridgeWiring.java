@@ -6,6 +6,7 @@ import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
+import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.node.AddressedPlans;
 import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NetworkedNode;
@@ -45,6 +46,7 @@ final class BridgeWiring implements Wiring {
   private final LinkProxy proxy;
   private final List<NodePlan> plans;
   private final Sandbox.Owner owner;
+  private final TemporaryFolders temporary;
   private final boolean knownPort;
   private final Map<String, Long> holders = new TreeMap<>();
   private @Nullable NodeNetworks network;
@@ -54,9 +56,11 @@ final class BridgeWiring implements Wiring {
       int count,
       Path parent,
       Map<String, String> settings,
-      Sandbox.Owner owner)
+      Sandbox.Owner owner,
+      TemporaryFolders temporary)
       throws IOException, InterruptedException {
     this.owner = owner;
+    this.temporary = temporary;
     this.knownPort = system.clientPort().isEmpty();
     this.plans =
         AddressedPlans.of(
@@ -130,12 +134,11 @@ final class BridgeWiring implements Wiring {
 
   /** Servers get their user's ids back: some refuse to run as root, and none may change rules. */
   @Override
-  public List<String> starting(NodePlan plan) {
+  public List<String> starting(NodePlan plan) throws IOException {
     List<String> words =
         new ArrayList<>(List.of("nsenter", "-t", "" + holder(plan.name()), "-n", "-u"));
-    if (owner.uid() != 0) {
-      words.addAll(List.of("unshare", "--map-user=" + owner.uid(), "--map-group=" + owner.gid()));
-    }
+    words.addAll(temporary.entering(plan.folder(), plan.clientPort()));
+    words.addAll(owner.restoring());
     return words;
   }
 
@@ -182,5 +185,6 @@ final class BridgeWiring implements Wiring {
     }
     proxy.close();
     status.close();
+    temporary.close();
   }
 }

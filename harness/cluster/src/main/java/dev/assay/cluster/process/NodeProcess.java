@@ -6,6 +6,7 @@ import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.reaper.MarkedProcesses;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /** One node: its plan and its process, if any. */
 final class NodeProcess implements FaultyNode {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
-  private static final Duration LAUNCH_LIMIT = Duration.ofSeconds(5);
+  private static final Duration LAUNCH_LIMIT = Duration.ofSeconds(30);
   private static final Duration LOOK = Duration.ofMillis(50);
   private static final String LAUNCHER = "setsid";
 
@@ -155,6 +156,12 @@ final class NodeProcess implements FaultyNode {
   private Process launch(SystemUnderTest.Command command) throws IOException {
     List<String> words = new ArrayList<>(List.of(LAUNCHER));
     List<String> wired = new ArrayList<>(placement.starting(plan));
+    // libfaketime creates files in /dev/shm, so it must not be loaded before the node has its own.
+    boolean late = TemporaryFolders.isEntering(wired) && !environment.isEmpty();
+    if (late) {
+      wired.add("env");
+      environment.forEach((name, value) -> wired.add(name + "=" + value));
+    }
     wired.addAll(command.words());
     words.addAll(groups.inside(name(), wired));
     ProcessBuilder builder = new ProcessBuilder(words);
@@ -162,7 +169,7 @@ final class NodeProcess implements FaultyNode {
       CleanEnvironment.clean(builder.environment());
     }
     builder.environment().putAll(command.environment());
-    builder.environment().putAll(environment);
+    builder.environment().putAll(late ? Map.of() : environment);
     builder.environment().put(RunRecord.MARK_VARIABLE, run.mark());
     builder.environment().put(NODE_VARIABLE, name());
     builder
@@ -201,7 +208,8 @@ final class NodeProcess implements FaultyNode {
 
   private static boolean isServer(List<String> command) {
     return !command.isEmpty()
-        && !command.getFirst().matches(".*(" + LAUNCHER + "|nsenter|unshare|setpriv)")
+        && !command.getFirst().matches("env|.*(" + LAUNCHER + "|nsenter|unshare|setpriv)")
+        && !TemporaryFolders.isEntering(command)
         && !NodeCgroups.entering(command);
   }
 

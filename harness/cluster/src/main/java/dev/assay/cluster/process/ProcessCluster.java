@@ -18,6 +18,7 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
+import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.reaper.RunRecord;
@@ -135,7 +136,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
   /**
    * Lays out a cluster with a network namespace per node. Call it once, inside a {@link Sandbox}.
-   * {@code mark} is that of the {@link RunRecord} that the harness keeps outside.
+   * {@code mark} is that of the {@link RunRecord} that the harness keeps outside. Each node gets
+   * its own version of the {@code temporary} folders.
    */
   public static ProcessCluster bridged(
       SystemUnderTest system,
@@ -144,10 +146,13 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       Map<String, String> settings,
       Set<ActionKind> planned,
       String mark,
-      Sandbox.Owner owner)
+      Sandbox.Owner owner,
+      List<Path> temporary)
       throws IOException {
     Wiring.Factory bridge =
-        (parent, present) -> new BridgeWiring(system, count, parent, present, owner);
+        (parent, present) ->
+            new BridgeWiring(
+                system, count, parent, present, owner, new TemporaryFolders(temporary, mark));
     return open(
         system,
         runFolder.toAbsolutePath().normalize(),
@@ -255,8 +260,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     } finally {
       wiring.close();
     }
-    // The PID namespaces of concurrent runs share /dev/shm and use the same pids, so a file there
-    // may belong to another run's live node. Deleting it could crash that node's children.
+    // A sandbox's pids mean other processes in the machine's /dev/shm; its nodes have their own.
     if (!(wiring instanceof BridgeWiring)) {
       NodeClocks.removeLeftovers(run.children());
     }

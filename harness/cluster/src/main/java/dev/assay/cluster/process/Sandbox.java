@@ -24,7 +24,13 @@ public final class Sandbox {
   /** As pid 1 the shell reaps orphans. The {@code exit} keeps it from exec'ing the command. */
   private static final List<String> INIT = List.of("sh", "-c", "\"$@\"; exit", "sh");
 
-  private static final String ALTERNATIVES = "; use --cluster process or --cluster docker";
+  /** The kernel settings that forbid user namespaces: name, forbidding value, permitting value. */
+  private static final List<List<String>> SWITCHES =
+      List.of(
+          List.of("kernel.apparmor_restrict_unprivileged_userns", "1", "0"),
+          List.of("kernel.unprivileged_userns_clone", "0", "1"),
+          List.of("user.max_user_namespaces", "0", "15000"));
+
   private static @Nullable Sandbox probed;
 
   private final List<String> unshare;
@@ -36,6 +42,11 @@ public final class Sandbox {
     public static Owner current() {
       UnixSystem user = new UnixSystem();
       return new Owner(user.getUid(), user.getGid());
+    }
+
+    /** The prefix that gives a command in the sandbox these ids again. */
+    List<String> restoring() {
+      return uid == 0 ? List.of() : List.of("unshare", "--map-user=" + uid, "--map-group=" + gid);
     }
   }
 
@@ -76,29 +87,57 @@ public final class Sandbox {
   }
 
   private static Sandbox tried(List<String> unshare) {
-    List<String> words = new ArrayList<>(unshare);
-    words.addAll(List.of(Program.path("ip"), "link", "add", "trial", "type", "bridge"));
+    String problem =
+        "this machine forbids user namespaces with their own network (%s): " + remedy(Path.of("/"));
     try {
-      var _ = Program.run("", words);
+      run(unshare, List.of(Program.path("ip"), "link", "add", "trial", "type", "bridge"));
+      List<String> asOwner = new ArrayList<>(Owner.current().restoring());
+      if (!asOwner.isEmpty()) {
+        problem =
+            "nodes in namespaces cannot run under your user id (%s): install util-linux 2.36 or"
+                + " later, or run Assay as root";
+        asOwner.add("true");
+        run(unshare, asOwner);
+      }
       return new Sandbox(unshare, "");
     } catch (IOException refused) {
-      String said =
+      String output =
           String.valueOf(refused.getMessage())
               .replaceFirst("(?s).*? failed: ", "")
               .replace('\n', ' ');
-      return new Sandbox(
-          unshare,
-          "this machine forbids user namespaces with their own network ("
-              + said
-              + ")"
-              + ALTERNATIVES);
+      return new Sandbox(unshare, problem.formatted(output));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new Sandbox(unshare, "interrupted while checking for namespace support");
     }
   }
 
-  /** Why no sandbox can be created, and what to use instead; empty if one can. */
+  private static void run(List<String> unshare, List<String> program)
+      throws IOException, InterruptedException {
+    var _ = Program.run("", Stream.concat(unshare.stream(), program.stream()).toList());
+  }
+
+  /** How to permit namespaces on the machine whose file system starts at {@code root}. */
+  static String remedy(Path root) {
+    if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io")
+        .anyMatch(marker -> Files.exists(root.resolve(marker)))) {
+      return "start this container with --privileged, and run Assay as root in it (docs/ci.md)";
+    }
+    for (List<String> setting : SWITCHES) {
+      Path file = root.resolve("proc/sys").resolve(setting.getFirst().replace('.', '/'));
+      try {
+        if (Files.readAllLines(file).contains(setting.get(1))) {
+          return "permit them with `sudo sysctl -w %s=%s`, or run Assay as root"
+              .formatted(setting.getFirst(), setting.getLast());
+        }
+      } catch (IOException _) {
+        // This kernel has no such setting.
+      }
+    }
+    return "run Assay as root; a container also needs --privileged (docs/ci.md)";
+  }
+
+  /** Why no sandbox can be created, and what to do; empty if one can. */
   public String lack() {
     return lack;
   }

@@ -8,6 +8,7 @@ import dev.assay.cluster.linux.Mounts;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Signal;
+import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.resource.NodeCgroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,6 +121,7 @@ public final class Reaper {
       clean &= group.getValue();
     }
     if (clean) {
+      new TemporaryFolders(TemporaryFolders.ofMachine(), harness.mark()).close();
       Files.deleteIfExists(file);
     }
   }

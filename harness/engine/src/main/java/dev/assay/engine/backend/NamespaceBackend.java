@@ -3,7 +3,9 @@ package dev.assay.engine.backend;
 import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.node.RealCluster;
+import dev.assay.cluster.process.NamedPaths;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.process.Sandbox;
 import dev.assay.core.fault.ActionKind;
@@ -15,9 +17,12 @@ import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +86,29 @@ final class NamespaceBackend extends RealBackend {
         settings(spec),
         planned,
         inside.mark(),
-        inside.owner());
+        inside.owner(),
+        privateFolders(system, spec, listener));
+  }
+
+  /** The temporary folders that the user's set-up does not depend on sharing. */
+  private static List<Path> privateFolders(
+      SystemUnderTest system, RunSpec spec, RunListener listener) {
+    RunSpec.Own own = spec.own();
+    List<String> commands = new ArrayList<>(List.of(own.server(), own.client()));
+    commands.addAll(spec.settings().values());
+    NamedPaths named = NamedPaths.in(own.file(), commands);
+    List<Path> folders = new ArrayList<>();
+    for (Path folder : TemporaryFolders.ofMachine()) {
+      Optional<String> path = named.below(folder, system.clientPort());
+      if (path.isPresent()) {
+        listener.tell(
+            "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
+                .formatted(folder, path.get()));
+      } else if (spec.nodes() > 1 || folder.endsWith("shm")) {
+        // The hooks of a single node may rely on its server's default socket in /tmp.
+        folders.add(folder);
+      }
+    }
+    return folders;
   }
 }

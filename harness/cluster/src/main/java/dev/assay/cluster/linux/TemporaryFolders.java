@@ -1,0 +1,145 @@
+package dev.assay.cluster.linux;
+
+import dev.assay.core.run.RunFiles;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each node its own {@code /tmp} and {@code /dev/shm}, because nodes that use the same port
+ * also use the same names for sockets and lock files.
+ *
+ * <p>A node's folder is {@code .assay-MARK/NODE} inside the machine's, so it is on the same kind of
+ * file system and outlasts restarts. It starts with links to the machine's entries, among which the
+ * user's programs and data may be. The mounts exist only in the node's mount namespace, so deleting
+ * the folder from outside never reaches the machine's files.
+ */
+public final class TemporaryFolders implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TemporaryFolders.class);
+  private static final String PREFIX = ".assay-";
+
+  /** Where a node sees the machine's folder. */
+  private static final String MACHINE = PREFIX + "machine";
+
+  private static final int STICKY = 01777;
+  private static final String MOUNT_PAIRS =
+      "while [ \"$1\" != -- ]; do \"$0\" -n --rbind \"$1\" \"$2\" || exit; shift 2; done;"
+          + " shift; exec \"$@\"";
+
+  private final List<Path> folders;
+  private final String name;
+  private final Map<Path, List<String>> prefixes = new HashMap<>();
+
+  /** Creates nothing yet. {@code folders} is a part of {@link #ofMachine}, in its order. */
+  public TemporaryFolders(List<Path> folders, String mark) {
+    this.folders = List.copyOf(folders);
+    this.name = PREFIX + mark.replace('/', '-');
+  }
+
+  /** This machine's writable temporary folders; one inside another comes first. */
+  public static List<Path> ofMachine() {
+    return Stream.of("/tmp", "/dev/shm", System.getenv().getOrDefault("TMPDIR", ""))
+        .filter(folder -> folder.matches("/.+"))
+        .map(TemporaryFolders::resolved)
+        .filter(folder -> Files.isDirectory(folder) && Files.isWritable(folder))
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  private static Path resolved(String path) {
+    try {
+      return new File(path).getCanonicalFile().toPath();
+    } catch (IOException _) {
+      return Path.of(path);
+    }
+  }
+
+  /** The prefix for the command of the node with this folder and port. Needs a sandbox's rights. */
+  public synchronized List<String> entering(Path node, int port) throws IOException {
+    List<String> words = prefixes.get(node);
+    if (words == null) {
+      words =
+          new ArrayList<>(List.of("unshare", "-m", "sh", "-c", MOUNT_PAIRS, Program.path("mount")));
+      for (Path folder : folders) {
+        for (Path path : create(folder, node.toRealPath(), port)) {
+          words.add(path.toString());
+        }
+      }
+      words.add("--");
+      prefixes.put(node, words);
+    }
+    return List.copyOf(words);
+  }
+
+  /** Whether a command line still has that prefix. */
+  public static boolean isEntering(List<String> command) {
+    return command.contains(MOUNT_PAIRS);
+  }
+
+  /** Creates a node's version of a folder, and returns the source and target of each mount. */
+  private List<Path> create(Path folder, Path node, int port) throws IOException {
+    if (prefixes.isEmpty()) {
+      Files.createDirectory(
+          folder.resolve(name),
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+    Path own = Files.createDirectory(folder.resolve(name).resolve(node.getFileName()));
+    Files.setAttribute(own, "unix:mode", STICKY);
+    List<Path> mounts =
+        new ArrayList<>(List.of(folder, Files.createDirectory(own.resolve(MACHINE))));
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      for (Path entry : entries) {
+        Path inside = own.resolve(entry.getFileName());
+        if (node.startsWith(entry)) {
+          // Some servers refuse a data folder with a link in its path.
+          mounts.addAll(List.of(entry, Files.createDirectory(inside)));
+        } else if (!belongsToAProcess(entry, port)) {
+          Files.createSymbolicLink(inside, Path.of(MACHINE).resolve(entry.getFileName()));
+        }
+      }
+    } catch (AccessDeniedException _) {
+      // A folder that cannot be listed stays shared, or the user's files would be hidden.
+      return List.of();
+    }
+    mounts.addAll(List.of(own, folder));
+    return mounts;
+  }
+
+  /** Sockets, locks and files named by pid: a node would mistake another server's for its own. */
+  private static boolean belongsToAProcess(Path entry, int port) {
+    String file = String.valueOf(entry.getFileName());
+    if (Files.isDirectory(entry)) {
+      return file.startsWith(PREFIX) || file.startsWith("hsperfdata_");
+    }
+    return !Files.isRegularFile(entry)
+        || file.matches("sem\\..*|faketime_.*|.*\\.(lock|pid)|(.*\\D)?" + port);
+  }
+
+  /** Deletes the nodes' folders, also those of a dead run with this mark. */
+  @Override
+  public void close() {
+    for (Path folder : folders) {
+      try {
+        if (Files.exists(folder.resolve(name))) {
+          RunFiles.delete(folder.resolve(name));
+        }
+      } catch (IOException | UncheckedIOException e) {
+        LOG.warn("cannot remove {}: {}", folder.resolve(name), e.toString());
+      }
+    }
+  }
+}
