@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,14 +67,7 @@ final class KilledDockerRunIT {
 
   /** Whether clients work already. */
   private boolean works() throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(each -> each.endsWith("history.jsonl")).toList()) {
-        if (Files.size(file) > 50_000) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return folder.resolve("results/latest/history.jsonl").toFile().length() > 50_000;
   }
 
   @Test
@@ -85,20 +77,20 @@ final class KilledDockerRunIT {
       String faults = disks ? "partition,disk-full,kill" : "partition,kill";
       String[] run = {"run", "--cluster", "docker", "--time-limit", "90s", "--faults", faults};
       Process harness = AssayProcess.begin(folder, run);
-      try {
+      try (LocalBystander bystander = LocalBystander.start()) {
         assertThat(Deadline.in(LIMIT).poll(this::works)).as("the run has begun").isTrue();
         assertThat(ContainerReaper.ownedBy(engine, harness.pid())).hasSize(4);
         assertThat(mounts()).hasSize(disks ? 3 : 0);
+        assertThat(harness.destroyForcibly().waitFor(30, TimeUnit.SECONDS)).isTrue();
+
+        AssayProcess clean = AssayProcess.run(folder, "doctor", "--clean");
+        assertThat(clean.exitCode()).as(clean.err()).isZero();
+        assertThat(ContainerReaper.ownedBy(engine, harness.pid())).as(clean.err()).isEmpty();
+        assertThat(mounts()).as(clean.err()).isEmpty();
+        bystander.assertUnharmed();
       } finally {
         harness.destroyForcibly();
       }
-      assertThat(harness.waitFor(30, TimeUnit.SECONDS)).isTrue();
-      assertThat(ContainerReaper.ownedBy(engine, harness.pid())).as("left behind").isNotEmpty();
-
-      AssayProcess clean = AssayProcess.run(folder, "doctor", "--clean");
-      assertThat(clean.exitCode()).as(clean.err()).isZero();
-      assertThat(ContainerReaper.ownedBy(engine, harness.pid())).as(clean.err()).isEmpty();
-      assertThat(mounts()).as(clean.err()).isEmpty();
     }
   }
 }

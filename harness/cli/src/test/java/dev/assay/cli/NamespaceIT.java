@@ -1,6 +1,7 @@
 package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.Deadline;
@@ -99,8 +100,7 @@ final class NamespaceIT {
   }
 
   /** Root runs a copy of the harness as the user nobody, who may not be able to read the build. */
-  @Test
-  void withoutRootEachNodeHasItsUserItsNameAndNoRouteOutside() throws Exception {
+  private List<String> withoutRoot(String... arguments) throws Exception {
     long uid = Sandbox.Owner.current().uid();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     var _ =
@@ -109,13 +109,33 @@ final class NamespaceIT {
     if (uid == 0) {
       user.addAll(List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"));
     }
-    user.addAll(List.of("env", "-C", folder.toString(), "PATH=/usr/bin:/bin"));
+    user.addAll(List.of("env", "-C", folder.toString(), "PATH=" + folder + ":/usr/bin:/bin"));
     assumeTrue(succeeds(user, "unshare", "-Urn", "true"), "user namespaces are forbidden here");
-    String look =
-        "echo uid=$(id -u) $(hostname) $(getent hosts n3); ip route; ip -6 address show eth0; ";
     user.addAll(List.of(AssayProcess.java(), "--enable-native-access=ALL-UNNAMED", "-cp", "lib/*"));
     user.add("dev.assay.cli.Main");
-    user.addAll(List.of(store(look, "--faults", "none", "--time-limit", "1s")));
+    user.addAll(List.of(arguments));
+    return user;
+  }
+
+  @Test
+  void anUnshareThatCannotMapUsersIsReportedBeforeANodeStarts() throws Exception {
+    String old =
+        "#!/bin/sh\ncase $1 in --map-user*) exit 1; esac\nexec %s \"$@\"\n"
+            .formatted(Program.path("unshare"));
+    Path unshare = Files.writeString(folder.resolve("unshare"), old);
+    Files.setPosixFilePermissions(unshare, PosixFilePermissions.fromString("rwxr-xr-x"));
+    List<String> user = withoutRoot(store(""));
+    assertThatThrownBy(() -> Program.run("", user)).hasMessageContaining("install util-linux 2.36");
+  }
+
+  @Test
+  void withoutRootEachNodeHasItsUserNameAndTemporaryFoldersAndNoRouteOutside() throws Exception {
+    long uid = Sandbox.Owner.current().uid();
+    String look =
+        "echo uid=$(id -u) $(hostname) $(getent hosts n3); ip route; ip -6 address show eth0; "
+            + "port=%s; mkdir /tmp/$port.lock /dev/shm/$port.lock || exit; "
+                .formatted(folder.getFileName());
+    List<String> user = withoutRoot(store(look, "--faults", "none", "--time-limit", "1s"));
     assertThat(Program.run("", user)).contains("\nvalid: ");
     assertThat(latest("nodes/n2/server.log"))
         .contains("uid=" + (uid == 0 ? NOBODY : uid) + " n2 10.77.0.13 n3", "src 10.77.0.12")
@@ -137,28 +157,32 @@ final class NamespaceIT {
     String daemon = "(env -i setsid sleep 600 &); ";
     Process harness =
         AssayProcess.begin(folder, store(daemon, "--faults", "pause", "--time-limit", "300s"));
-    List<ProcessHandle> started;
-    try {
+    try (LocalBystander bystander = LocalBystander.start()) {
       Path history = folder.resolve("results/latest/history.jsonl");
       Deadline.Condition paused =
           () -> Files.exists(history) && latest("history.jsonl").contains("stopped (state T)");
       assertThat(Deadline.in(LIMIT).poll(paused)).as("a node is paused").isTrue();
-      started = harness.descendants().toList();
+      List<ProcessHandle> started = harness.descendants().toList();
+      String temporary = "glob:/tmp/.assay-" + harness.pid() + "-*";
+      assertThat(Path.of("/tmp")).isDirectoryContaining(temporary);
+      harness.destroyForcibly();
+      assertThat(started)
+          .anyMatch(each -> each.info().commandLine().orElse("").endsWith("sleep 600"));
+      Deadline.Condition gone =
+          () ->
+              started.stream()
+                  .allMatch(each ->
+                      ProcessTable.find(each.pid()).filter(state -> !state.dead()).isEmpty());
+      assertThat(Deadline.in(LIMIT).poll(gone)).isTrue();
+      assertThat(Path.of("/tmp")).isDirectoryNotContaining(temporary);
+      bystander.assertUnharmed();
     } finally {
       harness.destroyForcibly();
     }
-    assertThat(started)
-        .anyMatch(each -> each.info().commandLine().orElse("").endsWith("sleep 600"));
-    Deadline.Condition gone =
-        () ->
-            started.stream()
-                .allMatch(
-                    each -> ProcessTable.find(each.pid()).filter(state -> !state.dead()).isEmpty());
-    assertThat(Deadline.in(LIMIT).poll(gone)).isTrue();
   }
 
   @Test
-  void whereNamespacesAreForbiddenOneLineNamesTheAlternatives() throws Exception {
+  void whereNamespacesAreForbiddenOneLineSaysHowToPermitThem() throws Exception {
     Path unshare = Files.createDirectory(folder.resolve("bin")).resolve("unshare");
     Files.writeString(unshare, "#!/bin/sh\necho 'unshare: Operation not permitted' >&2; exit 1\n");
     Files.setPosixFilePermissions(unshare, PosixFilePermissions.fromString("rwx------"));
@@ -178,8 +202,8 @@ final class NamespaceIT {
     assertThat(run.inputReader().lines().toList())
         .singleElement()
         .asString()
-        .contains(
-            "forbids user namespaces", "not permitted", "--cluster process or --cluster docker");
+        .contains("forbids user namespaces", "not permitted", "run Assay as root")
+        .doesNotContain("--cluster");
     assertThat(run.exitValue()).isEqualTo(75);
     assertThat(folder.resolve("results")).doesNotExist();
   }

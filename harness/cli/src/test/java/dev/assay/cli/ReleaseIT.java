@@ -82,6 +82,9 @@ class ReleaseIT {
     assertThat(folder.resolve("own/target/java").toRealPath()).startsWith(folder.resolve(".assay"));
     assertThat(type(0, page.block("sh", "Once a night"))).endsWith("\nsafe\n");
     JsonNode gitHub = yaml(page, "runs-on");
+    JsonNode save = gitHub.at("/jobs/suite/steps/3");
+    assertThat(save.get("if").asString()).isEqualTo("always()");
+    assertThat(save.at("/with/key").asString()).contains("github.run_attempt");
     String failing =
         "export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=summary.md\n"
             + "ASSAY_OPTIONS='--workload register --faults none --time-limit 12s --set"
