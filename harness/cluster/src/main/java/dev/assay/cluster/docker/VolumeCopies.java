@@ -91,7 +91,7 @@ final class VolumeCopies implements PrivateMounts.Storage {
     }
     notes.accept(
         inUse(source)
-            ? "warning: the run's copy of %s may be inconsistent, because a running container can write to the original"
+            ? "warning: the copy of %s may be inconsistent: a running container uses it"
                 .formatted(source)
             : "the run uses a copy of " + source);
     try {
@@ -108,7 +108,7 @@ final class VolumeCopies implements PrivateMounts.Storage {
       ContainerReaper.remove(engine, to);
     } catch (IOException failed) {
       throw new EnvironmentException(
-          "cannot copy %s for the run (%s): mount it read-only, or allow writes to it with the label %s"
+          "cannot copy %s (%s): mount it read-only, or allow writes to it with the label %s"
               .formatted(source, reason(failed), PrivateProject.SHARED_LABEL),
           failed);
     }
