@@ -17,17 +17,20 @@ import java.util.concurrent.TimeUnit;
  * JDK, nor the checkout, nor a server program.
  */
 final class SshHosts implements AutoCloseable {
+  /** The start of a command of {@code host-traffic.py} on a host. */
+  static final String TRAFFIC = "/usr/bin/python3 -IS /run/host-traffic.py ";
+
   /** Prints every rule, mount, cgroup, process and file that Assay must not leave behind. */
   private static final String LEFTOVERS =
       """
-      PATH=$PATH:/usr/sbin
+      find /sys/fs/cgroup -name "assay-net-$(stat -Lc %i /proc/self/ns/net)" 2>/dev/null
       sudo nft list tables | grep assay
       sudo iptables -t mangle -S | grep ASSAY
       grep '^assay' /proc/mounts
       for p in /proc/[0-9]*; do tr '\\0' ' ' <$p/cmdline; echo; done 2>/dev/null |
         grep '[.]assay/'
       find /tmp /dev/shm "$HOME" -mindepth 1 -path "$HOME/.assay" -prune -o -print |
-        grep -v /tmp/consul-test # Consul itself creates this
+        grep -v -e /bystander- -e /tmp/consul-test # Consul itself creates this
       true
       """;
 
@@ -54,7 +57,9 @@ final class SshHosts implements AutoCloseable {
   /** The prefix of a command that runs in the hosts' network, with their {@code ssh}. */
   List<String> prefix() {
     String path = "PATH=" + folder.resolve("bin") + ":" + System.getenv("PATH");
-    return List.of("nsenter", "-t", Long.toString(holder.pid()), "-n", "env", path);
+    // As from a terminal: in a process group of its own, and with Ctrl-C enabled.
+    String pid = Long.toString(holder.pid());
+    return List.of("setsid", "nsenter", "-t", pid, "-n", "env", "--default-signal=INT", path);
   }
 
   /** Runs a command in the hosts' network, and returns its output. */
@@ -64,9 +69,19 @@ final class SshHosts implements AutoCloseable {
     return Program.run(input, words);
   }
 
-  /** Runs a script on a host. It goes through h4, which works while the direct route is dropped. */
+  /** Runs a script on a host as its user, without the network. */
   String on(String host, String script) throws IOException, InterruptedException {
-    return run(script, "ssh -J h4 " + host + " sh");
+    String pid = Long.toString(holder.pid());
+    String pids = "--pid=/proc/" + pid + "/ns/pid_for_children";
+    return Program.run(
+        script, List.of("nsenter", "-t", pid, "-m", pids, "sh", folder + "/on-" + host));
+  }
+
+  /** How many SSH connections a host has accepted so far. */
+  long logins(String host) throws IOException {
+    return Files.readAllLines(folder.resolve(host + ".log")).stream()
+        .filter(line -> line.startsWith("Accepted publickey"))
+        .count();
   }
 
   String leftovers(String... hosts) throws IOException, InterruptedException {

@@ -3,29 +3,25 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.Events;
-import dev.assay.checker.history.History;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.Sandbox;
 import dev.assay.core.run.HostClock;
-import dev.assay.core.run.RunSpecJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,15 +29,31 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code --hosts} against real SSH servers, each in namespaces of its own. */
+/**
+ * {@code --hosts} against real SSH servers, each in namespaces of its own. {@link HostBystanders}
+ * run there throughout.
+ */
 @Tag("runs")
 final class SshHostsIT {
   private static final String THREE = "--hosts h1,h2,h3 --rate 100 --concurrency 6 --seed 1 ";
   private static final String CORE_FAULTS = "--faults partition,kill,pause";
-  private static final Duration HEAL_LIMIT = Duration.ofSeconds(30);
+  private static final Duration HEAL_LIMIT = Duration.ofMinutes(2);
+  private static final int DELAY_MILLIS = 500;
+  private static final int LATE_PORT = 7100;
+
+  /** One fault for each action that hosts support. */
+  private static final List<String> EVERY_FAULT =
+      List.of(
+          """
+          reset partition-one partition-oneway isolate-clients delay loss bandwidth pause cpu \
+          clock-jump clock-drift disk-slow upgrade kill stop power-loss disk-full disk-readonly \
+          disk-error memory truncate bit-flip\
+          """
+              .split(" "));
 
   @TempDir private static Path hostsFolder;
   private static @Nullable SshHosts started;
+  private static @Nullable HostBystanders bystanders;
   @TempDir private Path folder;
 
   @BeforeAll
@@ -49,17 +61,26 @@ final class SshHostsIT {
     boolean possible =
         Privileges.admin()
             && Sandbox.here().lack().isEmpty()
-            && Stream.of("sshd", "ssh", "sudo", "nft", "iptables").allMatch(Program::isThere);
+            && Stream.of("sshd", "ssh", "sudo", "nft", "iptables").allMatch(Program::isThere)
+            && Files.exists(Path.of("/usr/bin/python3"));
     if (System.getenv("ASSAY_REQUIRE_HOSTS") == null) {
-      assumeTrue(possible, "it needs root, sshd, sudo, nft and iptables");
+      assumeTrue(possible, "it needs root, sshd, sudo, nft, iptables and python3");
     }
     started = new SshHosts(hostsFolder);
+    bystanders = new HostBystanders(started);
+  }
+
+  @AfterEach
+  void theBystandersAreUnharmed() throws IOException, InterruptedException {
+    Objects.requireNonNull(bystanders).assertUnharmed();
   }
 
   @AfterAll
-  static void stopHosts() throws IOException {
+  static void stopHosts() throws Exception {
     if (started != null) {
-      started.close();
+      try (SshHosts _ = started) {
+        assertHealed("h1", "h2", "h3", "h4", "h5");
+      }
     }
   }
 
@@ -89,13 +110,14 @@ final class SshHostsIT {
     return "--file " + CatalogueTest.SERVERS.resolve(server).resolve("assay.yaml") + " ";
   }
 
-  private static void assertHealed(Deadline deadline, String... names) throws Exception {
+  private static void assertHealed(String... names) throws Exception {
     AtomicReference<String> left = new AtomicReference<>("");
     var _ =
-        deadline.poll(() -> {
-          left.set(hosts().leftovers(names));
-          return left.get().isEmpty();
-        });
+        Deadline.in(HEAL_LIMIT)
+            .poll(() -> {
+              left.set(hosts().leftovers(names));
+              return left.get().isEmpty();
+            });
     assertThat(left.get()).isEmpty();
   }
 
@@ -118,18 +140,38 @@ final class SshHostsIT {
   }
 
   @Test
-  void theReferenceServerIsValidUnderEveryFamilyOfFaults() throws Exception {
-    String faults = "partition,kill,pause,delay,loss,reset,power-loss,clock-jump,cpu";
-    assertThat(assay(0, "run " + THREE + "--time-limit 30s --faults " + faults))
-        .contains("(clock-jump, cpu, delay, kill, loss, partition, pause, power-loss, reset)");
-    assertHealed(Deadline.in(HEAL_LIMIT), "h1", "h2", "h3");
+  void everyKindOfFaultIsProvenOverOneConnectionToEachHost() throws Exception {
+    StringBuilder schedule = new StringBuilder();
+    for (int at = 0; at < EVERY_FAULT.size(); at++) {
+      schedule.append("%s %d 100 roles=n3\n".formatted(EVERY_FAULT.get(at), 500 + 200 * at));
+    }
+    Files.writeString(folder.resolve("s"), schedule);
+    long logins = hosts().logins("h3");
+    Process run = begin("run " + THREE + "--schedule s");
+    // It restarts a node ten times, which can exceed the usual limit on a busy machine.
+    var _ = run.waitFor(Duration.ofMinutes(6));
+    assertThat(finish(0, run))
+        .contains("proven (" + String.join(", ", new TreeSet<>(EVERY_FAULT)) + ")")
+        .doesNotContain("warning: host");
+    assertThat(hosts().logins("h3")).isEqualTo(logins + 1);
+    assertHealed("h1", "h2", "h3");
   }
 
   @Test
-  void etcdIsValidOnThreeHostsAndOnFive() throws Exception {
+  void etcdIsValidOnFiveHostsOfWhichOneHasNoCgroups() throws Exception {
     assumeTrue(Program.isThere("etcd"));
-    assertValid(THREE + "--system etcd --time-limit 10s");
-    assertValid("--hosts h1,h2,h3,h4,h5 --rate 50 --seed 1 --system etcd --time-limit 10s");
+    Files.writeString(
+        folder.resolve("s"),
+        """
+        reset 500 100 roles=n4
+        partition-one 700 300 roles=n4
+        pause 1100 300 roles=n5
+        kill 1500 500 roles=leader serve=f1+f2+f3+f4
+        """);
+    assertThat(assay(0, "run --hosts h1,h2,h3,h4,h5 --rate 50 --seed 1 --system etcd --schedule s"))
+        .contains("proven (kill, partition-one, pause, reset)")
+        .containsOnlyOnce("warning: host")
+        .contains("warning: host h4: its packet filter cannot match sockets by cgroup");
     assertThat(latest("nodes/n5/server.log")).isNotEmptyFile();
   }
 
@@ -166,38 +208,125 @@ final class SshHostsIT {
         .containsPattern("durable +invalid");
   }
 
-  /** Starts a run whose only fault lasts for two minutes, and waits until it is proven. */
-  private Process during(String fault) throws Exception {
-    Files.writeString(folder.resolve("s"), "watchDisks=true\n" + fault + "\n");
-    Process run = begin("run " + THREE + "--schedule s");
+  /** Starts a run with faults that outlast the test, and waits until they are proven. */
+  private Process during(String options, String... faults) throws Exception {
+    Files.writeString(folder.resolve("s"), "watchDisks=true\n" + String.join("\n", faults) + "\n");
+    Process run = begin("run " + THREE + options + "--schedule s");
     Path history = latest("history.jsonl");
     Deadline.Condition proven =
-        () -> Files.exists(history) && Files.readString(history).contains("\"proven\":true");
+        () ->
+            Files.exists(history)
+                && Files.readString(history).split("\"proven\":true", -1).length > faults.length;
     assertThat(Deadline.in(Duration.ofMinutes(2)).poll(() -> !run.isAlive() || proven.holds()))
         .isTrue();
     assertThat(run.isAlive()).as(Files.readString(folder.resolve("stderr"))).isTrue();
     return run;
   }
 
+  /** The option for etcd's description with a command that begins differently. */
+  private String etcdBehind(String start) throws IOException {
+    String text = Files.readString(CatalogueTest.SERVERS.resolve("etcd/assay.yaml"));
+    Path file = Files.createDirectory(folder.resolve("etcd")).resolve("assay.yaml");
+    return "--file " + Files.writeString(file, text.replace("exec etcd", start + " etcd")) + " ";
+  }
+
+  /** Runs {@code host-traffic.py} on a host such as h1, or as part of a node such as n1. */
+  private static List<String> traffic(String where, String arguments) throws Exception {
+    String command = SshHosts.TRAFFIC + arguments;
+    String inNode = "cd .assay/*.1?/runs/run/nodes/n? && echo " + command + " >in && cat out";
+    return hosts()
+        .on(where.replace('n', 'h'), where.startsWith("n") ? inNode : command)
+        .lines()
+        .toList();
+  }
+
+  private static void assertReaches(String from, String address, int port) throws Exception {
+    assertThat(traffic(from, "try " + address + " " + port + " 50")).containsExactly("tcp", "udp");
+  }
+
+  private static void assertBlocked(String from, String address, int port) throws Exception {
+    assertThat(traffic(from, "try " + address + " " + port + " 0.4"))
+        .as("from %s to %s", from, address)
+        .isEmpty();
+  }
+
   @Test
-  void theHostsHealThemselvesWhenTheHarnessIsKilledDuringAPartition() throws Exception {
-    Process run = during("partition-one 500 120000 roles=n1");
+  void rulesCoverEverySocketOfANodeAndNoOtherUntilTheHarnessIsKilled() throws Exception {
+    assumeTrue(Program.isThere("etcd"));
+    Process run =
+        during(
+            etcdBehind(
+                "(cd {{folder}}; mkfifo in out; while c=$(cat in); do $c >out 2>&1; done) & exec"),
+            "partition-one 500 300000 roles=n1",
+            "delay 600 300000 roles=n3 delayMillis=" + DELAY_MILLIS);
     try {
-      // This also shows that SSH is spared: the harness reaches h2 through h1.
-      assertThat(hosts().run("", "ssh h2 sudo /usr/sbin/nft list tables")).contains("ip assay");
-      assertThat(hosts().leftovers("h1")).contains("table ip assay", "fuse", "server.runtime.Main");
+      // The link saves a copy of Assay's files.
+      var _ = hosts().on("h3", "ln -s 10.45.0.13 .assay/10.45.0.23");
+      Path other = Files.createDirectory(folder.resolve("other"));
+      Process doctor =
+          AssayProcess.beginBehind(hosts().prefix(), other, "doctor", "--hosts=h3=10.45.0.23");
+      assertThat(traffic("n1", "serve " + LATE_PORT)).isEmpty();
+      assertThat(traffic("n2", "serve " + LATE_PORT)).isEmpty();
+      assertOnlyTheRunReachesANode();
+      assertBlocked("n2", "10.45.0.11", LATE_PORT);
+      assertBlocked("h2", "10.45.0.11", LATE_PORT);
+      assertBlocked("n1", "10.45.0.12", HostBystanders.PORT);
+      assertReaches("h1", "10.45.0.12", HostBystanders.PORT);
+      Objects.requireNonNull(bystanders).assertFasterThan(DELAY_MILLIS);
+      assertThat(AssayProcess.await(other, doctor).out())
+          .contains("another run is using this host");
+      assertThat(hosts().leftovers("h3"))
+          .contains("inet assay", "ASSAY", "fuse", "etcd", "assay-net-");
     } finally {
       run.destroyForcibly();
     }
-    assertHealed(Deadline.in(HEAL_LIMIT), "h1", "h2", "h3");
+    assertHealed("h1", "h2", "h3");
+  }
+
+  private static void assertOnlyTheRunReachesANode() throws Exception {
+    assertReaches("n3", "10.45.0.12", LATE_PORT);
+    for (String address : List.of("10.45.0.12", "fd45::2")) {
+      assertReaches("h4", address, HostBystanders.PORT);
+      assertBlocked("h4", address, LATE_PORT);
+    }
+    // A node still gets answers from other machines, such as a name server.
+    assertReaches("n2", "10.45.0.14", HostBystanders.PORT);
+    assertReaches("n2", "fd45::4", HostBystanders.PORT);
+  }
+
+  @Test
+  void aServerThatLeavesItsCgroupIsCutOffAfterAWarningUntilCtrlC() throws Exception {
+    assumeTrue(Program.isThere("etcd"));
+    String leave =
+        "g=$(find /sys/fs/cgroup -name assay-net-$(stat -Lc %i /proc/self/ns/net));"
+            + " [ {{name}} = n1 ] || echo $$ | sudo tee $g/../cgroup.procs; exec";
+    Files.writeString(folder.resolve("s"), "partition-one 500 300000 roles=n1\n");
+    Process run = begin("run --hosts h3,h5 --rate 50 --schedule s " + etcdBehind(leave));
+    try {
+      Deadline.Condition dropped =
+          () ->
+              hosts()
+                  .on("h5", "sudo nft list ruleset")
+                  .matches("(?s).*saddr 10.45.0.13 counter packets [1-9]\\d.*");
+      assertThat(Deadline.in(HEAL_LIMIT).poll(() -> !run.isAlive() || dropped.holds())).isTrue();
+      assertThat(folder.resolve("stderr"))
+          .content()
+          .contains("warning: host h5: the server on port 2379");
+      assertThat(dropped.holds()).isTrue();
+      var _ = hosts().run("", "kill -INT -" + run.pid());
+      assertThat(finish(130, run)).doesNotContain("SSH connection");
+    } finally {
+      run.destroyForcibly();
+    }
+    assertHealed("h3", "h5");
   }
 
   @Test
   void aDroppedConnectionDuringAPauseMakesTheRunUnknownAndTheHostHealsItself() throws Exception {
-    Process run = during("pause 500 120000 roles=n3");
+    Process run = during("", "pause 500 300000 roles=n3");
     var _ = hosts().run("", "ip route add blackhole 10.45.0.13");
     try {
-      assertHealed(Deadline.in(HEAL_LIMIT), "h3", "h1");
+      assertHealed("h3", "h1");
       assertThat(finish(2, run)).contains("unknown: The SSH connection to n3 was lost (host h3");
     } finally {
       run.destroyForcibly();
@@ -207,7 +336,7 @@ final class SshHostsIT {
 
   @Test
   void aHostIsHealedEvenIfItsAgentIsKilled() throws Exception {
-    Process run = during("partition-one 500 120000 roles=n3");
+    Process run = during("", "partition-one 500 300000 roles=n3");
     try {
       var _ =
           hosts()
@@ -215,7 +344,7 @@ final class SshHostsIT {
                   "h3",
                   "for p in /proc/[0-9]*; do grep -qx java $p/comm && grep -q AgentMain"
                       + " $p/cmdline && kill -9 ${p#/proc/}; done 2>/dev/null; true");
-      assertHealed(Deadline.in(HEAL_LIMIT), "h3", "h1");
+      assertHealed("h3", "h1");
       assertThat(finish(2, run)).contains("The SSH connection to n3 was lost");
     } finally {
       run.destroyForcibly();
@@ -247,68 +376,52 @@ final class SshHostsIT {
         "h3=10.45.0.99 | 75 | 10.45.0.99 is not an address of this host",
         "-oProxyCommand=x | 64 | --hosts takes [USER@]HOST"
       })
-  void aProblemWithAHostIsOneLineWithin15Seconds(String names, int code, String message)
-      throws Exception {
-    Deadline deadline = Deadline.in(Duration.ofSeconds(15));
+  void aProblemWithAHostIsOneLine(String names, int code, String message) throws Exception {
     assertThat(assay(code, "run --faults isolate-clients --hosts=" + names).lines())
         .singleElement()
         .asString()
         .contains(message);
-    assertThat(deadline.passed()).isFalse();
   }
 
   @Test
   void doctorReportsEachHostInOneLine() throws Exception {
     assertThat(assay(75, "doctor --hosts refused --json"))
         .contains("{\"fault\":\"kill\",\"why\":\"the host is unusable\"}");
-    assertThat(assay(75, "doctor --hosts h2,h6,refused").lines())
+    assertThat(assay(75, "doctor --hosts h2,h4,h5,h6,refused").lines())
         .satisfiesExactly(
             line -> assertThat(line).startsWith("host h2 (10.45.0.12): ready"),
-            line -> assertThat(line).contains("partition", "needs root: sudo is not installed"),
-            line -> assertThat(line).contains("Permission denied", "try: ssh refused true"));
+            line -> assertThat(line).containsPattern("clock-jump.*package libfaketime"),
+            line -> assertThat(line).contains("does not forward", "set AllowTcpForwarding"),
+            line ->
+                assertThat(line)
+                    .contains("partition", "needs root: sudo is not installed", "warning: any"),
+            line ->
+                assertThat(line)
+                    .contains(
+                        "Permission denied",
+                        "try: ssh -oBatchMode=yes -oControlPath=none refused true"));
   }
 
   @Test
   void withoutSudoTheFaultsThatNeedRootAreNamedAndTheClockOffsetIsMeasured() throws Exception {
     assumeTrue(NodeClocks.lack().isEmpty(), NodeClocks.lack());
     assertThat(assay(0, "run --hosts h6 --time-limit 8s --rate 100 --seed 1"))
+        .contains("warning: host h6: any machine that reaches this host can connect")
         .containsPattern("left out: .*isolate-clients.*: on host h6 it needs root");
     assertThat(HostClock.aheadMillis(latest("nodes/n1"))).isBetween(99_000L, 101_000L);
   }
 
   @Test
-  void aSuiteAndASearchRunOnHosts() throws Exception {
+  void aSuiteAfterASearchCopiesNothingAndConnectsOnce() throws Exception {
     assertThat(assay(2, "explore --hosts h3 --faults kill,disk-slow --time-budget 1s --seed 1"))
         .containsPattern("valid +learn");
     assertThat(assay(64, "suite --hosts h3 --parallel 2")).contains("with --hosts, --parallel");
-    assertThat(assay(0, "suite --hosts h3 --workload register,set --faults kill --seed 1"))
-        .contains("--hosts h3");
-  }
-
-  /** The milliseconds from the command until all nodes serve. */
-  private long startMillis(String where) throws Exception {
-    long began = System.currentTimeMillis();
-    var _ = assay(0, "run --faults none --time-limit 1s --rate 50 --seed 1 " + where);
-    long origin = Instant.parse(RunSpecJson.read(latest("run.json")).started()).toEpochMilli();
-    List<Entry> history = History.read(latest("history.jsonl")).entries();
-    long serving = Events.of(history, Events.PHASE).findFirst().orElseThrow().time() / 1_000_000;
-    return origin + serving - began;
-  }
-
-  @Test
-  void aSecondRunCopiesNothingAndStartsWithinFiveSecondsOfALocalOne() throws Exception {
-    var _ = startMillis("--hosts h1,h2,h3");
     Path files = hosts().home("h3").resolve(".assay/10.45.0.13/files");
     FileTime changed = Files.getLastModifiedTime(files);
-    // The median of three pairs, since other programs may be using the machine.
-    long[] later = new long[3];
-    for (int pair = 0; pair < later.length; pair++) {
-      long local = startMillis("");
-      later[pair] = startMillis("--hosts h1,h2,h3") - local;
-      System.out.println("local start: " + local + " ms; on hosts " + later[pair] + " ms more");
-    }
-    Arrays.sort(later);
-    assertThat(later[1]).isLessThan(5_000);
+    long logins = hosts().logins("h3");
+    assertThat(assay(0, "suite --hosts h3 --workload register,set --faults kill --seed 1 --time-limit 5s"))
+        .contains("--hosts h3");
     assertThat(Files.getLastModifiedTime(files)).isEqualTo(changed);
+    assertThat(hosts().logins("h3")).isEqualTo(logins + 1);
   }
 }

@@ -6,13 +6,17 @@ import dev.assay.lab.explore.Explorer;
 import dev.assay.report.text.TerminalText;
 import java.nio.file.Path;
 
-/** Prints one line for each trial of a search, and suppresses the trials' own messages. */
+/** Prints one line for each trial of a search, and of the trials' own messages only warnings. */
 public record ExploreProgress(DataLimit dataLimit) implements Explorer.Listener {
   @Override
   public RunListener ofRun() {
     return new RunListener() {
       @Override
-      public void tell(String line) {}
+      public void tell(String line) {
+        if (line.startsWith("warning: ")) {
+          System.err.println(TerminalText.line(line));
+        }
+      }
 
       @Override
       public DataLimit dataLimit() {

@@ -75,6 +75,7 @@ public final class DoctorCommand extends Subcommand.WithResults {
       List<String> lacks = FaultKinds.lines(faults.lacking());
       String but = ", but Assay cannot inject " + String.join("; ", lacks);
       String state = lacks.isEmpty() ? "ready" : "ready" + but;
+      state += host.warning().isEmpty() ? "" : "; warning: " + host.warning();
       String line = "host %s (%s): %s".formatted(host.name(), host.address(), state);
       text().println(TerminalText.line(host.problem().isEmpty() ? line : host.problem()));
     }

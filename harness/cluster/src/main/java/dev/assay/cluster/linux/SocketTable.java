@@ -42,7 +42,25 @@ public final class SocketTable {
   /** The established ends in a process's namespace to an IPv4 address; none after its exit. */
   public static Set<Pair> established(long pid, String remote) throws IOException {
     InetAddress peer = InetAddress.ofLiteral(remote);
-    return pairs(Long.toString(pid), peer::equals);
+    return pairs(Long.toString(pid), socket -> peer.equals(socket.remote().getAddress()));
+  }
+
+  /** The established ends to an IPv4 address that these processes of this namespace hold. */
+  public static Set<Pair> established(String remote, Collection<ProcessState> owners)
+      throws IOException {
+    InetAddress peer = InetAddress.ofLiteral(remote);
+    Set<Long> inodes =
+        owners.stream()
+            .flatMap(process -> OpenSocket.of(process.pid()).stream())
+            .map(OpenSocket::inode)
+            .collect(Collectors.toSet());
+    return pairs(
+        "self", it -> peer.equals(it.remote().getAddress()) && inodes.contains(it.inode()));
+  }
+
+  /** Whether a program of this namespace accepts TCP connections to an address. */
+  public static boolean accepts(InetSocketAddress address) throws IOException {
+    return sockets("self", true, LISTENING).stream().anyMatch(socket -> socket.receives(address));
   }
 
   /** Whether a TCP port is open in the network namespace of a process. */
@@ -51,9 +69,10 @@ public final class SocketTable {
         .anyMatch(socket -> socket.local().getPort() == port);
   }
 
-  private static Set<Pair> pairs(String process, Predicate<InetAddress> remote) throws IOException {
+  private static Set<Pair> pairs(String process, Predicate<KernelSocket.Inet> which)
+      throws IOException {
     return sockets(process, true, ESTABLISHED).stream()
-        .filter(socket -> remote.test(socket.remote().getAddress()))
+        .filter(which)
         .map(socket -> new Pair(socket.local().getPort(), socket.remote().getPort()))
         .collect(Collectors.toSet());
   }

@@ -1,185 +1,173 @@
 package dev.assay.cluster.packet;
 
-import dev.assay.cluster.Capabilities;
-import dev.assay.cluster.linux.Program;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.NetworkStack.Stopped;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The network stack of a host that other programs use too. Its rules are in the nftables table
- * {@code assay}, match only packets from other nodes, and spare the ports of SSH.
+ * The network stack of a host that other programs use too. Faults affect only the node's sockets,
+ * and only the machines of the run reach those; see {@link HostRules}.
  *
  * <p>Many kernels queue packets only for iptables, so those rules are in the chain {@code ASSAY} of
  * its table {@code mangle}. There a released packet still passes the host's firewall.
  */
 public final class HostStack extends LocalStack {
-  private static final Logger LOG = LoggerFactory.getLogger(HostStack.class);
-  private static final String TABLE = "table ip assay";
-  private static final String NO_TABLE = TABLE + "\ndelete " + TABLE + "\n";
-  private static final String NO_CHAIN = "-D INPUT -j ASSAY\n-F ASSAY\n-X ASSAY\n";
-  private static final String PROBES =
-      "tcp dport " + PacketRules.FIRST_PROBE_PORT + "-" + PacketRules.LAST_PROBE_PORT;
-  private static final Pattern COUNTED =
-      Pattern.compile("ip saddr (\\S+) .*counter packets (\\d+) ");
+  static final String BROAD =
+      "network faults also affect other programs' traffic between the hosts, and only the node's"
+          + " declared TCP ports are closed to other machines";
 
-  private volatile Set<Integer> spared = Set.of();
-  private boolean table;
+  /** The kernel limits the size of a filter of {@code ss}. */
+  private static final int SOCKETS_PER_FILTER = 100;
+
+  /** Null between runs, and if no rule can be set. */
+  private @Nullable HostRules table;
+
+  /** The node's processes; null if its sockets are not among theirs. */
+  private @Nullable Supplier<List<ProcessState>> owners;
+
+  private List<PacketRule> active = List.of();
   private List<PacketRule> queues = List.of();
-  private boolean closed;
 
-  /** Sets the TCP ports that no fault may affect. */
-  public void spare(Set<Integer> ports) {
-    spared = new TreeSet<>(ports);
-  }
+  /**
+   * Which machines may reach a node.
+   *
+   * @param ports the TCP ports that the node is known to open at its {@code address}
+   * @param admitted the addresses of the run's machines
+   * @param sshPorts the TCP ports that no rule may affect
+   */
+  public record Access(
+      String address, Set<Integer> ports, Set<String> admitted, Set<Integer> sshPorts) {}
 
-  /** The link faults that work here. {@code lack} is why no rule can be set, or empty. */
-  public static Capabilities capabilities(String lack) throws InterruptedException {
-    String cuts = lack.isEmpty() ? refusal(PacketRule.Kind.RESET, PacketRule.Kind.DROP_DATA) : lack;
-    String losses = cuts.isEmpty() ? refusal(PacketRule.Kind.LOSE) : cuts;
-    String delays =
-        !cuts.isEmpty()
-            ? cuts
-            : Program.isThere("iptables-restore")
-                ? PacketRules.queuesLack(List.of("unshare", "-n"))
-                : "it needs the program iptables-restore (package iptables)";
-    return PacketRules.capabilities(cuts, losses, delays);
-  }
-
-  private static String refusal(PacketRule.Kind... kinds) throws InterruptedException {
-    if (!Program.isThere("nft")) {
-      return "it needs the program nft (package nftables)";
+  /**
+   * Closes the ports of a node to other machines, before it starts. {@code limits} is the cgroup
+   * that the node runs in, if it does not inherit that of this process.
+   */
+  public synchronized void open(
+      HostFilter filter,
+      Access access,
+      Optional<SocketGroup> limits,
+      Supplier<List<ProcessState>> processes)
+      throws IOException, InterruptedException {
+    owners = processes;
+    if (filter.lack().isEmpty()) {
+      List<SocketGroup> groups =
+          filter.group().stream()
+              .flatMap(own -> Stream.concat(Stream.of(own), limits.stream()))
+              .toList();
+      table = new HostRules(access, groups, !groups.isEmpty());
+      HostFilter.nft(table.text(List.of(), Map.of()));
     }
-    var rules = Stream.of(kinds).map(kind -> new PacketRule(kind, "198.18.0.1", 50)).toList();
-    try {
-      var _ = Program.run(text(rules, Set.of(22)), List.of(Program.path("nft"), "-c", "-f", "-"));
+  }
+
+  /**
+   * Makes faults affect all programs if they would miss the server on this port, as they would one
+   * that a service manager has started. Returns a warning if it did so, or else the empty string.
+   */
+  public synchronized String cover(long pid, int port) throws IOException, InterruptedException {
+    HostRules present = table;
+    if (present == null || owners == null) {
       return "";
-    } catch (IOException e) {
-      return "nft rejects the packet rules: "
-          + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }
-  }
-
-  /** The input for nft that replaces the table atomically. Its hook precedes that of mangle. */
-  static String text(List<PacketRule> rules, Set<Integer> spared) {
-    List<String> lines = new ArrayList<>(List.of("type filter hook input priority -160;"));
-    for (int port : spared) {
-      lines.addAll(List.of("tcp dport " + port + " accept", "tcp sport " + port + " accept"));
+    List<ProcessState> servers = SocketTable.listeners(OptionalLong.of(pid), port, owners.get());
+    boolean moved =
+        servers.stream()
+            .flatMap(server -> SocketGroup.of(server.pid()).stream())
+            .anyMatch(group -> present.groups().stream().noneMatch(own -> own.contains(group)));
+    if (servers.isEmpty() && SocketTable.listens(pid, port)) {
+      owners = null;
+    } else if (!moved || !present.narrow()) {
+      return "";
     }
-    rules.forEach(rule ->
-        actions(rule).forEach(each -> lines.add("ip saddr " + rule.address() + " " + each)));
-    return "%s%s {\nchain input {\n%s\n}\n}\n".formatted(NO_TABLE, TABLE, String.join("\n", lines));
-  }
-
-  /** The equivalents of {@link PacketRules#of}. */
-  private static List<String> actions(PacketRule rule) {
-    return switch (rule.kind()) {
-      case RESET -> List.of("tcp flags & rst == 0 counter reject with tcp reset");
-      case DROP_ALL -> List.of(PROBES + " counter drop", "counter drop");
-      case DROP_DATA ->
-          List.of(
-              PROBES + " tcp flags & psh == psh counter drop",
-              "tcp flags & psh == psh counter drop",
-              "ip protocol tcp meta length > " + PacketRules.LONGEST_EMPTY + " counter drop",
-              "ip protocol != tcp counter drop");
-      case LOSE -> List.of("numgen random mod 100 < " + rule.number() + " counter drop");
-      case QUEUE -> List.of();
-    };
+    table = new HostRules(present.access(), present.groups(), false);
+    filter(pid, active);
+    return "the server on port %d runs as another user or outside Assay's cgroup, so %s"
+        .formatted(port, BROAD);
   }
 
   @Override
   void filter(long pid, List<PacketRule> rules) throws IOException, InterruptedException {
-    if (closed) {
-      throw new IOException("cannot change packet rules: the run is ending on this host");
+    HostRules present = table;
+    if (present == null) {
+      if (!rules.isEmpty()) {
+        throw new IOException("cannot change packet rules: the run is ending on this host");
+      }
+      return;
     }
-    List<PacketRule> queued =
-        rules.stream().filter(rule -> rule.kind() == PacketRule.Kind.QUEUE).toList();
-    boolean needed = queued.size() < rules.size();
-    if (needed || table) {
-      nft(needed ? text(rules, spared) : NO_TABLE);
-      table = needed;
+    Map<String, Set<SocketTable.Pair>> resets = new TreeMap<>();
+    for (PacketRule rule : rules) {
+      if (rule.kind() == PacketRule.Kind.RESET && !present.narrow()) {
+        resets.put(rule.address(), connections(pid, rule.address()));
+      }
     }
+    if (!rules.isEmpty() || !active.isEmpty() || !present.narrow()) {
+      HostFilter.nft(present.text(rules, resets));
+      active = rules;
+    }
+    queue(rules.stream().filter(rule -> rule.kind() == PacketRule.Kind.QUEUE).toList());
+  }
+
+  private void queue(List<PacketRule> queued) throws IOException, InterruptedException {
     if (!queued.equals(queues)) {
-      mangle(queued.isEmpty() ? NO_CHAIN : chain(queued));
+      StringBuilder text = new StringBuilder(":ASSAY - [0:0]\n");
+      text.append(queues.isEmpty() ? "-I INPUT -j ASSAY\n" : "");
+      text.append("-A ASSAY -m mark ! --mark " + HostRules.QUEUE_MARK + "/0xff -j RETURN\n");
+      PacketRules.of(queued).forEach(rule -> text.append("-A ASSAY " + rule + "\n"));
+      HostFilter.mangle(queued.isEmpty() ? HostFilter.NO_CHAIN : text.toString());
       queues = queued;
     }
   }
 
-  private String chain(List<PacketRule> queued) {
-    StringBuilder text = new StringBuilder(":ASSAY - [0:0]\n");
-    text.append(queues.isEmpty() ? "-I INPUT -j ASSAY\n" : "");
-    for (int port : spared) {
-      text.append("-A ASSAY -p tcp --dport " + port + " -j RETURN\n");
-      text.append("-A ASSAY -p tcp --sport " + port + " -j RETURN\n");
-    }
-    PacketRules.of(queued).forEach(rule -> text.append("-A ASSAY " + rule + "\n"));
-    return text.toString();
-  }
-
-  private static void nft(String text) throws IOException, InterruptedException {
-    var _ = Program.run(text, List.of(Program.path("nft"), "-f", "-"));
-  }
-
-  private static void mangle(String text) throws IOException, InterruptedException {
-    List<String> words = List.of(Program.path("iptables-restore"), "-w", "5", "-n");
-    var _ = Program.run("*mangle\n" + text + "COMMIT\n", words);
-  }
-
-  /** Removes all rules, and refuses further ones. */
+  /** Removes all rules after the node has stopped, and refuses others until {@link #open}. */
   public synchronized void close() throws IOException, InterruptedException {
     try {
-      filter(0, List.of());
+      if (table != null) {
+        HostFilter.nft(HostRules.NO_TABLE);
+        table = null;
+        active = List.of();
+      }
+      queue(List.of());
     } finally {
-      closed = true;
       release();
-    }
-  }
-
-  /** Removes the rules that a killed process has left, if there are any. */
-  public static void removeLeftovers() throws InterruptedException {
-    try {
-      nft(NO_TABLE);
-      mangle(NO_CHAIN);
-    } catch (IOException e) {
-      LOG.debug("no rules were left: {}", e.toString());
     }
   }
 
   @Override
   public synchronized Stopped stopped(long pid, List<String> senders)
       throws IOException, InterruptedException {
-    List<String> words = List.of(Program.path("nft"), "-n", "list " + TABLE);
-    return table ? count(Program.run("", words), senders) : Stopped.NONE;
+    return active.isEmpty() ? Stopped.NONE : HostRules.count(HostFilter.list("faults"), senders);
   }
 
-  static Stopped count(String listing, List<String> senders) {
-    Stopped count = Stopped.NONE;
-    for (MatchResult rule : COUNTED.matcher(listing).results().toList()) {
-      long packets = senders.contains(rule.group(1)) ? Long.parseLong(rule.group(2)) : 0;
-      count = count.plus(new Stopped(packets, rule.group().contains(PROBES) ? 0 : packets));
+  @Override
+  public void destroySockets(long pid, String peer) throws IOException, InterruptedException {
+    for (List<String> some :
+        connections(pid, peer).stream()
+            .map(it -> "( sport = :" + it.localPort() + " and dport = :" + it.remotePort() + " )")
+            .gather(Gatherers.windowFixed(SOCKETS_PER_FILTER))
+            .toList()) {
+      PacketRules.destroySockets(pid, "dst " + peer + " and ( " + String.join(" or ", some) + " )");
     }
-    return count;
   }
 
+  /** Only the node's connections: those of other programs prove nothing about a fault. */
   @Override
-  public void destroySockets(long pid, String peer) throws InterruptedException {
-    StringBuilder filter = new StringBuilder("dst " + peer);
-    spared.forEach(port -> filter.append(" and sport != :" + port + " and dport != :" + port));
-    PacketRules.destroySockets(pid, filter.toString());
-  }
-
-  @Override
-  public Set<SocketTable.Pair> connections(long pid, String peer) throws IOException {
+  public synchronized Set<SocketTable.Pair> connections(long pid, String peer) throws IOException {
+    if (owners != null) {
+      return SocketTable.established(peer, owners.get());
+    }
+    Set<Integer> spared = table == null ? Set.of() : table.access().sshPorts();
     return super.connections(pid, peer).stream()
         .filter(pair -> !spared.contains(pair.localPort()) && !spared.contains(pair.remotePort()))
         .collect(Collectors.toSet());

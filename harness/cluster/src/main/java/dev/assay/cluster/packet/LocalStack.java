@@ -68,7 +68,7 @@ class LocalStack implements NetworkStack {
   }
 
   @Override
-  public void destroySockets(long pid, String peer) throws InterruptedException {
+  public void destroySockets(long pid, String peer) throws IOException, InterruptedException {
     PacketRules.destroySockets(pid, "dst " + peer);
   }
 

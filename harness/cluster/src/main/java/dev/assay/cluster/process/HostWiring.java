@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One node on this machine's own address, in a cluster whose other nodes are on other machines. The
@@ -20,7 +21,7 @@ record HostWiring(LinkProxy proxy, List<NodePlan> plans, Deadline.Condition most
     implements Wiring {
   /** A server must not inherit the capabilities with which faults are injected. */
   private static final List<String> UNPRIVILEGED =
-      List.of("setpriv", "--inh-caps=-all", "--ambient-caps=-all", "--securebits=-no_setuid_fixup");
+      Stream.concat(Stream.of("setpriv"), Privileges.DROP.stream()).toList();
 
   @Override
   public List<String> starting(NodePlan plan) {

@@ -180,6 +180,11 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     return open(system, folder, plan.settings(), planned, RunRecord.open(folder), alone);
   }
 
+  /** The cgroup in which a node starts, if a resource fault is planned. */
+  public Optional<Cgroup> cgroup(String name) {
+    return groups.find(name);
+  }
+
   /** A node, for a caller that starts it by itself. */
   public FaultyNode faultyNode(String name) {
     return node(name);
@@ -284,7 +289,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   /** The live processes of all nodes. */
-  private List<ProcessState> processes() {
+  public List<ProcessState> processes() {
     return nodes.values().stream().flatMap(node -> node.processes().stream()).toList();
   }
 

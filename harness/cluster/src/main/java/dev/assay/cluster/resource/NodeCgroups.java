@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -71,6 +72,11 @@ public final class NodeCgroups implements ResourceLimiter, AutoCloseable {
   /** Whether this is the wrapper command, which has not yet exec'd the server. */
   public static boolean entering(List<String> command) {
     return command.contains(ENTER);
+  }
+
+  /** A node's cgroup, if it has one. */
+  public Optional<Cgroup> find(String node) {
+    return Optional.ofNullable(groups.get(node));
   }
 
   private Cgroup group(String node) {

@@ -4,7 +4,9 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.Privileges;
+import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
+import dev.assay.cluster.packet.HostFilter;
 import dev.assay.cluster.packet.HostStack;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
@@ -13,8 +15,12 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -23,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +56,8 @@ final class Agent implements AgentCalls {
   private final HostStack stack;
   private final HarnessCalls harness;
   private volatile @Nullable Hosted hosted;
+  private volatile @Nullable HostFilter filter;
+  private volatile @Nullable PortTrial trial;
   private boolean stopped = true;
   private boolean closed;
 
@@ -61,10 +71,14 @@ final class Agent implements AgentCalls {
 
   /** Removes the rules, processes, mounts and cgroups that a killed agent has left. */
   static void clean(Path directory) throws IOException, InterruptedException {
-    if (Privileges.admin()) {
-      HostStack.removeLeftovers();
+    try {
+      var _ = Reaper.clean(directory.resolve(RUNS));
+    } finally {
+      // The rules protect the node's ports until it is dead.
+      if (Privileges.admin()) {
+        HostFilter.removeLeftovers();
+      }
     }
-    var _ = Reaper.clean(directory.resolve(RUNS));
   }
 
   @Override
@@ -78,32 +92,61 @@ final class Agent implements AgentCalls {
   }
 
   @Override
-  public Capabilities capabilities(String noRoot) throws InterruptedException {
+  public synchronized Facts examine(String noRoot) throws IOException, InterruptedException {
     String root = Privileges.admin() ? "" : "it needs root: " + noRoot;
     Capabilities local = ProcessCluster.capabilities();
-    Map<ActionKind, String> lacking = new TreeMap<>(HostStack.capabilities(root).lacking());
+    HostFilter opened = HostFilter.open(root);
+    filter = opened;
+    Map<ActionKind, String> lacking = new TreeMap<>(opened.capabilities().lacking());
+    lacking.putAll(Loader.lacking());
     local
         .lacking()
         .forEach((kind, why) -> {
           boolean denied = why.startsWith("it needs root") || why.endsWith("not allowed");
           lacking.put(kind, denied && !root.isEmpty() ? root : why);
         });
-    return local.without(lacking);
+    Set<String> addresses =
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+            .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+            .collect(Collectors.toSet());
+    return new Facts(local.without(lacking), opened.warning(), addresses);
   }
 
   @Override
-  public boolean listens(int port) throws IOException {
-    return SocketTable.listens(pid(), port);
+  public int taken(String address, NodePlan plan) throws IOException {
+    for (int port : plan.listen().values()) {
+      InetSocketAddress own = new InetSocketAddress(InetAddress.ofLiteral(address), port);
+      if (!plan.peers().isEmpty() && SocketTable.accepts(own)) {
+        return port;
+      }
+    }
+    return SocketTable.listens(pid(), plan.clientPort()) ? plan.clientPort() : 0;
   }
 
   @Override
-  public synchronized void open(Order order) throws IOException {
+  public String missing(String program) throws IOException, InterruptedException {
+    return Loader.missing(Path.of(program));
+  }
+
+  @Override
+  public void beginTrial(String address, int port) throws IOException {
+    trial = new PortTrial(address, port);
+  }
+
+  @Override
+  public void endTrial() throws IOException, InterruptedException {
+    Objects.requireNonNull(trial).end();
+  }
+
+  @Override
+  public synchronized void open(Order order) throws IOException, InterruptedException {
     if (closed || !stopped) {
       throw new IOException("another run is using this host");
     }
     RunFiles.empty(Files.createDirectories(directory.resolve(RUNS)));
     prune(order.bundles());
-    stack.spare(order.sshPorts());
     Path folder = Files.createDirectories(order.plan().folder());
     ProcessCluster cluster =
         ProcessCluster.onHost(
@@ -113,6 +156,13 @@ final class Agent implements AgentCalls {
     cluster.listen(event -> reporter.report(event, node));
     hosted = new Hosted(cluster, node, reporter);
     stopped = false;
+    try {
+      Optional<SocketGroup> limits = cluster.cgroup(node.name()).flatMap(SocketGroup::of);
+      stack.open(Objects.requireNonNull(filter), order.access(), limits, cluster::processes);
+    } catch (IOException e) {
+      stopNode(true);
+      throw e;
+    }
   }
 
   /** Deletes the least recently used bundles beyond the limit. */
@@ -158,8 +208,9 @@ final class Agent implements AgentCalls {
   }
 
   @Override
-  public void served() {
+  public void served() throws IOException, InterruptedException {
     hosted().node().latest().ifPresent(FaultyNode.Life::served);
+    harness.warn(stack.cover(pid(), hosted().node().statusPlan().clientPort()));
   }
 
   @Override
@@ -195,14 +246,19 @@ final class Agent implements AgentCalls {
     hosted().reporter().sendLogs(Long.MAX_VALUE);
   }
 
-  private synchronized void stopNode(boolean kill) throws IOException {
-    if (!stopped) {
-      stopped = true;
-      hosted().reporter().close();
-      if (kill) {
-        hosted().cluster().skipShutdown();
+  /** The rules go last, since they protect the node's ports. */
+  private synchronized void stopNode(boolean kill) throws IOException, InterruptedException {
+    try {
+      if (!stopped) {
+        stopped = true;
+        hosted().reporter().close();
+        if (kill) {
+          hosted().cluster().skipShutdown();
+        }
+        hosted().cluster().close();
       }
-      hosted().cluster().close();
+    } finally {
+      stack.close();
     }
   }
 
@@ -225,14 +281,12 @@ final class Agent implements AgentCalls {
   }
 
   /** Heals the host and kills the node, without the harness. The node's files stay. */
-  void close() throws IOException, InterruptedException {
-    synchronized (this) {
-      closed = true;
-    }
-    try {
-      stack.close();
-    } finally {
-      stopNode(true);
+  synchronized void close() throws IOException, InterruptedException {
+    closed = true;
+    stopNode(true);
+    Optional<SocketGroup> group = Optional.ofNullable(filter).flatMap(HostFilter::group);
+    if (group.isPresent()) {
+      group.get().remove();
     }
   }
 }

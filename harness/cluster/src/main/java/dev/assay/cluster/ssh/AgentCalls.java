@@ -1,6 +1,7 @@
 package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.packet.HostStack;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -20,7 +21,7 @@ interface AgentCalls {
   record Order(
       NodePlan plan,
       Set<ActionKind> planned,
-      Set<Integer> sshPorts,
+      HostStack.Access access,
       Set<String> bundles,
       long recoveryMillis,
       boolean answersAlone,
@@ -28,18 +29,34 @@ interface AgentCalls {
       String versionLine,
       Map<String, String> olderVersion) {}
 
+  /**
+   * What the agent finds on its host.
+   *
+   * @param warning what a run cannot protect there, or empty
+   * @param addresses all from which its node may connect to others
+   */
+  record Facts(Capabilities capabilities, String warning, Set<String> addresses) {}
+
   long pid() throws IOException;
 
   long wallMillis() throws IOException;
 
-  /** The faults that work on the host. {@code noRoot} is why the agent lacks root, or empty. */
-  Capabilities capabilities(String noRoot) throws IOException, InterruptedException;
+  /** Call it once, before any run. {@code noRoot} is why the agent lacks root, or empty. */
+  Facts examine(String noRoot) throws IOException, InterruptedException;
 
-  /** Whether a program listens on this TCP port. */
-  boolean listens(int port) throws IOException;
+  /** A TCP port of a node at this address on which another program listens, or 0. */
+  int taken(String address, NodePlan plan) throws IOException;
 
-  /** Lays out a node without starting it. */
-  void open(Order order) throws IOException;
+  /** See {@link Loader#missing(java.nio.file.Path)}. */
+  String missing(String program) throws IOException, InterruptedException;
+
+  /** Opens a {@link PortTrial}. {@link #endTrial} must follow. */
+  void beginTrial(String address, int port) throws IOException;
+
+  void endTrial() throws IOException, InterruptedException;
+
+  /** Lays out a node and protects its ports, without starting it. */
+  void open(Order order) throws IOException, InterruptedException;
 
   /** Starts the node's process. The harness has its state when this or a fault returns. */
   void start() throws IOException, InterruptedException;
@@ -48,7 +65,7 @@ interface AgentCalls {
   byte[] read(String name) throws IOException;
 
   /** See {@code Life#served}. */
-  void served() throws IOException;
+  void served() throws IOException, InterruptedException;
 
   Evidence inject(FaultAction action) throws IOException, InterruptedException;
 

@@ -33,7 +33,7 @@ public final class AgentMain {
   /** Precedes the first frame, since a login script may print anything. */
   static final String GREETING = "assay-agent\n";
 
-  /** A lock across users: only one agent can bind this port of an address. It does not listen. */
+  /** A lock across users and addresses: only one agent can bind this port. It does not listen. */
   private static final int LOCK_PORT = 61_200;
 
   /** How long to wait for another agent, which may be about to exit. */
@@ -69,7 +69,7 @@ public final class AgentMain {
         () -> {
           Socket socket = new Socket();
           try {
-            socket.bind(new InetSocketAddress(address, LOCK_PORT));
+            socket.bind(new InetSocketAddress(LOCK_PORT));
             held.set(socket);
           } catch (BindException _) {
             socket.close();
@@ -77,7 +77,10 @@ public final class AgentMain {
           return socket.isBound();
         };
     if (!Deadline.in(LOCK_LIMIT).poll(bound)) {
-      System.err.println("another run is using this host (port " + LOCK_PORT + "): try later");
+      System.err.println(
+          "another run is using this host (port "
+              + LOCK_PORT
+              + "): try later, and name each host only once");
     }
     return held.get();
   }

@@ -37,6 +37,9 @@ interface HarnessCalls {
   /** Whether most nodes of the cluster run or are being restarted. */
   boolean majorityRuns() throws IOException;
 
+  /** Shows the user a warning about the host, unless it is empty. */
+  void warn(String warning) throws IOException;
+
   /** Reports a start or an exit. Calls come in order. */
   void changed(NodeEvent event, ProcessView process) throws IOException;
 

@@ -7,6 +7,7 @@ import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.AddressedPlans;
 import dev.assay.cluster.node.StartedCluster;
+import dev.assay.cluster.packet.HostStack;
 import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -26,16 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A cluster with one node on each host. Clients reach the nodes through the proxy and tunnels. */
 public final class HostCluster extends StartedCluster<RemoteNode> {
   private static final Logger LOG = LoggerFactory.getLogger(HostCluster.class);
-
-  /** {@code ssh} gives up on a silent server after this time at most. */
-  private static final Duration SSH_SILENCE = Duration.ofSeconds(20);
 
   private static final int USUAL_SSH_PORT = 22;
 
@@ -49,7 +49,8 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       List<HostConnection> hosts,
       List<NodePlan> plans,
       Shipment shipment,
-      Map<String, Tunnel> tunnels) {
+      Map<String, Tunnel> tunnels,
+      Consumer<String> user) {
     HostConnection host(NodePlan plan) {
       return hosts.get(plan.number() - 1);
     }
@@ -69,14 +70,15 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   private HostCluster(SystemUnderTest system, Layout layout) throws IOException {
     super(system, LinkProxy.open(layout.routes()));
     this.tunnels = layout.tunnels();
-    RemoteNode.Peers peers = new RemoteNode.Peers(this::tell, this::majorityRuns);
+    RemoteNode.Peers peers = new RemoteNode.Peers(this::tell, this::majorityRuns, layout.user());
     for (NodePlan plan : layout.plans()) {
       int tunnel = layout.tunnel(plan.name());
       nodes.put(
           plan.name(),
           new RemoteNode(layout.host(plan), system, plan, layout.shipment(), tunnel, peers));
     }
-    Set<ActionKind> ofNodes = new TreeSet<>(layout.hosts().getFirst().capabilities.actions());
+    Set<ActionKind> ofNodes =
+        new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
     ofNodes.removeAll(LinkFaults.KINDS);
     this.network = new NodeNetworks(nodes);
     NetworkFaults links = new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS);
@@ -86,6 +88,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   /**
    * Copies what the system needs, and lays out a node on each host. Starts nothing yet.
    *
+   * @param user receives warnings about what the run cannot protect
    * @throws IllegalArgumentException if the system rejects the settings
    * @throws EnvironmentException if a host cannot run its node
    */
@@ -94,9 +97,11 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       List<Host> names,
       Path runFolder,
       Map<String, String> settings,
-      Set<ActionKind> planned)
+      Set<ActionKind> planned,
+      Consumer<String> user)
       throws IOException, InterruptedException {
     List<HostConnection> hosts = Hosts.connect(names);
+    hosts.forEach(host -> host.warn(host.facts.warning(), user));
     NodeVersions versions = NodeVersions.of(settings, system);
     Path parent = runFolder.toAbsolutePath().normalize().resolve("nodes");
     List<NodePlan> plans =
@@ -107,7 +112,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
             versions.present(),
             n -> hosts.get(n - 1).survey.address());
     Shipment shipment = shipment(system, plans.getFirst(), versions.first(planned));
-    Layout layout = new Layout(hosts, plans, shipment, new ConcurrentHashMap<>());
+    Layout layout = new Layout(hosts, plans, shipment, new ConcurrentHashMap<>(), user);
     HostCluster cluster = null;
     try {
       connect(layout, planned);
@@ -123,14 +128,18 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     }
   }
 
+  /** The folder in which a description's command starts; null for a built-in system. */
+  private static @Nullable String descriptionFolder(SystemUnderTest system, NodePlan plan) {
+    return system.command(plan).environment().get("ASSAY_HERE");
+  }
+
   private static Shipment shipment(SystemUnderTest system, NodePlan plan, Map<String, String> first)
       throws IOException, InterruptedException {
     String missing = system.missing(plan.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
     Shipment shipment = new Shipment();
     Path nodes = plan.folder().resolveSibling("");
-    // A description's command starts in the description's folder.
-    String here = system.command(plan).environment().get("ASSAY_HERE");
+    String here = descriptionFolder(system, plan);
     if (here != null) {
       shipment.addFolder(
           Path.of(here),
@@ -151,8 +160,9 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
         layout.plans(),
         plan -> {
           HostConnection host = layout.host(plan);
-          host.requireFree(plan.clientPort());
+          host.requireFree(plan);
           host.copy(layout.shipment());
+          host.requireLoadable(layout.shipment(), layout.user());
           HostClock.write(plan.folder(), host.clockOffset());
           layout.tunnels().put(plan.name(), new Tunnel(host, plan.clientPort()));
         });
@@ -168,11 +178,11 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   private void prepare(
       SystemUnderTest system, Layout layout, Map<String, String> settings, Set<ActionKind> planned)
       throws IOException, InterruptedException {
-    Set<Integer> sshPorts = new TreeSet<>(Set.of(USUAL_SSH_PORT));
-    layout.hosts().forEach(host -> sshPorts.add(host.survey.sshPort()));
+    boolean direct = descriptionFolder(system, layout.plans().getFirst()) != null;
     Parallel.each(
-        nodes.values(),
-        node -> {
+        layout.plans(),
+        plan -> {
+          RemoteNode node = node(plan.name());
           Set<String> bundles = new TreeSet<>(node.host.own);
           layout.shipment().bundles().forEach(bundle -> bundles.add(bundle.checksum()));
           node.host.channel.serve(HarnessCalls.class, node);
@@ -180,33 +190,37 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
               new AgentCalls.Order(
                   node.planOnHost(settings),
                   planned,
-                  sshPorts,
+                  access(layout, plan, direct),
                   bundles,
                   system.recoveryMillis(),
                   system.answersAlone(),
                   system.inheritsEnvironment(),
                   system.versionLine(),
                   system.olderVersion()));
-          watch(node, Objects.requireNonNull(tunnels.get(node.name())).ssh());
+          node.host.onLoss(why -> lost(node, why, node.host.silent()));
         });
     network.applyAll();
   }
 
-  /** Reports the loss of either connection to a node's host. */
-  private void watch(RemoteNode node, Ssh tunnel) {
-    RpcChannel channel = node.host.channel;
-    node.host.onLoss(why -> lost(node, why, channel.silent()));
-    var _ =
-        tunnel
-            .process()
-            .onExit()
-            .thenRunAsync(
-                () -> {
-                  boolean silent = tunnel.errors().contains("not responding");
-                  Duration since = silent ? SSH_SILENCE : Duration.ofSeconds(1);
-                  lost(node, "the tunnel for client requests closed", since);
-                },
-                Thread::startVirtualThread);
+  /** Admits the run's hosts to a node, and the harness if it needs a {@code direct} route. */
+  private static HostStack.Access access(Layout layout, NodePlan plan, boolean direct)
+      throws IOException, InterruptedException {
+    Set<Integer> sshPorts = new TreeSet<>(Set.of(USUAL_SSH_PORT));
+    Set<String> admitted = new TreeSet<>();
+    for (HostConnection each : layout.hosts()) {
+      sshPorts.add(each.survey.sshPort());
+      admitted.add(each.survey.address());
+      admitted.addAll(each.facts.addresses());
+    }
+    HostConnection host = layout.host(plan);
+    String address = host.survey.address();
+    if (direct) {
+      PortTrial.source(host, plan.clientPort(), address, plan.clientPort())
+          .ifPresent(admitted::add);
+    }
+    Set<Integer> ports = new TreeSet<>(plan.listen().values());
+    ports.add(plan.clientPort());
+    return new HostStack.Access(address, ports, admitted, sshPorts);
   }
 
   private void lost(RemoteNode node, String why, Duration since) {

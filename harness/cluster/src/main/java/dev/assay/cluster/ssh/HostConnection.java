@@ -1,12 +1,12 @@
 package dev.assay.cluster.ssh;
 
-import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.core.run.JvmFlags;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +30,10 @@ final class HostConnection {
   private static final Logger LOG = LoggerFactory.getLogger(HostConnection.class);
   private static final Duration COPY_LIMIT = Duration.ofMinutes(30);
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final int MOST_BANNER_BYTES = 1 << 20;
   private static final int CLOCK_READINGS = 5;
+
+  /** {@code ssh} gives up on a silent server after this time at most. */
+  private static final Duration SSH_SILENCE = Duration.ofSeconds(20);
 
   /** The jars that the agent needs. Class folders occur only in tests. */
   private static final Pattern NEEDED =
@@ -48,12 +50,13 @@ final class HostConnection {
   final AgentCalls agent;
   final NetworkStack stack;
   final long pid;
-  final Capabilities capabilities;
+  final AgentCalls.Facts facts;
 
   /** The checksums of the agent's own bundles. */
   final Set<String> own = new TreeSet<>();
 
   private final Set<String> copied = ConcurrentHashMap.newKeySet();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
   private final Ssh ssh;
   private volatile Consumer<String> onLoss = _ -> {};
 
@@ -88,7 +91,7 @@ final class HostConnection {
     copied.addAll(survey.bundles());
     files.shipment().bundles().forEach(bundle -> own.add(bundle.checksum()));
     copy(files.shipment());
-    this.ssh = Ssh.run(host(), command(files));
+    this.ssh = survey.master().run(command(files));
     Process process = ssh.process();
     try {
       awaitGreeting();
@@ -98,18 +101,33 @@ final class HostConnection {
       this.stack = channel.remote(NetworkStack.class);
       channel.start();
       this.pid = agent.pid();
-      this.capabilities = agent.capabilities(survey.noRoot());
+      this.facts = agent.examine(survey.noRoot());
     } catch (IOException e) {
       String why = ssh.failure(String.valueOf(e.getMessage()));
       ssh.close();
       throw host().problem("Assay's agent process did not start: " + why);
     }
     var _ = channel.closed().thenAccept(this::lost);
+    var _ = survey.master().ssh.process().onExit().thenRun(() -> channel.close("ssh has exited"));
   }
 
   private void lost(String why) {
     onLoss.accept(why);
     ssh.close();
+    survey.master().close();
+  }
+
+  /** How long ago both the agent and the tunnels were last known to work. */
+  Duration silent() {
+    boolean timedOut = survey.master().ssh.errors().contains("not responding");
+    return timedOut && channel.silent().compareTo(SSH_SILENCE) < 0 ? SSH_SILENCE : channel.silent();
+  }
+
+  /** Passes a warning about this host to the user, unless it is empty or an earlier run has. */
+  void warn(String warning, Consumer<String> user) {
+    if (!warning.isEmpty() && warned.add(warning)) {
+      user.accept("warning: host " + host().name() + ": " + warning);
+    }
   }
 
   /** Replaces the listener that gets the reason when the connection is lost. */
@@ -118,13 +136,35 @@ final class HostConnection {
   }
 
   /** Another server on a node's port would be tested, and written to, in its place. */
-  void requireFree(int port) throws IOException {
-    if (agent.listens(port)) {
+  void requireFree(NodePlan plan) throws IOException {
+    int port = agent.taken(survey.address(), plan);
+    if (port != 0) {
       throw host().problem("port " + port + " is in use: stop the program that listens there");
     }
   }
 
-  void open(AgentCalls.Order order) throws IOException {
+  /**
+   * Checks that the copied programs can run on the host. Only those that start a node must, since a
+   * description's other programs may be meant for its hooks.
+   */
+  void requireLoadable(Shipment shipment, Consumer<String> user)
+      throws IOException, InterruptedException {
+    for (Map.Entry<String, Boolean> each : shipment.programs().entrySet()) {
+      Path program = files().resolve(each.getKey());
+      String missing = agent.missing(program.toString());
+      if (!missing.isEmpty()) {
+        String why =
+            "this machine's %s needs %s, which the host lacks: use a build that runs on both"
+                .formatted(program.getFileName(), missing);
+        if (each.getValue()) {
+          throw host().problem(why);
+        }
+        warn(why, user);
+      }
+    }
+  }
+
+  void open(AgentCalls.Order order) throws IOException, InterruptedException {
     try {
       agent.open(order);
       opened = true;
@@ -166,13 +206,8 @@ final class HostConnection {
 
   private void awaitGreeting() throws IOException {
     CompletableFuture<Boolean> late = ssh.killAfter(START_LIMIT);
-    StringBuilder line = new StringBuilder();
-    for (int count = 0; !line.toString().endsWith(AgentMain.GREETING); count++) {
-      int next = ssh.process().getInputStream().read();
-      if (next < 0 || count > MOST_BANNER_BYTES) {
-        throw new IOException("no ready message arrived from it over SSH");
-      }
-      line.append((char) next).delete(0, Math.max(0, line.length() - AgentMain.GREETING.length()));
+    if (ssh.readThrough(AgentMain.GREETING).isEmpty()) {
+      throw new IOException("no ready message arrived from it over SSH");
     }
     late.complete(false);
   }
@@ -195,7 +230,7 @@ final class HostConnection {
         rm -rf $t; test -d %2$s\
         """
             .formatted(files(), bundle.checksum(), Bundle.COMPLETE);
-    try (Ssh tar = Ssh.run(host(), script)) {
+    try (Ssh tar = survey.master().run(script)) {
       CompletableFuture<Boolean> late = tar.killAfter(COPY_LIMIT);
       String why = "tar failed";
       try {

@@ -1,12 +1,13 @@
 package dev.assay.cluster.ssh;
 
+import dev.assay.cluster.Deadline;
+import dev.assay.cluster.linux.Privileges;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -14,13 +15,14 @@ import java.util.concurrent.CompletableFuture;
 /**
  * What a shell finds on a host, before anything is copied.
  *
+ * @param master the connection, which stays open for the caller to use and close
  * @param directory holds all that Assay writes there
  * @param sudo the command prefix that grants the capabilities for faults; empty if none is used
  * @param noRoot why {@code sudo} does not work, if it does not
  * @param bundles the checksums of the bundles that it has
  */
 record HostSurvey(
-    Host host,
+    SshMaster master,
     String address,
     int sshPort,
     Path directory,
@@ -28,15 +30,12 @@ record HostSurvey(
     String noRoot,
     Set<String> bundles) {
   private static final Duration LIMIT = Duration.ofSeconds(12);
-  private static final int MOST_BYTES = 1 << 20;
-  private static final String CAPABILITIES =
-      "+net_admin,+net_raw,+sys_admin,+dac_override,+setpcap";
+  private static final String END = "assay:end=\n";
 
   /** The agent keeps the user's ids, so that all files belong to the user. */
   private static final String SUDO =
-      "sudo -n setpriv --reuid=$(id -u) --regid=$(id -g) --init-groups"
-          + " --securebits=+no_setuid_fixup --inh-caps=%1$s --ambient-caps=%1$s"
-              .formatted(CAPABILITIES);
+      "sudo -n setpriv --reuid=$(id -u) --regid=$(id -g) --init-groups "
+          + String.join(" ", Privileges.GRANT);
 
   /** The directory is named after the address, since hosts may share their home directory. */
   private static String script(String address) {
@@ -48,14 +47,35 @@ record HostSurvey(
     echo assay:bundles=$(ls "$d/files" 2>/dev/null); \
     if [ "$(id -u)" = 0 ]; then echo "assay:sudo=root lacks CAP_SYS_ADMIN"; \
     elif ! command -v sudo >/dev/null; then echo "assay:sudo=sudo is not installed"; \
-    elif ! e=$(%s true 2>&1 </dev/null); then echo "assay:sudo=sudo -n fails:" $e; fi; \
+    elif ! e=$(%s setpriv %s true 2>&1 </dev/null); \
+    then echo "assay:sudo=sudo -n fails:" $e; fi; \
     echo assay:end=\
     """
-        .formatted(address, SUDO);
+        .formatted(address, SUDO, String.join(" ", Privileges.DROP));
+  }
+
+  Host host() {
+    return master.host;
   }
 
   static HostSurvey of(Host host) throws IOException, InterruptedException {
-    Map<String, String> found = ask(host);
+    SshMaster master = new SshMaster(host);
+    try {
+      Deadline deadline = Deadline.in(LIMIT);
+      if (!master.connects(deadline)) {
+        throw noShell(host, master.ssh, deadline.passed());
+      }
+      try (Ssh shell = master.run(script(host.address().isEmpty() ? "$3" : host.address()))) {
+        return parse(master, ask(host, shell));
+      }
+    } catch (IOException | InterruptedException e) {
+      master.close();
+      throw e;
+    }
+  }
+
+  private static HostSurvey parse(SshMaster master, Map<String, String> found) throws IOException {
+    Host host = master.host;
     String arch = System.getProperty("os.arch").replace("amd64", "x86_64");
     String machine = found.getOrDefault("machine", "");
     String address = found.getOrDefault("address", "");
@@ -78,7 +98,7 @@ record HostSurvey(
     }
     String port = found.getOrDefault("port", "");
     return new HostSurvey(
-        host,
+        master,
         address,
         port.matches("\\d{1,5}") ? Integer.parseInt(port) : 22,
         Path.of(directory),
@@ -87,26 +107,31 @@ record HostSurvey(
         Set.copyOf(List.of(found.getOrDefault("bundles", "").split(" ", -1))));
   }
 
-  private static Map<String, String> ask(Host host) throws IOException, InterruptedException {
-    String address = host.address().isEmpty() ? "$3" : host.address();
-    Map<String, String> found = new TreeMap<>();
-    try (Ssh ssh = Ssh.run(host, script(address))) {
-      CompletableFuture<Boolean> late = ssh.killAfter(LIMIT);
-      try (InputStream in = ssh.process().getInputStream()) {
-        new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8)
-            .lines()
-            .filter(line -> line.matches("assay:\\w+=\\P{Cntrl}*"))
-            .map(line -> line.split("[:=]", 3))
-            .forEach(words -> found.put(words[1], words[2]));
-      } catch (IOException _) {
-        // It was killed at the deadline.
-      }
-      late.complete(false);
-      if (!found.containsKey("end")) {
-        String why = late.join() ? "no answer in " + LIMIT.toSeconds() + " s" : "no shell started";
-        throw host.problem(ssh.failure(why) + " (try: ssh " + host.name() + " true)");
-      }
+  /** A plain {@code ssh} may succeed only through a prompt or the user's shared connection. */
+  private static IOException noShell(Host host, Ssh ssh, boolean late) throws InterruptedException {
+    String why = late ? "no answer in " + LIMIT.toSeconds() + " s" : "no shell started";
+    return host.problem(
+        "%s (try: ssh -oBatchMode=yes -oControlPath=none %s true)"
+            .formatted(ssh.failure(why), host.name()));
+  }
+
+  private static Map<String, String> ask(Host host, Ssh ssh)
+      throws IOException, InterruptedException {
+    CompletableFuture<Boolean> late = ssh.killAfter(LIMIT);
+    Optional<String> output = ssh.readThrough(END);
+    // The session must end before the next begins, since the server may allow only one.
+    var _ = ssh.process().waitFor(LIMIT);
+    late.complete(false);
+    if (output.isEmpty()) {
+      throw noShell(host, ssh, late.join());
     }
+    Map<String, String> found = new TreeMap<>();
+    output
+        .get()
+        .lines()
+        .filter(line -> line.matches("assay:\\w+=\\P{Cntrl}*"))
+        .map(line -> line.split("[:=]", 3))
+        .forEach(words -> found.put(words[1], words[2]));
     return found;
   }
 }

@@ -23,7 +23,8 @@ public final class Hosts {
   private Hosts() {}
 
   /** What {@code doctor} found on a host. {@code problem} is why it is unusable, or empty. */
-  public record Checked(String name, String address, String problem, Capabilities capabilities) {}
+  public record Checked(
+      String name, String address, String problem, String warning, Capabilities capabilities) {}
 
   /**
    * Connects to the hosts, and returns the faults that work on all of them.
@@ -35,28 +36,37 @@ public final class Hosts {
     Map<ActionKind, String> lacking = new TreeMap<>();
     List<HostConnection> connected = connect(hosts);
     for (HostConnection each : connected) {
-      each.capabilities
+      each.facts
+          .capabilities()
           .lacking()
           .forEach((kind, why) ->
               lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
     lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
-    return connected.getFirst().capabilities.without(lacking);
+    return connected.getFirst().facts.capabilities().without(lacking);
   }
 
   static synchronized List<HostConnection> connect(List<Host> hosts)
       throws IOException, InterruptedException {
     OPEN.values().removeIf(each -> each.channel.closed().isDone());
-    // No copy starts before every host has answered, so that a mistake is reported at once.
-    List<HostSurvey> surveys =
-        Parallel.map(
-            hosts, host -> OPEN.containsKey(host) ? open(host).survey : HostSurvey.of(host));
-    requireDistinct(surveys);
-    List<HostSurvey> missing =
-        surveys.stream().filter(each -> !OPEN.containsKey(each.host())).toList();
-    if (!missing.isEmpty()) {
-      HostConnection.AgentFiles files = HostConnection.AgentFiles.find();
-      Parallel.each(missing, each -> OPEN.put(each.host(), new HostConnection(each, files)));
+    Map<Host, HostSurvey> added = new ConcurrentHashMap<>();
+    try {
+      // No copy starts before every host has answered, so that a mistake is reported at once.
+      Parallel.each(
+          hosts.stream().filter(host -> !OPEN.containsKey(host)).toList(),
+          host -> added.put(host, HostSurvey.of(host)));
+      requireDistinct(
+          hosts.stream()
+              .map(host -> Objects.requireNonNullElseGet(added.get(host), () -> open(host).survey))
+              .toList());
+      if (!added.isEmpty()) {
+        HostConnection.AgentFiles files = HostConnection.AgentFiles.find();
+        Parallel.each(
+            added.values(), each -> OPEN.put(each.host(), new HostConnection(each, files)));
+      }
+    } finally {
+      added.keySet().removeAll(OPEN.keySet());
+      added.values().forEach(unused -> unused.master().close());
     }
     return hosts.stream().map(Hosts::open).toList();
   }
@@ -140,8 +150,13 @@ public final class Hosts {
     HostConnection opened = OPEN.get(host);
     Capabilities none = Capabilities.of(Set.of(ActionKind.values()), "the host is unusable");
     return opened == null
-        ? new Checked(host.name(), host.address(), problem, none)
-        : new Checked(host.name(), opened.survey.address(), problem, opened.capabilities);
+        ? new Checked(host.name(), host.address(), problem, "", none)
+        : new Checked(
+            host.name(),
+            opened.survey.address(),
+            problem,
+            opened.facts.warning(),
+            opened.facts.capabilities());
   }
 
   /** The hosts that another one's probes do not reach, each with its problem. */

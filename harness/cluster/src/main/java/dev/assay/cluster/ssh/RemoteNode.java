@@ -42,7 +42,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   private volatile @Nullable RemoteLife life;
 
   /** The rest of the node's cluster. */
-  record Peers(Consumer<NodeEvent> events, BooleanSupplier majorityRuns) {}
+  record Peers(Consumer<NodeEvent> events, BooleanSupplier majorityRuns, Consumer<String> user) {}
 
   /** {@code plan} has the node's local folder and its own client port. */
   RemoteNode(
@@ -112,6 +112,11 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   @Override
   public boolean majorityRuns() {
     return peers.majorityRuns().getAsBoolean();
+  }
+
+  @Override
+  public void warn(String warning) {
+    host.warn(warning, peers.user());
   }
 
   @Override
@@ -225,6 +230,8 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
         agent.served();
       } catch (IOException e) {
         LOG.warn("cannot notify the agent that its node is serving: {}", e.toString());
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
       }
     }
 

@@ -47,6 +47,13 @@ final class Shipment {
 
   private final Set<String> path = new LinkedHashSet<>();
 
+  private final Map<String, Boolean> programs = new TreeMap<>();
+
+  /** For each program's path below the folder of bundles, whether it is a word of a command. */
+  Map<String, Boolean> programs() {
+    return programs;
+  }
+
   Collection<Bundle> bundles() {
     return bundles.values();
   }
@@ -75,6 +82,7 @@ final class Shipment {
             : withLibraries(name, real);
     String bin = add(bundle) + "/bin";
     places.put(program.toString(), bin + "/" + name);
+    programs.putIfAbsent(bin + "/" + name, false);
     path.add(bin);
   }
 
@@ -99,6 +107,7 @@ final class Shipment {
     if (words.getFirst().startsWith("/")) {
       addProgram(Path.of(words.getFirst()));
     }
+    words.forEach(word -> programs.replace(places.getOrDefault(word, ""), true));
     Map<Path, Map<String, Path>> byFolder = new TreeMap<>();
     for (int at = 1; at < words.size(); at++) {
       for (String part : words.get(at).split("[=:]", -1)) {

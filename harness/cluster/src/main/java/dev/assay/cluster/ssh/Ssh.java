@@ -7,6 +7,7 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -16,64 +17,33 @@ import org.slf4j.LoggerFactory;
 /** One {@code ssh} process. It exits when the harness does, because its input ends. */
 final class Ssh implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Ssh.class);
+  private static final int MOST_BANNER_BYTES = 1 << 20;
   private static final int KEPT_CHARACTERS = 2_000;
+  private static final String NOISE =
+      "channel \\d+: .*|Warning: Perm.*|mux_client_request_session: .*";
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(1);
-
-  /** No prompt, terminal or shared connection; all else comes from the user's configuration. */
-  private static final List<String> OPTIONS =
-      List.of(
-          "-T",
-          "-oBatchMode=yes",
-          "-oControlPath=none",
-          "-oRemoteCommand=none",
-          "-oLogLevel=INFO",
-          "-oConnectTimeout=10",
-          "-oServerAliveInterval=3",
-          "-oServerAliveCountMax=5");
 
   private final Host host;
   private final Process process;
   private final Thread reader;
   private volatile String errors = "";
 
-  private Ssh(Host host, List<String> options, String script) throws IOException {
-    if (!Program.isThere("ssh")) {
-      throw new EnvironmentException("--hosts needs the program ssh (package openssh-client)");
-    }
+  /** {@code wrapper} is a command that runs its arguments, or empty. */
+  Ssh(Host host, List<String> wrapper, List<String> arguments) throws IOException {
     this.host = host;
     // In a session of its own, so that it outlasts Ctrl-C until the faults are healed.
     this.process =
         new ProcessBuilder(
-                Stream.of(
-                        List.of("setsid", "ssh"),
-                        OPTIONS,
-                        options,
-                        List.of("--", host.name(), "sh -c " + quoted(script)))
+                Stream.of(List.of("setsid"), wrapper, List.of("ssh"), arguments)
                     .flatMap(List::stream)
                     .toList())
             .start();
     this.reader = Thread.ofPlatform().daemon().start(this::readErrors);
   }
 
-  /** Runs a script of one line with {@code sh}, whatever the user's login shell is. */
-  static Ssh run(Host host, String script) throws IOException {
-    return new Ssh(host, List.of("-oClearAllForwardings=yes"), script);
-  }
-
-  /**
-   * Forwards a port of 127.0.0.1 to {@code target}, an address and a port as the host sees them,
-   * until the harness exits or the process {@code agent} on the host does.
-   */
-  static Ssh tunnel(Host host, int port, String target, long agent) throws IOException {
-    List<String> options =
-        List.of(
-            "-oClearAllForwardings=no",
-            "-oExitOnForwardFailure=yes",
-            "-L127.0.0.1:" + port + ":" + target);
-    String script =
-        "exec 3<&0; (read _ <&3; kill 0) & while kill -0 %d; do sleep 1; done 2>/dev/null; kill 0"
-            .formatted(agent);
-    return new Ssh(host, options, script);
+  static void requireProgram() throws EnvironmentException {
+    EnvironmentException.refuse(
+        !Program.isThere("ssh"), "--hosts needs the program ssh (package openssh-client)");
   }
 
   static String quoted(String word) {
@@ -82,6 +52,24 @@ final class Ssh implements AutoCloseable {
 
   Process process() {
     return process;
+  }
+
+  /** Reads its output through an ASCII marker; empty if the output ends first or is too long. */
+  Optional<String> readThrough(String marker) {
+    StringBuilder read = new StringBuilder();
+    try {
+      while (read.indexOf(marker, read.length() - marker.length()) < 0) {
+        int next = process.getInputStream().read();
+        if (next < 0 || read.length() > MOST_BANNER_BYTES) {
+          return Optional.empty();
+        }
+        read.append((char) next);
+      }
+    } catch (IOException killed) {
+      return Optional.empty();
+    }
+    byte[] bytes = read.toString().getBytes(StandardCharsets.ISO_8859_1);
+    return Optional.of(new String(bytes, StandardCharsets.UTF_8));
   }
 
   private void readErrors() {
@@ -105,10 +93,7 @@ final class Ssh implements AutoCloseable {
   String failure(String otherwise) throws InterruptedException {
     var _ = reader.join(EXIT_LIMIT);
     List<String> lines =
-        errors
-            .lines()
-            .filter(line -> !line.isBlank() && !line.matches("channel \\d+: .*|Warning: Perm.*"))
-            .toList();
+        errors.lines().filter(line -> !line.isBlank() && !line.matches(NOISE)).toList();
     // A jump host's error comes before the one about the closed connection.
     return lines.stream()
         .filter(line -> line.startsWith("ssh: ") || line.contains("Permission denied"))

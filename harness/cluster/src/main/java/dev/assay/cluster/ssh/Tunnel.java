@@ -3,62 +3,52 @@ package dev.assay.cluster.ssh;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Ports;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A port of 127.0.0.1 that leads to a port of a host, so that clients need no route to it. */
 final class Tunnel implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Tunnel.class);
   private static final Duration LIMIT = Duration.ofSeconds(15);
-  private static final String REFUSED = "open failed: ";
 
   private final Ports ports = Ports.anywhere();
   private final int port = ports.take();
-  private final Ssh ssh;
+  private final SshMaster master;
+  private final String forwarding;
 
   /** Opens it; nothing may listen on {@code target} yet. */
   Tunnel(HostConnection to, int target) throws IOException, InterruptedException {
     ports.release(port);
-    this.ssh = Ssh.tunnel(to.host(), port, to.survey.address() + ":" + target, to.pid);
+    this.master = to.survey.master();
+    this.forwarding = "127.0.0.1:" + port + ":" + to.survey.address() + ":" + target;
     try {
-      requireForwarding(to.host());
+      open(to, target);
     } catch (IOException | InterruptedException e) {
       close();
       throw e;
     }
   }
 
-  /** Only a connection shows whether the SSH server forwards ports. */
-  private void requireForwarding(Host host) throws IOException, InterruptedException {
-    AtomicBoolean connected = new AtomicBoolean();
-    var _ =
-        Deadline.in(LIMIT)
-            .poll(() -> {
-              connected.set(connect());
-              return !ssh.process().isAlive()
-                  || (connected.get() && ssh.errors().contains(REFUSED));
-            });
-    if (!connected.get() || !ssh.process().isAlive()) {
-      throw host.problem("port forwarding failed: " + ssh.failure("no answer"));
+  private void open(HostConnection to, int target) throws IOException, InterruptedException {
+    AtomicReference<String> failure = new AtomicReference<>("");
+    // A process that is being forked can briefly keep the listener that reserved the port.
+    Deadline.Condition listens =
+        () -> {
+          String why = master.control("forward", forwarding);
+          failure.set(why);
+          return why.isEmpty();
+        };
+    if (!Deadline.in(LIMIT).poll(listens)) {
+      throw to.host().problem("port forwarding failed: " + failure.get());
     }
-    if (ssh.errors().contains(REFUSED + "administratively")) {
-      throw host.problem("its SSH server forbids port forwarding: set AllowTcpForwarding local");
-    }
-  }
-
-  /**
-   * Connects, and waits until the other side closes. One attempt is not enough: a process that is
-   * being forked can briefly keep the listener that reserved the port.
-   */
-  private boolean connect() {
-    try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
-      socket.setSoTimeout((int) LIMIT.toMillis());
-      var _ = socket.getInputStream().read();
-      return true;
-    } catch (IOException e) {
-      return !(e instanceof ConnectException);
+    // Only a connection shows whether the SSH server forwards ports.
+    if (PortTrial.source(to, target, "127.0.0.1", port).isEmpty()) {
+      throw to.host()
+          .problem(
+              "its SSH server does not forward connections to port %d: set AllowTcpForwarding local"
+                  .formatted(target));
     }
   }
 
@@ -66,13 +56,16 @@ final class Tunnel implements AutoCloseable {
     return port;
   }
 
-  Ssh ssh() {
-    return ssh;
-  }
-
   @Override
   public void close() {
-    ssh.close();
-    ports.close();
+    try {
+      var _ = master.control("cancel", forwarding);
+    } catch (IOException e) {
+      LOG.debug("the tunnel ended with its connection: {}", e.toString());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      ports.close();
+    }
   }
 }

@@ -82,7 +82,8 @@ final class HostsBackend extends RealBackend {
     RunSpec spec = chosen.spec();
     List<Host> hosts = hosts(spec.own(), spec.nodes());
     try {
-      return HostCluster.open(system, hosts, files.folder(), settings(spec), planned(chosen));
+      return HostCluster.open(
+          system, hosts, files.folder(), settings(spec), planned(chosen), listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
