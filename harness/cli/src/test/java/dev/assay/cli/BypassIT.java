@@ -11,9 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A store without failover whose nodes may talk past the proxy, from command to report. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class BypassIT {
   private static final String CAUSE = "datagrams reach n1 on UDP port %d, bypassing Assay's proxy";
 

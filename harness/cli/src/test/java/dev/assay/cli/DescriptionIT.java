@@ -12,9 +12,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Described systems, from command to verdict. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class DescriptionIT {
   @TempDir private Path folder;
 
@@ -22,7 +25,9 @@ final class DescriptionIT {
   void needsNamespaces() {
     if (System.getenv("ASSAY_REQUIRE_NAMESPACES") == null) {
       assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
-      assumeTrue(Program.isThere("python3") && Program.isThere("iptables-restore"));
+      assumeTrue(
+          Program.isThere("python3") && Program.isThere("iptables-restore"),
+          "needs python3 and iptables");
     }
   }
 

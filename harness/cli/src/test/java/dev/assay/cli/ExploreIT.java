@@ -11,12 +11,17 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Searches and schedules, from command to verdict. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
+@Order(3)
 final class ExploreIT {
   /** Replaces a file in place at each start, and does not start if it finds the file empty. */
   private static final String FRAGILE =
@@ -46,7 +51,9 @@ final class ExploreIT {
   private void describeFragileServer() throws IOException, InterruptedException {
     assumeTrue(NodeDisk.lack(false).isEmpty(), NodeDisk.lack(false));
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
-    assumeTrue(Program.isThere("python3") && Program.isThere("iptables-restore"));
+    assumeTrue(
+        Program.isThere("python3") && Program.isThere("iptables-restore"),
+        "needs python3 and iptables");
     var _ = assay(0, "init --description my");
     Path file = folder.resolve("my/assay.yaml");
     Files.writeString(

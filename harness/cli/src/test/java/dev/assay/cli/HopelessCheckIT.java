@@ -18,10 +18,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A check that leads nowhere ends in time and within its memory, and says how far it came. */
 @EnabledOnOs(OS.LINUX)
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 class HopelessCheckIT {
   /**
    * The check has 20 s on one thread, beside the JVM's compilers; without {@code --timeout} it

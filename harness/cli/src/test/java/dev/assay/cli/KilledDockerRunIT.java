@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A harness that is killed in the middle of a run in containers leaves much behind, and {@code
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
+@Order(5)
 final class KilledDockerRunIT {
   private static final String REQUIRED = "ASSAY_REQUIRE_DOCKER";
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -14,14 +14,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A local run harms no other process, and opens no port to other machines. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
+@Order(4)
 final class LocalBystanderIT {
   @TempDir private Path folder;
 

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** {@code --cluster namespace}, from command to verdict. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class NamespaceIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final long NOBODY = 65_534;
@@ -33,7 +36,9 @@ final class NamespaceIT {
   void needsNamespaces() throws IOException {
     if (System.getenv("ASSAY_REQUIRE_NAMESPACES") == null) {
       assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
-      assumeTrue(Program.isThere("python3") && Program.isThere("iptables-restore"));
+      assumeTrue(
+          Program.isThere("python3") && Program.isThere("iptables-restore"),
+          "needs python3 and iptables");
     }
     Files.copy(Path.of("src/test/resources/stores/relay.py"), folder.resolve("relay.py"));
   }

@@ -13,9 +13,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A description and a client program that were written for a release still run. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class ReleasedProgramsIT {
   private static final Path STORED =
       Path.of("src/test/resources/compatibility/stored/1e6fade6/described");

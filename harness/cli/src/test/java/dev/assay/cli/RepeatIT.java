@@ -13,12 +13,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A run of real servers is repeated with the plan that it had, and not with that of its seed; and
  * where its history is there, by the moments in which its faults struck.
  */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 class RepeatIT {
   @TempDir private Path folder;
 

@@ -23,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * run there throughout.
  */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
+@Order(1)
+@ResourceLock("hosts")
 final class SshHostsIT {
   private static final String THREE = "--hosts h1,h2,h3 --rate 100 --concurrency 6 --seed 1 ";
   private static final String CORE_FAULTS = "--faults partition,kill,pause";
@@ -159,7 +166,7 @@ final class SshHostsIT {
 
   @Test
   void etcdIsValidOnFiveHostsOfWhichOneHasNoCgroups() throws Exception {
-    assumeTrue(Program.isThere("etcd"));
+    assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Files.writeString(
         folder.resolve("s"),
         """
@@ -182,14 +189,14 @@ final class SshHostsIT {
 
   @Test
   void aDescribedServerIsValid() throws Exception {
-    assumeTrue(Program.isThere("etcd"));
+    assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     assertValid(THREE + description("etcd") + "--time-limit 10s");
   }
 
   @Test
   @Tag("outside")
   void consulIsValid() throws Exception {
-    assumeTrue(Program.isThere("consul"));
+    assumeTrue(Program.isThere("consul"), "consul is not installed");
     assertValid(THREE + description("consul") + "--workload register --time-limit 30s");
   }
 
@@ -252,7 +259,7 @@ final class SshHostsIT {
 
   @Test
   void rulesCoverEverySocketOfANodeAndNoOtherUntilTheHarnessIsKilled() throws Exception {
-    assumeTrue(Program.isThere("etcd"));
+    assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Process run =
         during(
             etcdBehind(
@@ -296,7 +303,7 @@ final class SshHostsIT {
 
   @Test
   void aServerThatLeavesItsCgroupIsCutOffAfterAWarningUntilCtrlC() throws Exception {
-    assumeTrue(Program.isThere("etcd"));
+    assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     String leave =
         "g=$(find /sys/fs/cgroup -name assay-net-$(stat -Lc %i /proc/self/ns/net));"
             + " [ {{name}} = n1 ] || echo $$ | sudo tee $g/../cgroup.procs; exec";
@@ -419,7 +426,10 @@ final class SshHostsIT {
     Path files = hosts().home("h3").resolve(".assay/10.45.0.13/files");
     FileTime changed = Files.getLastModifiedTime(files);
     long logins = hosts().logins("h3");
-    assertThat(assay(0, "suite --hosts h3 --workload register,set --faults kill --seed 1 --time-limit 5s"))
+    assertThat(
+            assay(
+                0,
+                "suite --hosts h3 --workload register,set --faults kill --seed 1 --time-limit 5s"))
         .contains("--hosts h3");
     assertThat(Files.getLastModifiedTime(files)).isEqualTo(changed);
     assertThat(hosts().logins("h3")).isEqualTo(logins + 1);
