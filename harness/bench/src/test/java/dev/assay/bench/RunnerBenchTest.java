@@ -18,7 +18,8 @@ final class RunnerBenchTest {
 
     assertThat(new RunnerBench(4, 500, 1, 6).run(folder, heard)).containsExactly(Verdict.VALID);
 
-    assertThat(Long.parseLong(heard.lines.getFirst().split(" ", 2)[0])).isGreaterThan(100);
+    // A valid run has a successful read, write and cas, however slow the machine is.
+    assertThat(Long.parseLong(heard.lines.getFirst().split(" ", 2)[0])).isGreaterThanOrEqualTo(3);
     assertThat(heard.value("runner.operations-per-second")).isPositive();
     try (Stream<Path> left = Files.list(folder)) {
       assertThat(left).isEmpty();

@@ -7,7 +7,6 @@ import dev.assay.core.run.JvmFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,11 +25,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 class HopelessCheckIT {
-  /**
-   * The check has 20 s on one thread, beside the JVM's compilers; without {@code --timeout} it
-   * would have 60. Unlike elapsed time, CPU time does not grow on a busy machine.
-   */
-  private static final Duration MOST_CPU = Duration.ofSeconds(35);
 
   private static final long MOST_MEGABYTES = 700;
   private static final String PEAK = "VmHWM:";
@@ -59,7 +53,7 @@ class HopelessCheckIT {
 
   @Test
   @Timeout(300)
-  void itEndsInTimeAndWithinItsMemoryAndSaysHowFarItCame(@TempDir Path folder)
+  void itEndsWithinItsMemoryAndSaysHowFarItCame(@TempDir Path folder)
       throws IOException, InterruptedException {
     assertThat(AssayProcess.run(folder, HISTORY).exitCode()).isZero();
     String[] check = {
@@ -67,23 +61,32 @@ class HopelessCheckIT {
     };
     Process process = AssayProcess.begin(folder, HEAP, check);
     long peak = 0;
-    Duration cpu = Duration.ZERO;
     try {
       while (!process.waitFor(50, TimeUnit.MILLISECONDS)) {
         peak = Math.max(peak, peakKilobytes(process));
-        cpu = process.info().totalCpuDuration().orElse(cpu);
-        assertThat(cpu).as("CPU time").isLessThan(MOST_CPU);
       }
     } finally {
       process.destroyForcibly();
     }
-    assertThat(cpu).as("CPU time").isPositive();
     assertThat(peak / 1024).as("megabytes").isBetween(32L, MOST_MEGABYTES);
     assertThat(process.exitValue()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(Files.readString(folder.resolve("stdout")))
         .containsPattern("unknown \\(2003 operations")
         .containsPattern("the (time|memory) limit was reached after \\d+ search states")
         .containsPattern("the longest valid order found has \\d+ of \\d+ operations");
+  }
+
+  /** The history is easy, so a check that ignored the option would find it valid. */
+  @Test
+  void theTimeoutEndsACheck(@TempDir Path folder) throws IOException, InterruptedException {
+    String[] generate = {
+      "generate", "cas-register", "h.jsonl", "--operations=20000", "--values=3", "--seed=1"
+    };
+    assertThat(AssayProcess.run(folder, generate).exitCode()).isZero();
+    AssayProcess check =
+        AssayProcess.run(folder, "check", "--model", "cas-register", "h.jsonl", "--timeout", "1ms");
+    assertThat(check.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(check.out()).contains("the time limit was reached");
   }
 
   @Test

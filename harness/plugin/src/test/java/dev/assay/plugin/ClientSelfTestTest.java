@@ -1,8 +1,10 @@
 package dev.assay.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,10 +58,21 @@ class ClientSelfTestTest {
   }
 
   @Test
-  void aSilentProgramIsReportedWithItsErrorOutput() throws Exception {
-    assertThat(tried("echo waits for x >&2; sleep 60", 1_500))
-        .contains("within 1500 ms", "waits for x")
-        .hasLineCount(1);
+  void aSilentProgramIsReportedWithItsErrorOutput(@TempDir Path folder) throws Exception {
+    assertThat(tried("sleep 60", 100)).contains("within 100 ms");
+    Path written = folder.resolve("written");
+    var words = List.of("sh", "-c", "echo waits for x >&2; : >" + written + "; sleep 60");
+    try (ProgramClient client = ProgramClient.start("127.0.0.1:1", words, 100, false)) {
+      while (!Files.exists(written) && !Thread.currentThread().isInterrupted()) {
+        Thread.onSpinWait();
+      }
+      assertThatIOException()
+          .isThrownBy(() -> {
+            client.awaitReady(100);
+            var _ = client.read("k");
+          });
+      assertThat(client.why()).contains("within 100 ms", "waits for x").hasLineCount(1);
+    }
   }
 
   @Test

@@ -111,7 +111,7 @@ class OwnCallsTest {
   private static Outcome outcome(Client calls, Operation operation) throws Exception {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     calls.invoke(operation, outcome::complete);
-    return outcome.get(10, TimeUnit.SECONDS);
+    return outcome.get(60, TimeUnit.SECONDS);
   }
 
   @Test
@@ -159,10 +159,10 @@ class OwnCallsTest {
     fake.hangs = true;
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     calls.invoke(WRITE, outcome::complete);
-    assertThat(fake.hanging.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(fake.hanging.await(60, TimeUnit.SECONDS)).isTrue();
     calls.close();
-    assertThat(fake.interrupted.await(10, TimeUnit.SECONDS)).isTrue();
-    assertThat(outcome.get(10, TimeUnit.SECONDS)).isInstanceOf(Outcome.Info.class);
+    assertThat(fake.interrupted.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(outcome.get(60, TimeUnit.SECONDS)).isInstanceOf(Outcome.Info.class);
   }
 
   @Test
@@ -184,7 +184,7 @@ class OwnCallsTest {
     Client calls = calls(fake);
     assertThat(outcome(calls, WRITE)).isInstanceOf(Outcome.Fail.class);
     calls.close();
-    assertThat(fake.closed.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(fake.closed.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

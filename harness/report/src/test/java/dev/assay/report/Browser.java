@@ -184,15 +184,17 @@ final class Browser implements AutoCloseable {
     send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
   }
 
-  /** The CPU time of the page's main thread since its process began, in milliseconds. */
-  double cpuMillis() {
-    send("Performance.enable", Map.of());
-    for (JsonNode metric : send("Performance.getMetrics", Map.of()).path("metrics")) {
-      if (metric.path("name").asString().equals("ThreadTime")) {
-        return metric.path("value").asDouble() * 1_000;
-      }
-    }
-    throw new AssertionError("the browser does not report ThreadTime");
+  /** Makes {@link #steps} count, which slows scripts down. */
+  void countSteps() {
+    send("Profiler.enable", Map.of());
+    send("Profiler.startPreciseCoverage", Map.of("callCount", true, "detailed", true));
+  }
+
+  /** How many functions and blocks of scripts were executed since the last call. */
+  long steps() {
+    return send("Profiler.takePreciseCoverage", Map.of()).findValues("count").stream()
+        .mapToLong(JsonNode::asLong)
+        .sum();
   }
 
   /** A picture of what is seen, as PNG in base64. */

@@ -26,6 +26,7 @@ final class RecordedInputTest {
             "recorded.edn, checked as list-append", "“strict-serializable” is violated (G2-item)")
         .contains("class=\"config\"", "T1 of process 0 from line 1 to 3", ">rw on ")
         .contains("not recorded; the lines of the history are shown 1 ms apart")
+        .contains("a contradiction.</li></ol>")
         .contains("Assumed", "as &lt;img&gt; takes it")
         .doesNotContain("<img>", "Faults proven", "No fault was requested", "junit.xml", ">Seed<");
   }

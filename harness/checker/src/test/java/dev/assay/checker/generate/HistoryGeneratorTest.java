@@ -139,6 +139,7 @@ class HistoryGeneratorTest {
       String as = settings + ": " + guarantee.reason();
       assertThat(guarantee.verdict()).as(as).isEqualTo(Verdict.INVALID);
       assertThat(anomalies(guarantee)).as(as).contains(model.anomaly(plant));
+      assertThat(guarantee.story()).as(as).isNotEmpty().doesNotHaveDuplicates();
       assertThat(guarantee.evidence())
           .as(as)
           .anyMatch(

@@ -189,8 +189,18 @@ class VersionOrdersTest {
   @Test
   @Timeout(600)
   void manyThatOverlapArePutInOrderWithoutLookingAtAllForEach() {
-    TxnHistory history = overlapping(100_000);
-    LargeCheck.assertValid(TxnChecker.ofRegisters(Consistency.SERIALIZABLE), history);
+    LargeCheck.assertValid(
+        TxnChecker.ofRegisters(Consistency.SERIALIZABLE), 100_000, VersionOrdersTest::overlapping);
+    LargeCheck.assertScales(VersionOrdersTest::ordersAll, 100_000, VersionOrdersTest::overlapping);
+  }
+
+  /** Calls the search itself, which the checker skips if a topological order fits. */
+  private static void ordersAll(TxnHistory history) {
+    boolean[] part = new boolean[history.size()];
+    Arrays.fill(part, true);
+    Meter meter = Meter.start(LargeCheck.LIMITS, history.size(), "transactions");
+    assertThat(RegisterOrder.find(history, part, AnomalyKind.Level.PLAIN, meter).length)
+        .isEqualTo(history.size());
   }
 
   @Test

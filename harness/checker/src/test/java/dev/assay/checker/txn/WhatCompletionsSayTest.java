@@ -92,7 +92,11 @@ class WhatCompletionsSayTest {
   @ValueSource(booleans = {true, false})
   @Timeout(600)
   void withoutRealTimeManyAreJudgedFast(boolean lists) {
-    int transactions = 200_000;
+    TxnChecker checker = new TxnChecker(lists, Consistency.STRICT_SERIALIZABLE, false);
+    LargeCheck.assertValid(checker, 200_000, size -> chained(lists, size));
+  }
+
+  private static TxnHistory chained(boolean lists, int transactions) {
     int ofKey = lists ? 50 : 100_000;
     TxnHistoryBuilder builder = new TxnHistoryBuilder();
     int[] written = new int[transactions];
@@ -106,10 +110,6 @@ class WhatCompletionsSayTest {
       builder.write(key, written[txn]);
       builder.committed(transactions + txn);
     }
-    TxnChecker checker =
-        lists
-            ? TxnChecker.ofLists(Consistency.STRICT_SERIALIZABLE)
-            : TxnChecker.ofRegisters(Consistency.STRICT_SERIALIZABLE);
-    LargeCheck.assertValid(checker, builder.build());
+    return builder.build();
   }
 }

@@ -23,9 +23,13 @@ class CommandFaultsTest {
   private static final FaultAction KILL =
       new FaultAction(1, ActionKind.KILL, List.of("n1"), List.of(), Map.of());
   private static final String PROOF = "test -e {node}";
+  private static final Duration EXPIRES = Duration.ofSeconds(3);
 
   @TempDir private Path folder;
   private volatile String unreachable = "";
+
+  /** Only a test that needs the limit to expire shortens it. */
+  private Duration limit = Duration.ofMinutes(1);
 
   private Path node() {
     return folder.resolve("it's a node");
@@ -40,10 +44,7 @@ class CommandFaultsTest {
         new TreeMap<>(Map.of("kill", kill, "kill.heal", heal, "kill.proof", proof, "kill.id", id));
     commands.values().removeIf(String::isEmpty);
     return new CommandFaults(
-        new FaultCommands(commands),
-        Map.of("n1", node().toString()),
-        Duration.ofSeconds(3),
-        _ -> unreachable);
+        new FaultCommands(commands), Map.of("n1", node().toString()), limit, _ -> unreachable);
   }
 
   @Test
@@ -69,6 +70,7 @@ class CommandFaultsTest {
           sleep 60            | false    | timed out
           """)
   void nothingElseIsAProof(String kill, String proof, String why) throws Exception {
+    limit = EXPIRES;
     CommandFaults faults = faults(kill, "rm -f {node}", proof, "echo 7; echo warning $$ >&2");
     Evidence seen = faults.inject(KILL);
     assertThat(seen.proven()).isFalse();
@@ -106,6 +108,7 @@ class CommandFaultsTest {
 
   @Test
   void aNodeThatStaysDownIsListedAndNotStartedTwice() throws Exception {
+    limit = EXPIRES;
     CommandFaults faults = faults("touch {node}", "echo started >>{node}", PROOF);
     assertThat(faults.inject(KILL).proven()).isTrue();
     assertThat(faults.heal(KILL).details()).containsKey(Events.HEAL_FAILED);
@@ -115,6 +118,7 @@ class CommandFaultsTest {
 
   @Test
   void anEndpointThatDoesNotFollowTheRestartIsNotTheServersFault() throws Exception {
+    limit = EXPIRES;
     CommandFaults faults = faults("touch {node}", "rm {node}", PROOF);
     assertThat(faults.inject(KILL).proven()).isTrue();
     unreachable = "the endpoint a:1 is unreachable";

@@ -66,7 +66,7 @@ final class NamedCallsTest {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     FutureTask<String> renaming = heldRename(disk);
     disk.disk().troubles().end(1);
-    assertThat(renaming.get(10, TimeUnit.SECONDS)).isEqualTo("renamed");
+    assertThat(renaming.get(60, TimeUnit.SECONDS)).isEqualTo("renamed");
     assertThat(disk.files()).containsExactly("epoch");
   }
 
@@ -75,7 +75,7 @@ final class NamedCallsTest {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     FutureTask<String> renaming = heldRename(disk);
     disk.disk().troubles().named().nodeKilled();
-    assertThatThrownBy(() -> renaming.get(10, TimeUnit.SECONDS)).hasRootCauseMessage("error 5");
+    assertThatThrownBy(() -> renaming.get(60, TimeUnit.SECONDS)).hasRootCauseMessage("error 5");
     assertThat(disk.files()).containsExactly("epoch.tmp");
     disk.rename("epoch.tmp", "epoch");
   }

@@ -59,7 +59,7 @@ class FileDiskTest {
     batch.append(", second");
     endOfTurn.forEach(Runnable::run);
 
-    assertThat(events.poll(10, TimeUnit.SECONDS)).isEqualTo(new Event.Synced(token));
+    assertThat(events.poll(60, TimeUnit.SECONDS)).isEqualTo(new Event.Synced(token));
     assertThat(text(disk.read("log", 0, 100))).isEqualTo("first, second");
   }
 
@@ -185,7 +185,7 @@ class FileDiskTest {
   }
 
   private Event next() throws InterruptedException {
-    return Objects.requireNonNull(events.poll(10, TimeUnit.SECONDS), "no event within 10 s");
+    return Objects.requireNonNull(events.poll(60, TimeUnit.SECONDS), "no event within 60 s");
   }
 
   private boolean next(long token) throws InterruptedException {

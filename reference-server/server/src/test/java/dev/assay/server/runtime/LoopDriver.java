@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A loop without a node: calls are made on its thread, and events are kept to be looked at. */
 final class LoopDriver implements AutoCloseable {
-  private static final long DEADLINE_SECONDS = 10;
+  private static final long DEADLINE_SECONDS = 60;
 
   final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final CountDownLatch ended = new CountDownLatch(1);

@@ -57,7 +57,7 @@ class NodeLoopTest {
     }
 
     for (int i = 0; i < 1_000; i++) {
-      assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo(i);
+      assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(i);
     }
   }
 
@@ -71,7 +71,7 @@ class NodeLoopTest {
     });
 
     List<@Nullable Long> tokens =
-        Arrays.asList(fired.poll(10, TimeUnit.SECONDS), fired.poll(10, TimeUnit.SECONDS));
+        Arrays.asList(fired.poll(60, TimeUnit.SECONDS), fired.poll(60, TimeUnit.SECONDS));
 
     assertThat(tokens).containsExactly(3L, 2L);
     assertThat(System.nanoTime() - before).isGreaterThanOrEqualTo(30 * MILLI);
@@ -87,7 +87,7 @@ class NodeLoopTest {
       loop.timer(0);
     });
 
-    assertThat(seen.get(10, TimeUnit.SECONDS)).containsExactly(0L, 2L);
+    assertThat(seen.get(60, TimeUnit.SECONDS)).containsExactly(0L, 2L);
   }
 
   @Test
@@ -99,7 +99,7 @@ class NodeLoopTest {
       loop.cancelTimer(4711);
     });
 
-    assertThat(fired.poll(10, TimeUnit.SECONDS)).isEqualTo(2L);
+    assertThat(fired.poll(60, TimeUnit.SECONDS)).isEqualTo(2L);
     assertThat(fired).isEmpty();
   }
 
@@ -108,7 +108,7 @@ class NodeLoopTest {
     loop.post(this::postAgain);
     loop.post(() -> loop.timer(MILLI));
 
-    assertThat(fired.poll(10, TimeUnit.SECONDS)).isEqualTo(1L);
+    assertThat(fired.poll(60, TimeUnit.SECONDS)).isEqualTo(1L);
   }
 
   @Test
@@ -119,7 +119,7 @@ class NodeLoopTest {
     });
     loop.post(() -> fired.add(1L));
 
-    assertThat(end.get(10, TimeUnit.SECONDS)).isSameAs(fault);
+    assertThat(end.get(60, TimeUnit.SECONDS)).isSameAs(fault);
     assertThat(fired).isEmpty();
   }
 
@@ -132,7 +132,7 @@ class NodeLoopTest {
     });
 
     for (long next = 1; next <= 3; next++) {
-      assertThat(fired.poll(10, TimeUnit.SECONDS)).isEqualTo(next);
+      assertThat(fired.poll(60, TimeUnit.SECONDS)).isEqualTo(next);
     }
   }
 

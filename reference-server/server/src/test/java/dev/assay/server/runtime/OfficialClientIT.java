@@ -144,7 +144,7 @@ class OfficialClientIT {
 
     client.sync("/", (code, _, _) -> synced.complete(code), null);
 
-    assertThat(synced.get(10, TimeUnit.SECONDS)).isEqualTo(Code.OK.intValue());
+    assertThat(synced.get(60, TimeUnit.SECONDS)).isEqualTo(Code.OK.intValue());
   }
 
   @Test

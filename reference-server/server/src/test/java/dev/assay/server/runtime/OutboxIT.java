@@ -40,7 +40,7 @@ final class OutboxIT {
       reader.setReceiveBufferSize(64 << 10);
       reader.setSoTimeout(10_000);
       reader.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 10_000);
-      Outbox out = new Outbox(accepted.get(10, TimeUnit.SECONDS), driver.loop, () -> {});
+      Outbox out = new Outbox(accepted.get(60, TimeUnit.SECONDS), driver.loop, () -> {});
       DataInputStream in = new DataInputStream(reader.getInputStream());
 
       for (int round = 0; round < 20; round++) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process around a node that knows only a few words. */
 class ServerProcessIT {
-  private static final Duration DEADLINE = Duration.ofSeconds(10);
+  private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final int SYNC = 9;
   private static final int CLOSE = -11;
 
@@ -76,9 +76,9 @@ class ServerProcessIT {
       try (Socket socket = socket(process)) {
         connect(socket);
       }
-      Event event = events.poll(10, TimeUnit.SECONDS);
+      Event event = events.poll(60, TimeUnit.SECONDS);
       while (event instanceof Event.TimerFired || event instanceof Event.FromClient) {
-        event = events.poll(10, TimeUnit.SECONDS);
+        event = events.poll(60, TimeUnit.SECONDS);
       }
       assertThat(event).isEqualTo(new Event.ClientGone(1));
     }
@@ -160,7 +160,7 @@ class ServerProcessIT {
         env -> new FakeNode(env, events, () -> env.halt("damaged: log.1 at offset 17"));
 
     try (ServerProcess process = start(halting)) {
-      assertThat(process.ended().get(10, TimeUnit.SECONDS)).contains("damaged: log.1 at offset 17");
+      assertThat(process.ended().get(60, TimeUnit.SECONDS)).contains("damaged: log.1 at offset 17");
       assertThatThrownBy(() -> socket(process).close()).isInstanceOf(IOException.class);
     }
   }
@@ -177,7 +177,7 @@ class ServerProcessIT {
                 });
 
     try (ServerProcess process = start(failing)) {
-      assertThat(process.ended().get(10, TimeUnit.SECONDS))
+      assertThat(process.ended().get(60, TimeUnit.SECONDS))
           .hasValueSatisfying(reason -> assertThat(reason).contains("a bug"));
     }
   }

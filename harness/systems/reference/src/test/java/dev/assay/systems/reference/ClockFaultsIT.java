@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClockFaultsIT {
   private static final DateTimeFormatter SAID = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration CLOSE = Duration.ofSeconds(20);
+  private static final Duration CLOSE = Duration.ofSeconds(2);
 
   @TempDir Path folder;
 
@@ -53,8 +53,8 @@ final class ClockFaultsIT {
         id, ActionKind.of(kind).orElseThrow(), List.of("n1"), List.of(), Map.of(figure, value));
   }
 
-  /** How far ahead the node's clock is of ours. A virtual machine's list of threads has a date. */
-  private Duration ahead() throws IOException, InterruptedException {
+  /** Reads the node's clock, from the date of a thread dump, between two readings of ours. */
+  private void assertAhead(Duration offset) throws IOException, InterruptedException {
     String pid =
         Files.readAllLines(folder.resolve("run.pid")).stream()
             .filter(line -> line.startsWith("n1 "))
@@ -62,12 +62,13 @@ final class ClockFaultsIT {
             .reduce((first, last) -> last)
             .orElseThrow();
     String tool = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    LocalDateTime before = LocalDateTime.now(ZoneId.systemDefault());
     Process process = new ProcessBuilder(tool, pid, "Thread.print").start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     String date =
         said.lines().filter(line -> line.matches("\\d{4}-.*:\\d\\d")).findFirst().orElseThrow();
-    return Duration.between(
-        LocalDateTime.now(ZoneId.systemDefault()), LocalDateTime.parse(date, SAID));
+    assertThat(LocalDateTime.parse(date, SAID).minus(offset))
+        .isBetween(before.minus(CLOSE), LocalDateTime.now(ZoneId.systemDefault()).plus(CLOSE));
   }
 
   @Test
@@ -82,12 +83,12 @@ final class ClockFaultsIT {
       assertThat(ClockFaultsIT.<String>await(cluster::start)).isEmpty();
       FaultAction jump = of(0, "clock-jump", "offsetMillis", HOUR.toMillis());
       proven("jump", await(done -> cluster.inject(jump, done)));
-      assertThat(ahead()).isBetween(HOUR.minus(CLOSE), HOUR.plus(CLOSE));
+      assertAhead(HOUR);
       FaultAction back = of(1, "clock-skew", "offsetMillis", -2_000);
       proven("skew", await(done -> cluster.inject(back, done)));
       proven("jump healed", await(done -> cluster.heal(jump, done)));
       proven("skew healed", await(done -> cluster.heal(back, done)));
-      assertThat(ahead()).isBetween(CLOSE.negated(), CLOSE);
+      assertAhead(Duration.ZERO);
       FaultAction drift = of(2, "clock-drift", "ratePermille", 1_100);
       proven("drift", await(done -> cluster.inject(drift, done)));
       proven("drift healed", await(done -> cluster.heal(drift, done)));
