@@ -42,6 +42,9 @@ public final class LinkFaults implements FaultFamily {
           ActionKind.BANDWIDTH,
           ActionKind.RESET);
 
+  /** The detail of a reset's evidence that counts the system's connections. */
+  public static final String RESET_CONNECTIONS = "reset";
+
   /** How long nothing must arrive for a link to count as dead. */
   private static final Duration SILENCE = Duration.ofMillis(300);
 
@@ -225,7 +228,7 @@ public final class LinkFaults implements FaultFamily {
                   established(ends),
                   seen,
                   probes.size()),
-          Map.of("reset", (long) ends.size(), "probes", (long) seen));
+          Map.of(RESET_CONNECTIONS, (long) ends.size(), "probes", (long) seen));
     } finally {
       probes.forEach(Probe::close);
     }

@@ -103,7 +103,15 @@ public final class NetworkFaults implements FaultFamily {
     if (rest.isEmpty()) {
       return atClients;
     }
-    return Evidence.all(List.of(between.of(with(action, rest)), atClients), "; ");
+    return combined(between.of(with(action, rest)), atClients);
+  }
+
+  /** Both parts must be proven, unless no client had a connection that could be reset. */
+  static Evidence combined(Evidence betweenNodes, Evidence atClients) {
+    Evidence all = Evidence.all(List.of(betweenNodes, atClients), "; ");
+    return Long.valueOf(0).equals(atClients.details().get(LinkFaults.RESET_CONNECTIONS))
+        ? new Evidence(betweenNodes.proven(), all.proof(), all.details())
+        : all;
   }
 
   private static FaultAction with(FaultAction action, List<Link> links) {
