@@ -1,6 +1,7 @@
 package dev.assay.engine.backend;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.fault.ActionKind;
@@ -42,6 +43,11 @@ final class ProcessBackend extends RealBackend {
         "--set firstPort must be a port number, not " + port);
     OptionalInt first = port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port));
     Set<ActionKind> planned = planned(chosen);
+    if (system.listensOnAllInterfaces(NodeVersions.of(settings, system).first(planned))) {
+      listener.tell(
+          "warning: this version of %s opens ports to other machines; to prevent that, use a firewall or --cluster namespace"
+              .formatted(system.name()));
+    }
     return ProcessCluster.open(system, spec.nodes(), files.folder(), settings, planned, first);
   }
 }

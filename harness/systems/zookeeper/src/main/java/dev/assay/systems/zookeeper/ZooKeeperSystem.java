@@ -148,6 +148,12 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     return supplied.or(settings).version().orElse("");
   }
 
+  /** Releases before 3.4.6 bind their peer ports without an address. */
+  @Override
+  public boolean listensOnAllInterfaces(Map<String, String> settings) {
+    return version(settings).matches("3\\.([0-3]\\.\\d+|4\\.[0-5])(\\D.*)?");
+  }
+
   /** The start of the response to {@code srvr}. */
   @Override
   public String versionLine() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ZooKeeperSystemTest {
   @TempDir Path folder;
@@ -117,5 +120,14 @@ final class ZooKeeperSystemTest {
     Path version = Files.createDirectories(folder.resolve("data/version-2"));
     Files.writeString(version.resolve("currentEpoch"), "7");
     assertThat(ZooKeeperSystem.epoch(plan(Map.of()), 3)).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.3.6, true", "3.4.5, true", "3.4.6, false", "3.4.14, false", "3.10.0, false"})
+  void onlyOldReleasesListenOnAllInterfaces(String version, boolean open, @TempDir Path jars)
+      throws IOException {
+    Files.createFile(jars.resolve("zookeeper-" + version + ".jar"));
+    assertThat(new ZooKeeperSystem().listensOnAllInterfaces(Map.of("jars", jars.toString())))
+        .isEqualTo(open);
   }
 }
