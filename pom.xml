@@ -590,7 +590,31 @@
         <tests.left />
       </properties>
     </profile>
-    <!-- Compiles code and tests with Error Prone and NullAway. -->
+    <!-- Tests a finished build without changing it, so that several Mavens can run at once. -->
+    <profile>
+      <id>built</id>
+      <properties>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Compiles code and tests with Error Prone and NullAway. .ci/Lint.java reads these options. -->
     <profile>
       <id>lint</id>
       <build>

@@ -3,6 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.Ports;
+import dev.assay.core.run.JvmFlags;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,10 +14,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Assay as its users start it: a process of its own, from the distribution of this build. */
 record AssayProcess(int exitCode, String out, String err) {
-  private static final long LIMIT_SECONDS = 240;
+  private static final long LIMIT_SECONDS = 600;
   private static final String OUT = "stdout";
   private static final String ERR = "stderr";
 
@@ -38,7 +41,20 @@ record AssayProcess(int exitCode, String out, String err) {
   /** The same behind a command such as {@code nsenter}, which must exec its arguments. */
   static Process beginBehind(List<String> prefix, Path folder, String... arguments)
       throws IOException {
-    return start(prefix, folder, List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"), arguments);
+    return start(prefix, folder, options(), arguments);
+  }
+
+  /** The usual JVM options, with the launcher's AOT cache if no jar is newer. */
+  static List<String> options() throws IOException {
+    List<String> options = new ArrayList<>(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"));
+    File cache = distribution().resolve("assay.aot").toFile();
+    try (Stream<Path> jars = Files.list(distribution().resolve("lib"))) {
+      if (jars.allMatch(jar -> jar.toFile().lastModified() < cache.lastModified())) {
+        options.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:disable"));
+        options.addAll(JvmFlags.of("portable"));
+      }
+    }
+    return options;
   }
 
   /** The same with these options of Java for the heap. */

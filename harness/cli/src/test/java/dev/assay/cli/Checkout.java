@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * A folder that looks like a checkout of Assay to whoever types the commands of its manual: {@code
@@ -29,12 +30,15 @@ record Checkout(Path folder) {
     String script =
         """
         #!/bin/sh
-        exec %s -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \\
+        exec %s %s -XX:+UseSerialGC \\
           --enable-native-access=ALL-UNNAMED \\
           -Dassay.home=%s -Dassay.dist=%s -cp %s dev.assay.cli.Main "$@"
         """
             .formatted(
                 PastedCommand.quoted(AssayProcess.java()),
+                AssayProcess.options().stream()
+                    .map(PastedCommand::quoted)
+                    .collect(Collectors.joining(" ")),
                 PastedCommand.quoted(folder.toString()),
                 PastedCommand.quoted(dist.toString()),
                 PastedCommand.quoted(dist + "/lib/*"));

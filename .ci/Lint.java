@@ -1,0 +1,58 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+
+/**
+ * Applies the compiler options of the profile {@code lint} to a built project, in one JVM. Maven
+ * starts a compiler for each module, and spends most of its time warming up Error Prone.
+ *
+ * <p>Run it in the project's folder, with Error Prone on the class path. Each module needs its test
+ * class path in {@code target/classpath}.
+ */
+final class Lint {
+  private Lint() {}
+
+  public static void main(String[] arguments) throws IOException {
+    String pom = Files.readString(Path.of("pom.xml"));
+    List<String> options = new ArrayList<>(elements(pom, "arg"));
+    options.removeIf(option -> option.startsWith("-J"));
+    if (options.stream().noneMatch(option -> option.startsWith("-Xplugin:ErrorProne"))) {
+      throw new IllegalStateException("pom.xml has no options for Error Prone");
+    }
+    options.addAll(List.of("-Werror", "-Xlint:-path", "-implicit:none", "-d", "target/lint"));
+    options.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
+    boolean clean = true;
+    for (String module : elements(pom, "module")) {
+      clean &= check(Path.of(module), "main", "compile", options);
+      clean &= check(Path.of(module), "test", "testCompile", options);
+    }
+    System.exit(clean ? 0 : 1);
+  }
+
+  /** Checks the files that Maven compiled in this goal. */
+  private static boolean check(Path module, String folder, String goal, List<String> options)
+      throws IOException {
+    if (!Files.isDirectory(module.resolve("src", folder, "java"))) {
+      return true;
+    }
+    Path target = module.resolve("target");
+    Path status = target.resolve("maven-status/maven-compiler-plugin", goal, "default-" + goal);
+    List<String> sources = Files.readAllLines(status.resolve("inputFiles.lst"));
+    List<String> words = new ArrayList<>(options);
+    words.add("-cp");
+    words.add(target.resolve("classes") + ":" + Files.readString(target.resolve("classpath")));
+    words.addAll(sources);
+    System.out.printf("%s (%s): %d files%n", module, folder, sources.size());
+    String[] all = words.toArray(String[]::new);
+    return ToolProvider.getSystemJavaCompiler().run(null, null, null, all) == 0;
+  }
+
+  private static List<String> elements(String xml, String name) {
+    Pattern element = Pattern.compile("<%1$s>(.*)</%1$s>".formatted(name));
+    return element.matcher(xml).results().map(found -> found.group(1)).toList();
+  }
+}
