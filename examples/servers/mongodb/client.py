@@ -5,10 +5,18 @@ import os
 import sys
 
 import pymongo
-from pymongo.errors import PyMongoError, ServerSelectionTimeoutError
+from pymongo import errors, monitoring
 
 ADDRESSES = os.environ["ASSAY_ADDRESSES"].split(",")
 W = 1 if os.environ["ASSAY_SET_MODE"] == "weak" else "majority"
+
+
+class Answers(monitoring.CommandListener):
+    node: dict[str, str] = {}  # who answered the latest command
+    started = failed = lambda self, event: self.node.clear()
+
+    def succeeded(self, event: monitoring.CommandSucceededEvent) -> None:
+        self.node["answeredBy"] = "%s:%s" % event.connection_id
 
 
 def initiate(node):
@@ -19,17 +27,15 @@ def initiate(node):
         node.command("replSetInitiate", {"_id": "assay", "members": members, "settings": settings})
 
 
-def read(documents, key):
-    return (documents.find_one({"_id": key}) or {}).get("value")
+def read(documents, key, absent=None):
+    return (documents.find_one({"_id": key}) or {}).get("value", absent)
 
 
 def perform(node, documents, f, key, value):
     if f == "leads":
         return {"type": "ok", "value": node.command("hello")["isWritablePrimary"]}
-    if f == "read":
-        return {"type": "ok", "value": read(documents, key)}
-    if f == "elements":
-        return {"type": "ok", "value": read(documents, key) or []}
+    if f in ("read", "elements"):
+        return {"type": "ok", "value": read(documents, key, [] if f == "elements" else None)}
     if f == "cas":
         expected = {"_id": key, "value": value[0]}
         if documents.update_one(expected, {"$set": {"value": value[1]}}).matched_count:
@@ -45,19 +51,21 @@ def perform(node, documents, f, key, value):
 def serve(node):
     documents = pymongo.MongoClient(
         ADDRESSES, replicaSet="assay", connect=False, heartbeatFrequencyMS=1000, w=W,
-        readConcernLevel="linearizable", retryWrites=False, retryReads=False).assay.documents
+        readConcernLevel="linearizable", retryWrites=False, retryReads=False,
+        event_listeners=[Answers()]).assay.documents
     for line in sys.stdin:
         op = json.loads(line)
+        Answers.node.clear()
         try:
             # Time out before Assay does, so that the history records the cause.
             with pymongo.timeout(0.8 * op["timeoutMillis"] / 1000):
                 result = perform(node, documents, op["f"], op["key"], op["value"])
-        except PyMongoError as error:
+        except errors.PyMongoError as error:
             # Once a write has been sent, it may take effect despite any error.
-            unsent = isinstance(error, ServerSelectionTimeoutError)
+            unsent = isinstance(error, errors.ServerSelectionTimeoutError)
             harmless = unsent or op["f"] in ("read", "elements", "leads")
             result = {"type": "fail" if harmless else "info", "error": str(error)[:200]}
-        print(json.dumps({"id": op["id"], **result}), flush=True)
+        print(json.dumps({"id": op["id"], **result, **Answers.node}), flush=True)
 
 
 if not sys.argv[1:]:  # print the greeting first, because pymongo rejects Assay's dummy address
