@@ -590,7 +590,7 @@
         <tests.left />
       </properties>
     </profile>
-    <!-- Tests a finished build without changing it, so that several Mavens can run at once. -->
+    <!-- Tests a finished build without changing it, so that its AOT caches stay valid. -->
     <profile>
       <id>built</id>
       <properties>
