@@ -64,8 +64,11 @@ final class RegisterProgram {
     }
   }
 
+  /** Only the workload's keys count: the self-test before the run also sends a cas. */
   private static boolean isFirstCas(Matcher operation, String marker) throws IOException {
-    return operation.group(2).equals("cas") && new File(marker).createNewFile();
+    return operation.group(2).equals("cas")
+        && operation.group(3).matches("(.*\\W)?r\\d+")
+        && new File(marker).createNewFile();
   }
 
   private static String completion(Matcher operation) throws InterruptedException {

@@ -45,8 +45,9 @@ final class ProcessBackend extends RealBackend {
     Set<ActionKind> planned = planned(chosen);
     if (system.listensOnAllInterfaces(NodeVersions.of(settings, system).first(planned))) {
       listener.tell(
-          "warning: this version of %s opens ports to other machines; to prevent that, use a firewall or --cluster namespace"
-              .formatted(system.name()));
+          "warning: this version of "
+              + system.name()
+              + " opens ports to other machines; use a firewall or --cluster namespace");
     }
     return ProcessCluster.open(system, spec.nodes(), files.folder(), settings, planned, first);
   }
