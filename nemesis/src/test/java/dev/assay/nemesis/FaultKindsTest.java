@@ -33,7 +33,7 @@ class FaultKindsTest {
   }
 
   @Test
-  void whatAGroupLacksIsSaidByKindAndInShortByReason() {
+  void kindsMissingFromAGroupAreListedByKindAndSummarizedByReason() {
     FaultKinds.Means means =
         new FaultKinds.Means(
             Set.of(ActionKind.KILL, ActionKind.CUT),
@@ -66,7 +66,7 @@ class FaultKindsTest {
   }
 
   @Test
-  void aGroupIsWhatIsPossibleHere() {
+  void aGroupExpandsToTheSupportedKinds() {
     assertThat(FaultKinds.expand(List.of("mixed"), 1, ALL))
         .contains("kill", "isolate-clients")
         .doesNotContain("partition", "partition-ring");
@@ -134,7 +134,7 @@ class FaultKindsTest {
   }
 
   @Test
-  void theCoreIsAskedForByItsNameAlone() {
+  void theCoreFaultIsSelectedOnlyByName() {
     assertThat(FaultKinds.expand(List.of("process"), 3, SIMULATED)).doesNotContain("core");
     assertThat(FaultKinds.expand(List.of("core", "kill"), 3, SIMULATED))
         .containsExactly("core", "kill");
@@ -143,7 +143,7 @@ class FaultKindsTest {
   }
 
   @Test
-  void ofAClusterThatRunsElsewhereOnlyTheLinksOfClientsAreWithinReach() {
+  void anExternalClusterSupportsOnlyClientLinkFaults() {
     FaultKinds.Means clients =
         new FaultKinds.Means(
             Set.of(ActionKind.CUT, ActionKind.DELAY, ActionKind.RESET), Map.of(), false, false);
@@ -156,7 +156,7 @@ class FaultKindsTest {
   }
 
   @Test
-  void aLeaderThatNobodyNamesIsNotHit() {
+  void leaderFaultsNeedASystemThatReportsItsLeader() {
     FaultKinds.Means unled =
         new FaultKinds.Means(Set.of(ActionKind.CUT, ActionKind.KILL), Map.of(), true, false);
     assertThat(FaultKinds.expand(List.of("mixed"), 3, unled))

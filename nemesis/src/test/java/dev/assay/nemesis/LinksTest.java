@@ -51,14 +51,14 @@ class LinksTest {
   }
 
   @Test
-  void betweenGroupsAllLinksAreMeantInBothDirections() {
+  void linksBetweenGroupsCoverBothDirections() {
     assertThat(Links.between(List.of("a"), List.of("b", "c")))
         .containsExactlyInAnyOrder(
             new Link("a", "b"), new Link("a", "c"), new Link("b", "a"), new Link("c", "a"));
   }
 
   @Test
-  void aroundNodesAreTheirLinksAndTheirClientsEachOnce() {
+  void linksAroundNodesIncludeEachPeerAndClientLinkOnce() {
     List<Link> links = Links.around(List.of("a", "b"), List.of("a", "b", "c"));
     assertThat(links).doesNotHaveDuplicates().hasSize(2 + 4 + 4);
     assertThat(links).contains(new Link("clients", "a")).doesNotContain(new Link("clients", "c"));

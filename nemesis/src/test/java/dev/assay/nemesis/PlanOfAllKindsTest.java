@@ -75,7 +75,7 @@ class PlanOfAllKindsTest {
   }
 
   @Test
-  void someFaultsOfSomeKindsWaitForMomentsAndBeginToWhenTheOneBeforeHasEnded() {
+  void someFaultsWaitForTriggersStartingWhenThePreviousFaultEnds() {
     TreeMap<String, Integer> kinds = new TreeMap<>();
     TreeSet<String> moments = new TreeSet<>();
     int plain = 0;
@@ -105,7 +105,7 @@ class PlanOfAllKindsTest {
   }
 
   @Test
-  void whereNothingCanBeLookedIntoNothingWaits() {
+  void noFaultWaitsForATriggerIfNoneIsAvailable() {
     for (long seed = 0; seed < SEEDS; seed++) {
       assertThat(
               Schedule.draw(
@@ -115,7 +115,7 @@ class PlanOfAllKindsTest {
   }
 
   @Test
-  void atMostOneNodeIsDamagedAndOnlyOfProcessesAndPowerAMajorityIsTaken() {
+  void atMostOneNodeIsDamagedAndOnlyProcessAndPowerFaultsHitAMajority() {
     Set<FaultKind> many =
         Set.of(
             FaultKind.KILL,
@@ -143,7 +143,7 @@ class PlanOfAllKindsTest {
   }
 
   @Test
-  void whatIsDrawnIsWithinItsBoundsAndReachesThem() {
+  void drawnParametersStayWithinTheirBoundsAndReachThem() {
     TreeMap<String, Long> least = new TreeMap<>();
     TreeMap<String, Long> most = new TreeMap<>();
     for (FaultKind kind : FaultKind.values()) {
@@ -179,7 +179,7 @@ class PlanOfAllKindsTest {
   }
 
   @Test
-  void theCoreComesLastAndAloneAndSaysWithinWhatTime() {
+  void theCoreFaultRunsLastAndAloneAndHasADeadline() {
     for (long seed = 0; seed < SEEDS; seed++) {
       List<PlannedFault> plan =
           Schedule.draw(

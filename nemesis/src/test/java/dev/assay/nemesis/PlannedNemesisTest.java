@@ -70,7 +70,7 @@ class PlannedNemesisTest {
   }
 
   @Test
-  void whatWasSeenIsWrittenDownAndNotWhatWasAskedFor() {
+  void recordsTheObservedEffectRatherThanTheRequestedOne() {
     begin(fault(0, "partition-one", Map.of("probes", 1L, "other", 2L)));
     runFor(SECOND);
     assertThat(answers.getFirst()).containsEntry("probes", 6L).containsEntry("other", 2L);
@@ -87,7 +87,7 @@ class PlannedNemesisTest {
   }
 
   @Test
-  void aRestartThatWasDrawnForTheLeaderHitsItAndTheDrawnNodeWhereNobodyLeads() {
+  void aLeaderRestartHitsTheLeaderOrTheDrawnNodeIfThereIsNoLeader() {
     Map<String, Object> drawn =
         Map.of("leader", true, "size", 1L, "order", List.of("n1", "n2", "n3"));
     begin(fault(0, "stop", drawn));
@@ -144,7 +144,7 @@ class PlannedNemesisTest {
   }
 
   @Test
-  void aCutThatIsNotProvenIsMendedAndMadeAgain() {
+  void anUnprovenCutIsHealedAndRetried() {
     cluster.unprovenInjections = 1;
     begin(fault(0, "partition-one", Map.of()));
     runFor(5 * SECOND);
@@ -182,7 +182,7 @@ class PlannedNemesisTest {
   }
 
   @Test
-  void waitsForALeaderAndSaysSoWhenThereIsNone() {
+  void waitsForALeaderAndReportsIfThereIsNone() {
     begin(fault(0, "kill-leader", Map.of()));
     driver.at(2 * SECOND, () -> cluster.leads("n2", 2));
     runFor(3 * SECOND);

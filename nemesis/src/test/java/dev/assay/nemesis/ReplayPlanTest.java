@@ -63,13 +63,13 @@ class ReplayPlanTest {
   }
 
   @Test
-  void itStrikesWhenItDidAndNotWhenItWasPlanned() {
+  void aFaultIsReplayedAtItsActualRatherThanItsPlannedTime() {
     assertThat(replayed("n3").getFirst().atNanos()).isEqualTo(700 * MILLI);
     assertThat(replayed("n3").getFirst().durationNanos()).isEqualTo(1000 * MILLI);
   }
 
   @Test
-  void itWaitsUntilTheNodeWithThatPartAnswersTheSame() {
+  void aFaultWaitsUntilTheNodeInThatRoleCompletesTheSameOperation() {
     cluster.leads("n1", 3);
     begin(replayed("n3").getFirst());
     driver.post(() -> {
@@ -93,7 +93,7 @@ class ReplayPlanTest {
   }
 
   @Test
-  void itStrikesAllTheSameWhenNobodyAnswersAgain() {
+  void aFaultIsStillInjectedIfNoNodeAnswersAgain() {
     cluster.leads("n3", 1);
     begin(replayed("n3").getFirst());
     runFor(900 * MILLI);
@@ -103,7 +103,7 @@ class ReplayPlanTest {
   }
 
   @Test
-  void nodesAreTheSameWhenNobodyLedThen() {
+  void targetsAreUnchangedIfTheOriginalRunHadNoLeader() {
     cluster.leads("n2", 1);
     begin(replayed("").getFirst());
     driver.post(() -> lines.append(line(EntryType.OK, "write", "n1")));
@@ -112,7 +112,7 @@ class ReplayPlanTest {
   }
 
   @Test
-  void aRepetitionIsRepeatedByItsOwnMomentsAndNotByThoseOfTheFirstRun() {
+  void aReplayOfAReplayUsesItsOwnTiming() {
     List<PlannedFault> once = replayed("n3");
     FaultStrike other =
         new FaultStrike(

@@ -136,7 +136,7 @@ class ScheduleTest {
   }
 
   @Test
-  void restartsAndStopsAreAtTimesTheLeaders() {
+  void restartsAndStopsSometimesTargetTheLeader() {
     for (FaultKind kind : List.of(FaultKind.RESTART, FaultKind.STOP)) {
       long leaders = 0;
       long all = 0;

@@ -27,7 +27,7 @@ class ShortlistTest {
   }
 
   @Test
-  void theSeedTakesAsManyAsThereIsTimeForAndOneOfThemHitsTheLeader() {
+  void theSeedPicksTheKindsThatFitTheTimeIncludingALeaderFault() {
     for (long seed = 0; seed < SEEDS; seed++) {
       List<String> kinds = mixed(seed);
       assertThat(kinds).as("seed %d", seed).hasSize(8).isSorted().isSubsetOf(MIXED);
@@ -47,7 +47,7 @@ class ShortlistTest {
   }
 
   @Test
-  void whatIsNamedIsThereHoweverShortTheRunIs() {
+  void namedKindsAreIncludedHoweverShortTheRunIs() {
     List<String> words = List.of("mixed", "reset", "delay", "kill");
     for (long seed = 0; seed < SEEDS; seed++) {
       assertThat(Shortlist.of(words, MIXED, Duration.ofSeconds(30), seed))
@@ -60,7 +60,7 @@ class ShortlistTest {
 
   /** Faults of several tracks may be there at a time; that is counted once. */
   @Test
-  void halfOfTheTimeNothingIsWrong() {
+  void halfOfTheRunIsFaultFree() {
     double calm = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       List<PlannedFault> plan =
@@ -79,7 +79,7 @@ class ShortlistTest {
   }
 
   @Test
-  void aFewKindsNeedNoTurns() {
+  void takingTurnsDoesNotChangeAPlanOfFewKinds() {
     List<String> few = List.of("kill", "partition", "pause-leader", "reset");
     for (long seconds : List.of(8L, 20L, 30L)) {
       Duration limit = Duration.ofSeconds(seconds);

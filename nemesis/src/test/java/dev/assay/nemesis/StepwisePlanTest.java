@@ -99,7 +99,7 @@ class StepwisePlanTest {
   }
 
   @Test
-  void aFaultThatNeedsTheNextStepIsWaitedForWithIt() {
+  void aFaultThatNeedsTheNextStepIsAwaitedTogetherWithIt() {
     fault("disk-slow", 0, 200, Map.of("roles", "f1", PlanStep.WITH_NEXT, true));
     fault("kill", 100, 200, Map.of("roles", "f1"));
     run();
@@ -121,7 +121,7 @@ class StepwisePlanTest {
   }
 
   @Test
-  void aRoleThatNobodyHasIsNotHit() {
+  void aRoleThatNoNodeHasIsNotTargeted() {
     fault("kill", 0, 100, Map.of("roles", "f3"));
     run();
     assertThat(cluster.asked).isEmpty();

@@ -50,7 +50,7 @@ class TriggerTest {
   }
 
   @Test
-  void strikesAtTheNodeOfTheMomentSoMuchLater() {
+  void hitsTheTriggeringNodeAfterTheGivenDelay() {
     begin(triggered(0, "kill", "moment-node"));
     runFor(SECOND);
     assertThat(cluster.asked).isEmpty();
@@ -68,7 +68,7 @@ class TriggerTest {
   }
 
   @Test
-  void orAtTheNodesThatWereDrawn() {
+  void canHitTheDrawnNodesInsteadOfTheTriggeringNode() {
     begin(triggered(0, "power-loss", "drawn"));
     runFor(MILLI);
     driver.post(() -> cluster.passes("n1", "acked"));
@@ -78,7 +78,7 @@ class TriggerTest {
   }
 
   @Test
-  void aCutIsThatOfTheMomentsNode() {
+  void aCutTargetsTheTriggeringNode() {
     begin(triggered(0, "partition-one", "moment-node"));
     runFor(MILLI);
     driver.post(() -> cluster.passes("n1", "acked"));
@@ -90,7 +90,7 @@ class TriggerTest {
   }
 
   @Test
-  void whenTheMomentDoesNotComeItIsNotAppliedAndTheTrackIsFree() {
+  void aFaultWhoseTriggerNeverFiresIsNotAppliedAndFreesTheTrack() {
     PlannedFault waits = triggered(0, "kill", "moment-node");
     begin(waits);
     runFor(SECOND);

@@ -33,7 +33,7 @@ class AccessOperationsTest {
   }
 
   @Test
-  void aUserProvesWhoItIsAndCreatesItsNodeAndTheBoxIfNeedBe() {
+  void aUserAuthenticatesAndCreatesItsNodeAndAnyMissingParent() {
     ScriptedSession session = new ScriptedSession(DONE, ABSENT, DONE, DONE);
     assertThat(found(operation("enter", "c0/p1"), session)).isEqualTo("done");
     assertThat(session.kinds).containsExactly("Prove", "Create", "Create", "Create");
@@ -44,7 +44,7 @@ class AccessOperationsTest {
   }
 
   @Test
-  void whatIsFoundIsTold() {
+  void theResultOfAnAccessAttemptIsReported() {
     Operation pry = new Operation("pry", "c0/p2", Map.of("user", "p1", "by", "multi"));
     assertThat(found(pry, new ScriptedSession(DONE, REFUSED))).isEqualTo("refused");
     assertThat(found(pry, new ScriptedSession(DONE, ABSENT))).isEqualTo("nothing");
@@ -54,7 +54,7 @@ class AccessOperationsTest {
   }
 
   @Test
-  void whoTakesTheNameOfAnotherHasAnotherPassword() {
+  void anImpersonatorUsesADifferentPassword() {
     Operation pry = new Operation("pry", "c0/p2", Map.of("user", "p1", "by", "name"));
     ScriptedSession session = new ScriptedSession(DONE, DONE, REFUSED);
     assertThat(found(pry, session)).isEqualTo("refused");
@@ -62,7 +62,7 @@ class AccessOperationsTest {
   }
 
   @Test
-  void whatIsNoAnswerSaysAsMuchAsItCan() {
+  void aLostReplyIsUnknownAndOtherErrorsFail() {
     Operation write = operation("write", "c0/p1");
     assertThat(Replies.outcome("access", write, DONE, LOST)).isInstanceOf(Outcome.Info.class);
     assertThat(Replies.outcome("access", write, DONE, UNSENT)).isInstanceOf(Outcome.Fail.class);

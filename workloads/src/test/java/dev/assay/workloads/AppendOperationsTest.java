@@ -65,7 +65,7 @@ class AppendOperationsTest {
   }
 
   @Test
-  void whatOnlyLookedHasFailed() {
+  void anErrorBeforeAnyWriteIsADefiniteFailure() {
     for (Reply reply : List.of(LOST, UNSENT, OTHER)) {
       assertThat(outcome(APPEND, reply)).isInstanceOf(Outcome.Fail.class);
       assertThat(outcome(READ, reply)).isInstanceOf(Outcome.Fail.class);
@@ -82,7 +82,7 @@ class AppendOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfAListIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("append", null, 1L)))
         .hasMessageContaining("a list needs a key");
     assertThatThrownBy(() -> outcome(new Operation("append", "a1", null)))

@@ -71,7 +71,7 @@ class BankOperationsTest {
   }
 
   @Test
-  void aDoomedTransferAsksForAVersionThatCannotBe() {
+  void aDoomedTransferUsesAnImpossibleVersion() {
     Map<String, Object> doomed =
         Map.of("from", "x", "to", "y", "amount", 5L, "id", 7L, "doomed", true);
     Script script = new Script(data("100 1", 3), data("90 2", 4), BAD_VERSION);
@@ -83,7 +83,7 @@ class BankOperationsTest {
   }
 
   @Test
-  void aTransferThatIsNotAskedForFails() {
+  void anUnsentTransferFails() {
     assertThat(transfer(data("4 1", 3), data("90 2", 4)))
         .isEqualTo(new Outcome.Fail("insufficient", true));
     assertThat(transfer(ABSENT, data("90 2", 4))).isInstanceOf(Outcome.Fail.class);
@@ -114,7 +114,7 @@ class BankOperationsTest {
   }
 
   @Test
-  void aReadThatIsNotOfOneMomentFailsAsDoesOneWithoutAnAnswer() {
+  void aNonAtomicOrUnansweredReadFails() {
     Reply first = data("95 1", 3);
     Reply second = data("105 2", 4);
     assertThat(outcome(READ, first, second, BAD_VERSION))
@@ -150,7 +150,7 @@ class BankOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfABankIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("open", null, OPEN.value())))
         .hasMessageContaining("a bank needs a key");
     assertThatThrownBy(() -> outcome(new Operation("open", "b", null)))

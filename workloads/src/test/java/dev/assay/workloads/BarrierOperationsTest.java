@@ -32,7 +32,7 @@ class BarrierOperationsTest {
   }
 
   @Test
-  void whoEntersHasAnEphemeralNodeInTheRoundsFolder() {
+  void enteringCreatesAnEphemeralNodeInTheRoundsFolder() {
     ScriptedSession session = new ScriptedSession(ABSENT, DONE, DONE);
     assertThat(Replies.outcome("barrier", operation("enter"), session))
         .isInstanceOf(Outcome.Ok.class);
@@ -44,7 +44,7 @@ class BarrierOperationsTest {
   }
 
   @Test
-  void whoSeesAllPassesAndTellsTheOthers() {
+  void aClientThatSeesAllPartiesPassesAndNotifiesTheOthers() {
     for (Reply reply : List.of(DONE, PRESENT, LOST, UNSENT)) {
       ScriptedSession session = new ScriptedSession(DONE, names(3, "o0", "o1", "o2"), reply);
       assertThat(Replies.outcome("barrier", operation("pass"), session)).isEqualTo(OK);
@@ -55,7 +55,7 @@ class BarrierOperationsTest {
   }
 
   @Test
-  void whoDoesNotSeeAllWaitsUnlessSomebodyElseDid() {
+  void aClientWaitsUntilItOrAnotherClientHasSeenAllParties() {
     assertThat(outcome("pass", DONE, names(3, "o0", "o2"))).isEqualTo(WAITS);
     assertThat(outcome("pass", DONE, names(3, "o2", "ready"))).isEqualTo(OK);
     for (Reply error : List.of(LOST, UNSENT, ABSENT)) {
@@ -65,7 +65,7 @@ class BarrierOperationsTest {
   }
 
   @Test
-  void whoLeavesDeletesItsNodeAndExitsWhenNobodyIsThere() {
+  void aLeavingClientDeletesItsNodeAndExitsWhenNoneRemain() {
     ScriptedSession session = new ScriptedSession(DONE);
     Replies.outcome("barrier", operation("leave"), session);
     assertThat(session.requests).containsExactly(new Request.Delete("/assay/run/b0-1/o2", -1));
@@ -78,7 +78,7 @@ class BarrierOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfABarrierIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome("wait")).hasMessageContaining("wait");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", null, null)))
         .hasMessageContaining("a round needs a key");

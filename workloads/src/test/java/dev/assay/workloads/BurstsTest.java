@@ -68,7 +68,7 @@ class BurstsTest {
   }
 
   @Test
-  void whatIsNotSentFailsAndWhatIsNotAnsweredIsUnknown() {
+  void unsentRequestsFailAndUnansweredOnesAreUnknown() {
     assertThat(answer(WRITE, UNSENT)).isEqualTo(List.of("w", "k1", 7L, "fail", -1L));
     assertThat(answer(WRITE, ABSENT)).isEqualTo(List.of("w", "k1", 7L, "fail", -1L));
     assertThat(answer(WRITE, LOST)).isEqualTo(List.of("w", "k1", 7L, "info", -1L));
@@ -81,12 +81,12 @@ class BurstsTest {
   }
 
   @Test
-  void aReadOfWhatIsAbsentIsAnswered() {
+  void aReadOfAnAbsentKeyIsAnswered() {
     assertThat(answer(READ, ABSENT)).isEqualTo(List.of("r", "k1", Nil.NIL, "ok", -1L));
   }
 
   @Test
-  void aReplyThatARequestCannotHaveSaysNothing() {
+  void anImpossibleReplyLeavesTheOutcomeUnknown() {
     assertThat(answer(READ, names(0))).isEqualTo(List.of("r", "k1", Nil.NIL, "info", -1L));
   }
 
@@ -111,7 +111,7 @@ class BurstsTest {
   }
 
   @Test
-  void theFirstBurstOfASessionIsItsOwn() {
+  void aBurstThatOpensItsSessionSucceeds() {
     ScriptedSession first = new ScriptedSession();
     first.id = "";
     first.meanwhile(() -> first.id = "0x1");
@@ -120,7 +120,7 @@ class BurstsTest {
   }
 
   @Test
-  void theFirstBurstAfterTheClientIsDoneWithASessionIsOfTheNextOne() {
+  void theFirstBurstAfterASessionEndsBelongsToTheNextSession() {
     firstBurstAfter(new Notice.Expired("0x1"));
     firstBurstAfter(new Notice.GivenUp("0x1"));
   }
@@ -150,7 +150,7 @@ class BurstsTest {
   }
 
   @Test
-  void whatIsNoBurstIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(burst())).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> outcome(burst(List.of("x", "k1"))))
         .isInstanceOf(IllegalArgumentException.class)

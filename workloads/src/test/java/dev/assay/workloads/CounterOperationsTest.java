@@ -48,7 +48,7 @@ class CounterOperationsTest {
   }
 
   @Test
-  void whoAlwaysComesSecondGivesUp() {
+  void anIncreaseGivesUpAfterRepeatedConflicts() {
     Reply four = data("4", 4);
     Reply no = BAD_VERSION;
     assertThat(
@@ -66,7 +66,7 @@ class CounterOperationsTest {
   }
 
   @Test
-  void whatOnlyLookedHasFailed() {
+  void anErrorBeforeAnyWriteIsADefiniteFailure() {
     for (Reply reply : List.of(LOST, UNSENT, OTHER)) {
       assertThat(outcome(INCREASE, reply)).isInstanceOf(Outcome.Fail.class);
       assertThat(outcome(INCREASE, data("4", 4), BAD_VERSION, reply))
@@ -86,7 +86,7 @@ class CounterOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfACounterIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("read", null, null)))
         .hasMessageContaining("a counter needs a key");
     assertThatThrownBy(() -> outcome(new Operation("reset", "c1", null)))

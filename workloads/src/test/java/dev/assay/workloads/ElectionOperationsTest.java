@@ -63,7 +63,7 @@ class ElectionOperationsTest {
   }
 
   @Test
-  void theFirstOfThoseThatAreThereLeads() {
+  void theFirstRemainingCandidateLeads() {
     ScriptedSession session =
         new ScriptedSession(DONE, names(4, "c9-0000000013", "c7-0000000012", "junk"));
     assertThat(Replies.outcome("election", LEAD, session)).isEqualTo(new Outcome.Ok(ELECTED, null));
@@ -73,7 +73,7 @@ class ElectionOperationsTest {
   }
 
   @Test
-  void whoIsNotThereDoesNotLead() {
+  void anAbsentCandidateDoesNotLead() {
     Outcome gone = new Outcome.Fail(ElectionWorkload.GONE, true);
     assertThat(outcome(LEAD, DONE, names(4, "c77-0000000012"))).isEqualTo(gone);
     assertThat(outcome(LEAD, ABSENT, ABSENT)).isEqualTo(gone);
@@ -84,7 +84,7 @@ class ElectionOperationsTest {
   }
 
   @Test
-  void whoResignsDeletesItsOwnNode() {
+  void resigningDeletesTheCandidatesOwnNode() {
     ScriptedSession session = new ScriptedSession(DONE);
     assertThat(Replies.outcome("election", RESIGN, session)).isInstanceOf(Outcome.Ok.class);
     assertThat(session.requests)
@@ -95,7 +95,7 @@ class ElectionOperationsTest {
   }
 
   @Test
-  void whatIsPublishedIsRefusedUnderAnEarlierEpoch() {
+  void publishingUnderAnEarlierEpochIsRefused() {
     assertThat(outcome(PUBLISH, published("13 4"))).isEqualTo(new Outcome.Fail("fenced", true));
     ScriptedSession session = new ScriptedSession(published("12 4"), DONE);
     assertThat(Replies.outcome("election", PUBLISH, session)).isInstanceOf(Outcome.Ok.class);
@@ -108,7 +108,7 @@ class ElectionOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfAnElectionIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("campaign", null, Map.of("candidate", 1L))))
         .hasMessageContaining("an election needs a key");
     assertThatThrownBy(() -> outcome(new Operation("lead", "e0", null), DONE))

@@ -31,7 +31,7 @@ class EphemeralOperationsTest {
   }
 
   @Test
-  void whatIsOwnedIsAnEphemeralNodeInAFolderThatItMakes() {
+  void owningCreatesAnEphemeralNodeAndItsFolder() {
     ScriptedSession session = new ScriptedSession(ABSENT, DONE, DONE);
     assertThat(Replies.outcome("ephemeral", OWN, session)).isInstanceOf(Outcome.Ok.class);
     List<Request.Create> creations =
@@ -53,7 +53,7 @@ class EphemeralOperationsTest {
   }
 
   @Test
-  void aSignOfLifeCountsWhenTheServerAnswersWhateverItSays() {
+  void aHeartbeatSucceedsOnAnyServerReply() {
     assertThat(outcome(TOUCH, DONE)).isEqualTo(OK);
     assertThat(outcome(TOUCH, ABSENT)).isEqualTo(OK);
     assertThat(outcome(TOUCH, LOST)).isInstanceOf(Outcome.Fail.class);
@@ -71,7 +71,7 @@ class EphemeralOperationsTest {
   }
 
   @Test
-  void aSessionHasLeftWhenTheServerSaysSo() {
+  void aSessionIsClosedOnlyWhenTheServerConfirmsIt() {
     ScriptedSession session = new ScriptedSession(new Reply.Done(null, null, null));
     assertThat(Replies.outcome("ephemeral", LEAVE, session)).isEqualTo(OK);
     assertThat(session.requests).containsExactly(new Request.End(true));
@@ -81,7 +81,7 @@ class EphemeralOperationsTest {
   }
 
   @Test
-  void whoDiesNamesTheSessionThatIsLeft() {
+  void aDieOperationReturnsTheAbandonedSession() {
     ScriptedSession session = new ScriptedSession();
     session.id = "0x5";
     session.meanwhile(() -> session.id = "0x6");
@@ -105,7 +105,7 @@ class EphemeralOperationsTest {
   }
 
   @Test
-  void anOwnerCannotDoAnythingElse() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("own", null, "seven")))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> outcome(new Operation("read", null, null)))

@@ -100,7 +100,7 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void nobodyIsAskedWhoIsNotFree() {
+  void onlyFreeProcessesGetOperations() {
     for (Generator generator :
         List.of(
             bursts(),
@@ -175,7 +175,7 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void whoWasToldOfAChangeLooksAgainFirst() {
+  void aNotifiedClientRereadsFirst() {
     Context context = context(0, all());
     Generator generator =
         watches()
@@ -193,7 +193,7 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void whoIsBusyLooksWhenItIsFreeAndWhoIsGoneDoesNot() {
+  void aBusyClientRereadsWhenFreeAndACrashedOneDoesNot() {
     Context busy = context(0, List.of(0));
     Generator generator = watches().update(busy, told(4, "k1", "data-changed"));
     Next.Emit other = emit(generator, busy);
@@ -218,7 +218,7 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void fewClientsDoBoth() {
+  void withFewClientsEachWritesAndObserves() {
     Generator generator = watches();
     Set<String> kinds = new HashSet<>();
     for (int i = 0; i < 100; i++) {
@@ -244,7 +244,7 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void nobodyOwnsMoreThanAFewNodesAndWhoOwnsNoneDoesNotLeave() {
+  void aClientOwnsOnlyAFewNodesAndDoesNotLeaveWithoutOne() {
     int[] owned = new int[SLOTS];
     Set<Object> numbers = new HashSet<>();
     Set<String> kinds = new HashSet<>();

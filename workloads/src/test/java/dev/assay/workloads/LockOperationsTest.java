@@ -60,7 +60,7 @@ class LockOperationsTest {
   }
 
   @Test
-  void aLockThatSomebodyHoldsIsNotAcquired() {
+  void aHeldLockIsNotAcquired() {
     assertThat(plain(ACQUIRE, PRESENT)).isEqualTo(new Outcome.Fail("held", true));
     assertThat(plain(ACQUIRE, UNSENT))
         .isEqualTo(new Outcome.Fail("not done: not connected", false));
@@ -93,7 +93,7 @@ class LockOperationsTest {
   }
 
   @Test
-  void workWithoutFencingWritesWhateverIsThere() {
+  void workWithoutFencingWritesUnconditionally() {
     assertThat(plain(WORK, DONE)).isInstanceOf(Outcome.Ok.class);
     assertThat(plain(WORK, ABSENT, DONE)).isInstanceOf(Outcome.Ok.class);
     assertThat(plain(WORK, ABSENT, PRESENT, DONE)).isInstanceOf(Outcome.Ok.class);
@@ -121,7 +121,7 @@ class LockOperationsTest {
   }
 
   @Test
-  void fencedWorkThatMeetsOthersIsTriedAgainButNotForEver() {
+  void fencedWorkRetriesConflictsABoundedNumberOfTimes() {
     Reply lower = data("75 1", 4);
     assertThat(fenced(ABSENT, DONE)).isInstanceOf(Outcome.Ok.class);
     assertThat(fenced(ABSENT, PRESENT, lower, BAD_VERSION, lower, DONE))
@@ -131,7 +131,7 @@ class LockOperationsTest {
   }
 
   @Test
-  void fencedWorkWithoutAnAnswerIsUnknownOnlyOnceItWasAskedFor() {
+  void unansweredFencedWorkIsUnknownOnlyOnceTheWriteWasSent() {
     assertThat(fenced(LOST)).isInstanceOf(Outcome.Fail.class);
     assertThat(fenced(UNSENT)).isInstanceOf(Outcome.Fail.class);
     assertThat(fenced(data("75 1", 4), LOST)).isInstanceOf(Outcome.Info.class);
@@ -141,7 +141,7 @@ class LockOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfALockIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> plain(new Operation("acquire", null, Map.of("item", 1L))))
         .hasMessageContaining("a lock needs a key");
     assertThatThrownBy(() -> plain(new Operation("acquire", "l0", null)))

@@ -37,7 +37,7 @@ class MembershipOperationsTest {
   }
 
   @Test
-  void whoQuitsDeletesItsNode() {
+  void quittingDeletesTheMembersNode() {
     ScriptedSession session = new ScriptedSession(DONE);
     assertThat(Replies.outcome("membership", QUIT, session)).isInstanceOf(Outcome.Ok.class);
     assertThat(session.requests).containsExactly(new Request.Delete("/assay/run/g0/o7", -1));
@@ -65,7 +65,7 @@ class MembershipOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfAGroupIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("join", null, 7L)))
         .hasMessageContaining("a group needs a key");
     assertThatThrownBy(() -> outcome(new Operation("join", "g0", "seven")))

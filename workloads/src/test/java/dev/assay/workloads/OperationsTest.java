@@ -47,7 +47,7 @@ class OperationsTest {
   }
 
   @Test
-  void aReadIsSyncAndReadAndTellsTheZxid() {
+  void aReadSyncsFirstAndReturnsTheZxid() {
     assertThat(ofRegister(READ, DONE, data(4, 2)))
         .isEqualTo(new Outcome.Ok(4L, new Hint("zxid", "system", "76")));
     assertThat(outcome("register-local", READ, data(4, 2)))
@@ -91,7 +91,7 @@ class OperationsTest {
   }
 
   @Test
-  void aCompareAndSetSaysMismatchOnlyWhenTheValueWasAnother() {
+  void aCompareAndSetReportsAMismatchOnlyIfTheValueDiffered() {
     Outcome mismatch = new Outcome.Fail("mismatch", true);
     assertThat(ofRegister(CAS, DONE, data(3, 1))).isEqualTo(mismatch);
     assertThat(ofRegister(CAS, DONE, refused(Refusal.NO_NODE))).isEqualTo(mismatch);

@@ -54,7 +54,7 @@ class QueueOperationsTest {
   }
 
   @Test
-  void whatSomebodyElseTookIsPassedOver() {
+  void anElementTakenByAnotherClientIsSkipped() {
     Reply two = names("n0000000002", "n0000000003");
     Outcome six = new Outcome.Ok(6L, AT_77);
     assertThat(outcome(DEQUEUE, DONE, two, ABSENT, data("6", 0), DONE)).isEqualTo(six);
@@ -83,7 +83,7 @@ class QueueOperationsTest {
   }
 
   @Test
-  void whatOnlyLookedOrWasRefusedHasFailed() {
+  void anOperationThatOnlyReadOrWasRefusedFails() {
     Reply two = names("n0000000002", "n0000000003");
     for (Reply reply : List.of(LOST, UNSENT)) {
       assertThat(outcome(DEQUEUE, reply)).isInstanceOf(Outcome.Fail.class);
@@ -96,7 +96,7 @@ class QueueOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfAQueueIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("dequeue", null, null)))
         .hasMessageContaining("a queue needs a key");
     assertThatThrownBy(() -> outcome(new Operation("enqueue", "q1", null)))

@@ -121,7 +121,7 @@ class RealTimeRunTest {
   }
 
   @Test
-  void aRunInRealTimeIsValidAndItsFileCanBeJudged() throws Exception {
+  void aRealTimeRunIsValidAndItsFileCanBeChecked() throws Exception {
     Path file = folder.resolve("history.jsonl");
     try (RealTimeDriver driver = new RealTimeDriver(crashes::add);
         HistoryWriter writer = HistoryWriter.create(file)) {

@@ -84,7 +84,7 @@ class ReplicaOperationsTest {
   }
 
   @Test
-  void aCreationTellsWhichPathTheServiceChose() {
+  void aCreationReturnsThePathThatTheServiceChose() {
     Map<String, Object> create =
         Map.of("op", "create", "path", "/a/s", "data", "d", "mode", "ephemeral-sequential");
     Script script = new Script(new Reply.Done("/assay/run/a/s0000000003", STAT, "9"));
@@ -110,7 +110,7 @@ class ReplicaOperationsTest {
   }
 
   @Test
-  void aLookShowsAllFieldsOrThatThereIsNoSuchNode() {
+  void aReadReturnsAllFieldsOrThatTheNodeIsAbsent() {
     assertThat(outcome(LOOK, new Reply.Done(null, STAT, "7")))
         .isEqualTo(new Outcome.Ok(SHOWN, null));
     assertThat(outcome(LOOK, ABSENT)).isEqualTo(new Outcome.Ok(Map.of("path", "/a"), null));
@@ -136,7 +136,7 @@ class ReplicaOperationsTest {
   }
 
   @Test
-  void whatGoesDuringAnInspectionIsLeftOut() {
+  void aNodeDeletedDuringAnInspectionIsOmitted() {
     Outcome outcome =
         outcome(INSPECT, DONE, data("", 2), names("a", "b"), ABSENT, data("db", 1), ABSENT);
     assertThat(paths(outcome)).containsExactly("/", "/b");
@@ -152,7 +152,7 @@ class ReplicaOperationsTest {
   }
 
   @Test
-  void whatIsNoChangeIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(change(Map.of("op", "rename", "path", "/a"))))
         .hasMessageContaining("no such change");
     assertThatThrownBy(() -> outcome(new Operation("change", null, null)))

@@ -18,7 +18,7 @@ class SecondHolderSeenTest {
   }
 
   @Test
-  void twoNumbersOfOneLockAreEnough() {
+  void workUnderTwoTokensOfOneLockShowsASecondHolder() {
     completed(EntryType.OK, "work", "l0", 5);
     completed(EntryType.OK, "work", "l0", 5);
     completed(EntryType.OK, "work", "l1", 6);

@@ -30,7 +30,7 @@ class SequenceOperationsTest {
   }
 
   @Test
-  void theNumberIsThatOfTheNameWhichTheServiceChose() {
+  void theNumberComesFromTheNameThatTheServiceChose() {
     Outcome seven = new Outcome.Ok(7L, new Hint("zxid", "system", "77"));
     Reply created = created("/assay/run/q1/n0000000007");
     assertThat(outcome(NEXT, created)).isEqualTo(seven);
@@ -39,7 +39,7 @@ class SequenceOperationsTest {
   }
 
   @Test
-  void aNameThatIsNoNumberLeavesItUnknown() {
+  void aNonNumericNameMakesTheOutcomeUnknown() {
     assertThat(outcome(NEXT, created("/assay/run/q1/n"))).isInstanceOf(Outcome.Info.class);
     assertThat(outcome(NEXT, created("/elsewhere/n0000000007"))).isInstanceOf(Outcome.Info.class);
   }
@@ -65,7 +65,7 @@ class SequenceOperationsTest {
   }
 
   @Test
-  void whatIsNoOperationOfASequenceIsRefused() {
+  void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("next", "q1", null)))
         .hasMessageContaining("a sequence needs a key and a number");
     assertThatThrownBy(() -> outcome(new Operation("skip", "q1", 1L))).hasMessageContaining("skip");

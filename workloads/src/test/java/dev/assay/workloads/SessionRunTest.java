@@ -82,7 +82,7 @@ class SessionRunTest {
   }
 
   @Test
-  void everyEventOfASessionIsWrittenDown() {
+  void everySessionEventIsRecorded() {
     run.service.loseEvery = 50;
     run.service.expireEvery = 4;
     run.run("session", RATE, 1);
@@ -99,7 +99,7 @@ class SessionRunTest {
   }
 
   @Test
-  void eventsThatAreNotToldAreFoundInWatches() {
+  void undeliveredWatchEventsAreDetected() {
     run.service.missEvery = 20;
     run.run("watch", RATE, 1);
     Judgement judgement = run.judge("watch");
@@ -108,7 +108,7 @@ class SessionRunTest {
   }
 
   @Test
-  void manyEventsAreLookedAfter() {
+  void aRunRecordsManyWatchEventsOfEveryType() {
     run.run("watch", RATE, 1);
     assertThat(events("watch")).hasSizeGreaterThan(300);
     assertThat(events("watch").stream().map(event -> String.valueOf(event.value())).distinct())
@@ -141,7 +141,7 @@ class SessionRunTest {
   }
 
   @Test
-  void whatSurvivesItsSessionIsFoundAndStillThereAtTheEnd() {
+  void aNodeThatOutlivesItsSessionIsDetectedAndRemainsAtTheEnd() {
     run.service.keepsEphemerals = true;
     run.run("ephemeral", RATE, 1);
     Judgement judgement = run.judge("ephemeral");
@@ -162,7 +162,7 @@ class SessionRunTest {
   }
 
   @Test
-  void nobodyLeadsWhileTheNodeOfAnEndedSessionStays() {
+  void noCandidateLeadsWhileTheNodeOfAnEndedSessionRemains() {
     run.service.keepsEphemerals = true;
     run.service.loseEvery = 60;
     run.service.expireEvery = 3;

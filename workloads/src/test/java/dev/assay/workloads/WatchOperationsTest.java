@@ -37,7 +37,7 @@ class WatchOperationsTest {
   }
 
   @Test
-  void aWriteTellsTheVersionItMade() {
+  void aWriteReturnsItsNewVersion() {
     Hint hint = new Hint("zxid", "system", "77");
     assertThat(outcome(WRITE, done(3))).isEqualTo(new Outcome.Ok(List.of(7L, 3L), hint));
     assertThat(outcome(WRITE, ABSENT, done(0))).isEqualTo(new Outcome.Ok(List.of(7L, 0L), hint));
@@ -57,7 +57,7 @@ class WatchOperationsTest {
   }
 
   @Test
-  void anObservationSetsOneWatchOnWhatIsThereOrOnWhatIsNot() {
+  void anObservationSetsOneWatchOnAPresentOrAbsentNode() {
     ScriptedSession present = new ScriptedSession(data(4, 2));
     assertThat(Replies.outcome("watch", OBSERVE, present))
         .isEqualTo(new Outcome.Ok(Map.of("value", 4L, "version", 2L), null));
@@ -71,7 +71,7 @@ class WatchOperationsTest {
   }
 
   @Test
-  void whatIsShownSaysWhereASystemMayTellOfItsChangeLater() {
+  void resultsAreMarkedLateIfTheSystemMayNotifyAfterReplying() {
     ScriptedSession observing = new ScriptedSession(data(4, 2));
     observing.tellsBeforeAnswers = false;
     assertThat(Replies.outcome("watch", OBSERVE, observing))
@@ -84,7 +84,7 @@ class WatchOperationsTest {
   }
 
   @Test
-  void anObservationOfWhatComesToBeMeanwhileSaysNothing() {
+  void anObservationOfAConcurrentlyCreatedNodeFails() {
     assertThat(outcome(OBSERVE, ABSENT, DONE)).isInstanceOf(Outcome.Fail.class);
   }
 
@@ -130,7 +130,7 @@ class WatchOperationsTest {
   }
 
   @Test
-  void whatASessionTellsBecomesEventsOfTheHistory() {
+  void sessionNotificationsBecomeHistoryEvents() {
     ScriptedSession session = new ScriptedSession();
     Client client = Workloads.named("watch").client(session);
     List<Client.Notice> told = new ArrayList<>();

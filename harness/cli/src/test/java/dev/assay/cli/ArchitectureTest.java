@@ -115,7 +115,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void everyModuleHasItsArrows() {
+  void everyModuleDeclaresItsAllowedDependencies() {
     assertThat(
             tree.modules().stream()
                 .filter(module -> !module.startsWith(SYSTEMS))
@@ -127,7 +127,7 @@ final class ArchitectureTest {
 
   @ParameterizedTest
   @MethodSource("folders")
-  void aModuleUsesOnlyWhatItsArrowsLeadTo(String folder) {
+  void aModuleUsesOnlyItsAllowedDependencies(String folder) {
     String name = name(folder);
     DescribedPredicate<JavaClass> allowed = not(resideInAPackage(OURS));
     for (String used : reachable(name)) {
@@ -167,7 +167,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theServersCoreKnowsNeitherBytesOfClientsNorTheRealWorld() {
+  void theServerCoreDependsOnNeitherTheClientWireFormatNorIo() {
     noClasses()
         .that()
         .resideInAnyPackage(CORE)
@@ -203,7 +203,7 @@ final class ArchitectureTest {
   /** {@code RecorderMain} is the entry point of a process of its own. */
   @ParameterizedTest
   @ValueSource(strings = {"harness/engine", "harness/lab"})
-  void runsAreFreeOfTheCommandLine(String folder) {
+  void runsDoNotDependOnTheCommandLine(String folder) {
     noClasses()
         .that()
         .doNotHaveFullyQualifiedName("dev.assay.engine.backend.RecorderMain")

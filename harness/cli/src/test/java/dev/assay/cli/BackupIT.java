@@ -107,7 +107,7 @@ final class BackupIT {
   }
 
   @Test
-  void aBackupThatHasLostItsEndIsNotRestored() throws Exception {
+  void aTruncatedBackupIsNotRestored() throws Exception {
     backUp("");
     halve(NodeFiles.in(folder.resolve("backup")).segments().getLast());
 

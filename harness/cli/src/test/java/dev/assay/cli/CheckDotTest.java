@@ -46,7 +46,7 @@ final class CheckDotTest {
   }
 
   @Test
-  void whatIsValidIsExplainedByAnOrder() throws IOException {
+  void aValidHistoryGetsAWitnessOrder() throws IOException {
     String seen =
         READ.replace("\"value\":2", "\"value\":1")
             + """
@@ -63,14 +63,14 @@ final class CheckDotTest {
   }
 
   @Test
-  void whatIsValidHasNoGraph() throws IOException {
+  void aValidHistoryHasNoGraph() throws IOException {
     Path dot = folder.resolve("failure.dot");
     assertThat(check(dot, WRITE)).isEqualTo(ExitCode.VALID);
     assertThat(dot).doesNotExist();
   }
 
   @Test
-  void aReportIsOfOneHistory() throws IOException {
+  void aReportTakesOnlyOneHistory() throws IOException {
     Path file = Files.writeString(folder.resolve("h.jsonl"), WRITE + READ);
     Path page = folder.resolve("page.html");
     String[] one = {"check", "--model", "register", "--report", page.toString(), file.toString()};
@@ -83,7 +83,7 @@ final class CheckDotTest {
   }
 
   @Test
-  void whatCannotBeWrittenIsAnOutput() throws IOException {
+  void anUnwritableFileIsAnOutputError() throws IOException {
     assertThat(check(folder.resolve("none/failure.dot"), WRITE + READ))
         .isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(Main.execute("check", "--follow", "--model", "register", "--dot", "x", "none"))

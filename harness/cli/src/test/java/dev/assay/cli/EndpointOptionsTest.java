@@ -82,7 +82,7 @@ class EndpointOptionsTest {
           --cluster sim --workload list-append | needs transactions that
           --endpoints a:1 --consistency nice | unknown consistency
           """)
-  void wrongUsageIsSaidInOneLine(String arguments, String message) {
+  void aUsageErrorIsReportedInOneLine(String arguments, String message) {
     assertThatThrownBy(() -> spec(arguments.strip().split(" +")))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(message)
@@ -105,7 +105,7 @@ class EndpointOptionsTest {
           --endpoints a:1 --connect user=x  | user needs password-file
           """)
   void wrongFaultAndConnectionOptionsAreRefusedInOneLine(String arguments, String message) {
-    wrongUsageIsSaidInOneLine(arguments, message);
+    aUsageErrorIsReportedInOneLine(arguments, message);
   }
 
   @Test
@@ -136,7 +136,7 @@ class EndpointOptionsTest {
   }
 
   @Test
-  void aKillOfTheUsersOwnIsHealedAndProvenByTheKubectlSet() throws IOException {
+  void aUserDefinedKillIsHealedAndProvenByTheKubectlCommands() throws IOException {
     RunSpec spec =
         spec(
             "--endpoints",

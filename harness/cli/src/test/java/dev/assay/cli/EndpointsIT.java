@@ -21,7 +21,7 @@ class EndpointsIT {
 
   @Test
   @Tag("runs")
-  void judgesAServerThatSomebodyElseHasStartedAgainAndAgain()
+  void checksAnExternallyStartedServerRepeatedly()
       throws IOException, InterruptedException {
     int port = AssayProcess.freePort();
     Process server = AssayProcess.server(folder, port, reference(port));
@@ -95,7 +95,7 @@ class EndpointsIT {
   }
 
   @Test
-  void anEndpointThatNobodyListensAtIsSaidInOneLine() throws IOException, InterruptedException {
+  void anEndpointWithoutAListenerIsReportedInOneLine() throws IOException, InterruptedException {
     int port = AssayProcess.freePort();
     AssayProcess assay = AssayProcess.run(folder, "run", "--endpoints", "127.0.0.1:" + port);
     assertThat(assay.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);

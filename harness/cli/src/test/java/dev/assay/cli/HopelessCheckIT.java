@@ -53,7 +53,7 @@ class HopelessCheckIT {
 
   @Test
   @Timeout(300)
-  void itEndsWithinItsMemoryAndSaysHowFarItCame(@TempDir Path folder)
+  void aCheckStaysWithinItsMemoryAndReportsItsProgress(@TempDir Path folder)
       throws IOException, InterruptedException {
     assertThat(AssayProcess.run(folder, HISTORY).exitCode()).isZero();
     String[] check = {

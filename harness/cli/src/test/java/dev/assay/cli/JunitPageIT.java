@@ -89,7 +89,7 @@ class JunitPageIT {
 
   @Test
   @EnabledIfEnvironmentVariable(named = "ASSAY_REQUIRE_DOCKER", matches = "1")
-  void theContainersOfThePageAreBrokenAndJudged() throws Exception {
+  void theDocumentedContainersGetFaultsAndAreChecked() throws Exception {
     assertThat(
             built(
                 DocPage.of("docs/testcontainers.md"),
@@ -100,7 +100,7 @@ class JunitPageIT {
   }
 
   @Test
-  void theLibrarysExampleSaysWhatThePageShows() throws Exception {
+  void theLibraryExamplePrintsTheDocumentedOutput() throws Exception {
     DocPage page = DocPage.of("docs/library.md");
     assertThat(built(page, "src/main/java/Tickets.java", "class Tickets", page.block("", "mvn ")))
         .contains(page.block("", "INVALID"));

@@ -96,7 +96,7 @@ class LauncherTest {
   }
 
   @Test
-  void buildsWhatIsMissingOrOlderThanTheSources() throws IOException, InterruptedException {
+  void buildsMissingOrOutdatedArtifacts() throws IOException, InterruptedException {
     assertThat(exit(launch("check"))).isZero();
     assertThat(exit(launch("check"))).isZero();
     assertThat(builds()).isEqualTo(1);
@@ -116,7 +116,7 @@ class LauncherTest {
   }
 
   @Test
-  void saysThatABuildFailedAndBuildsAgainTheNextTime() throws IOException, InterruptedException {
+  void reportsAFailedBuildAndRebuildsTheNextTime() throws IOException, InterruptedException {
     Files.createFile(folder.resolve("broken"));
     assertThat(exit(launch("check"))).isEqualTo(70);
     assertThat(messages()).contains("assay: the build failed");
@@ -151,7 +151,7 @@ class LauncherTest {
   }
 
   @Test
-  void whereJavaDoesNotStartTheReasonIsToldAndItIsNoViolation()
+  void aJvmStartFailureIsReportedWithItsReasonAndIsNotAViolation()
       throws IOException, InterruptedException {
     assertThat(exit(launch("check", "violated"))).isEqualTo(1);
     Files.writeString(folder.resolve("refuses"), "-Xmx9216m");
@@ -164,7 +164,7 @@ class LauncherTest {
   }
 
   @Test
-  void whereMemoryIsLimitedJavaMayEndForLackOfItAndThatIsNoViolation()
+  void aJvmExitUnderAMemoryLimitIsNotAViolation()
       throws IOException, InterruptedException {
     String limited = "ulimit -v 8000000; exec project/assay ";
     assertThat(exit(begin(List.of("bash", "-c", limited + "check crashes")))).isEqualTo(70);
@@ -174,7 +174,8 @@ class LauncherTest {
   }
 
   @Test
-  void whoEndsTheLauncherEndsJavaThereToo() throws IOException, InterruptedException {
+  void terminatingTheLauncherTerminatesJavaUnderAMemoryLimit()
+      throws IOException, InterruptedException {
     Process run = begin(List.of("bash", "-c", "ulimit -v 8000000; exec project/assay run"));
     await("the run goes on", () -> running() == 1);
     long java = Long.parseLong(list("running-").getFirst().substring("running-".length()));
@@ -184,7 +185,7 @@ class LauncherTest {
   }
 
   @Test
-  void aClassCacheThatJavaDoesNotStartWithIsLeftOut() throws IOException, InterruptedException {
+  void anAotCacheThatPreventsStartupIsSkipped() throws IOException, InterruptedException {
     Files.writeString(folder.resolve("refuses"), "-XX:AOTCache=");
     Process run = launch("run");
     await("the run goes on", () -> running() == 1);
@@ -244,7 +245,7 @@ class LauncherTest {
   }
 
   @Test
-  void tellsHowItWasCalled() throws IOException, InterruptedException {
+  void passesOnHowItWasInvoked() throws IOException, InterruptedException {
     shell("project/assay check 1");
     shell("ln -s ../project/assay bin/tool; PATH=bin:$PATH bin/tool check 2");
     shell("PATH=$HERE/bin:$PATH tool check 3");
@@ -261,7 +262,7 @@ class LauncherTest {
   }
 
   @Test
-  void nothingIsBuiltUnderARun() throws IOException, InterruptedException {
+  void nothingIsRebuiltDuringARun() throws IOException, InterruptedException {
     Process first = launch("run");
     await("the first run goes on", () -> running() == 1);
     Process second = launch("run");

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 
 final class MainTest {
   @Test
-  void whatJavaCannotGoOnWithDoesNotLookLikeAViolation() {
+  void aFatalJvmErrorDoesNotLookLikeAViolation() {
     assertThat(Main.guarded(() -> ExitCode.INVALID)).isEqualTo(ExitCode.INVALID);
     assertThat(Main.guarded(MainTest::outOfMemory)).isEqualTo(ExitCode.INTERNAL);
   }
 
   @Test
-  void aFaultIsOneLineThatSaysWhereMoreIs() throws IOException {
+  void anInternalErrorIsOneLineThatPointsToTheDetails() throws IOException {
     // As before the first run of a process, whatever other tests have done in this one.
     var _ = new RunLog().configure((LoggerContext) LoggerFactory.getILoggerFactory());
     PrintStream before = System.err;

@@ -187,7 +187,7 @@ final class NamespaceIT {
   }
 
   @Test
-  void whereNamespacesAreForbiddenOneLineSaysHowToPermitThem() throws Exception {
+  void forbiddenNamespacesAreReportedInOneLineWithTheFix() throws Exception {
     Path unshare = Files.createDirectory(folder.resolve("bin")).resolve("unshare");
     Files.writeString(unshare, "#!/bin/sh\necho 'unshare: Operation not permitted' >&2; exit 1\n");
     Files.setPosixFilePermissions(unshare, PosixFilePermissions.fromString("rwx------"));

@@ -83,7 +83,7 @@ class OtherServersIT {
 
   @Test
   @Tag("runs")
-  void transactionsAreHeldToWhatTheServerClaimsOrTheUserSays() throws Exception {
+  void transactionsAreCheckedAtTheClaimedOrRequestedLevel() throws Exception {
     need("python3");
     String run = shared("--nodes 1 --workload list-append --faults none --time-limit 2s");
     assertThat(typed(0, run)).containsPattern("\\bserializable +valid");
@@ -95,7 +95,7 @@ class OtherServersIT {
 
   @Test
   @Tag("runs")
-  void whatAServerSaysOfItselfBringsTheFaultsThatNeedIt() throws Exception {
+  void declaredServerCapabilitiesEnableTheFaultsThatNeedThem() throws Exception {
     need("python3");
     assertThat(
             typed(
@@ -114,7 +114,7 @@ class OtherServersIT {
 
   @Test
   @Tag("outside")
-  void oneRedisKeepsEveryPromise() throws Exception {
+  void aSingleRedisKeepsEveryGuarantee() throws Exception {
     need("redis-server");
     assertThat(typed(0, "assay suite --system redis --nodes 1 --faults none --time-limit 1s"))
         .contains("10 runs: 10 valid");
@@ -122,7 +122,7 @@ class OtherServersIT {
 
   @Test
   @Tag("outside")
-  void aFailoverOfRedisLosesWhatWasNotWaitedFor() throws Exception {
+  void aRedisFailoverLosesWritesMadeWithoutWait() throws Exception {
     need("redis-server");
     assertThat(
             typed(
@@ -136,7 +136,7 @@ class OtherServersIT {
 
   @Test
   @Tag("outside")
-  void oneNatsKeepsEveryPromiseAndThreeCanBePartitioned() throws Exception {
+  void oneNatsNodeKeepsEveryGuaranteeAndThreeCanBePartitioned() throws Exception {
     need("nats-server");
     assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
         .contains("5 runs: 5 valid");

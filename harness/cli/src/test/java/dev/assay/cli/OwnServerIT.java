@@ -64,7 +64,7 @@ class OwnServerIT {
   }
 
   @Test
-  void initKeepsItsHandsOffAFolderThatIsNotEmpty() throws IOException, InterruptedException {
+  void initRefusesANonEmptyFolder() throws IOException, InterruptedException {
     AssayProcess again = AssayProcess.run(folder, "init", "own");
     assertThat(again.exitCode()).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(again.err().strip())
@@ -75,7 +75,7 @@ class OwnServerIT {
   }
 
   @Test
-  void aGoodServerIsValidUnderAllFaultsThatThereAre() throws IOException, InterruptedException {
+  void aCorrectServerIsValidUnderAllFaults() throws IOException, InterruptedException {
     AssayProcess run = plugin("--time-limit", "15s", "--seed", "11", "--json");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out())
@@ -96,7 +96,7 @@ class OwnServerIT {
   /** Until the bug shows, however few operations a busy machine allows. */
   @ParameterizedTest
   @ValueSource(strings = {"stale", "lost"})
-  void aRunEndsEarlyOnceAPromiseIsBroken(String bug) throws IOException, InterruptedException {
+  void aRunEndsEarlyOnceAGuaranteeIsViolated(String bug) throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
     assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.INVALID);
@@ -123,7 +123,7 @@ class OwnServerIT {
   }
 
   @Test
-  void theSuiteJudgesItWithTheWorkloadsThatItServes() throws IOException, InterruptedException {
+  void theSuiteRunsTheWorkloadsThatTheServerSupports() throws IOException, InterruptedException {
     AssayProcess good = suite("4s", "--faults", "kill");
     assertThat(good.exitCode()).as(good.err()).isZero();
     assertThat(good.out().lines()).hasSize(2).allMatch(line -> line.contains("\"valid\""));
@@ -135,7 +135,7 @@ class OwnServerIT {
   }
 
   @Test
-  void whatIsAcknowledgedBeforeItIsOnDiskIsLostWithThePower()
+  void aPowerLossLosesWritesAcknowledgedBeforeFsync()
       throws IOException, InterruptedException {
     AssayProcess run =
         plugin(
@@ -153,7 +153,7 @@ class OwnServerIT {
   }
 
   @Test
-  void wrongUsageIsSaidInOneLine() throws IOException, InterruptedException {
+  void aUsageErrorIsReportedInOneLine() throws IOException, InterruptedException {
     assertWrong(plugin("--workload", "set"), ExitCode.USAGE, "workloads: register, register-local");
     assertWrong(
         plugin("--stop-early", "--workload", "register-local"), ExitCode.USAGE, "register and set");
@@ -245,7 +245,7 @@ class OwnServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"dies", "rubbish", "strange-id"})
-  void aProgramThatGoesWrongNeverMakesAFalseVerdict(String habit)
+  void aMisbehavingProgramNeverCausesAFalseVerdict(String habit)
       throws IOException, InterruptedException {
     Path place = place();
     String client = program(habit) + " '" + place.resolve("first-cas") + "'";
@@ -257,7 +257,7 @@ class OwnServerIT {
   }
 
   @Test
-  void aProgramThatCannotBeStartedIsSaidInOneLine() throws IOException, InterruptedException {
+  void aProgramThatCannotStartIsReportedInOneLine() throws IOException, InterruptedException {
     assertWrong(
         byProgram(place(), "nosuchprogram"), ExitCode.ENVIRONMENT, "exited with status 127");
   }

@@ -40,7 +40,7 @@ class OwnServerPagesIT {
   }
 
   @Test
-  void aClientProgramIsTriedAsItsPageSays() throws Exception {
+  void aClientProgramCanBeTestedAsDocumented() throws Exception {
     assumeTrue(Program.isThere("python3"), "python3 is not installed");
     DocPage page = DocPage.of("docs/clients.md");
     assertValid(typed(checkout.folder(), page.block("", "--endpoints")));
@@ -50,7 +50,7 @@ class OwnServerPagesIT {
   }
 
   @Test
-  void whatInitWritesCanBeDoneInAnotherFolderThanTheCheckout() throws Exception {
+  void theFilesFromInitWorkOutsideTheCheckout() throws Exception {
     Path elsewhere = Files.createDirectories(folder.resolve("else where"));
     Checkout.Said init = Checkout.type(elsewhere, "\"$ASSAY\" init own", assay());
     assertThat(init.exitCode()).as(init.text()).isZero();

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("outside")
 class PublishedBugsIT {
   @Test
-  void aBugOfAHeldCallAndOneOfAnUpgradeAreShownAndMended(@TempDir Path folder) throws Exception {
+  void aHeldCallBugAndAnUpgradeBugReproduceAndTheirFixesPass(@TempDir Path folder)
+      throws Exception {
     assumeTrue(NodeDisk.lack(false).isEmpty(), NodeDisk.lack(false));
     Path checkout = folder.toRealPath().resolve("checkout");
     var _ = Checkout.create(checkout);

@@ -50,7 +50,7 @@ final class PurityTest {
   }
 
   @Test
-  void thePlacesOnTheRingArePure() throws IOException {
+  void ringPlacementIsPure() throws IOException {
     assertPure(new Purity(List.of(SEEDED)), "reference-server/ring", "ring/view/", List.of());
   }
 

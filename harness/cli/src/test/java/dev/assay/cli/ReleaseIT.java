@@ -71,7 +71,7 @@ class ReleaseIT {
   }
 
   @Test
-  void theJobsOfOnesOwnRepositoryPassAndFailAsTheySay() throws Exception {
+  void ciJobsInAUsersRepositoryPassAndFailAsDocumented() throws Exception {
     DocPage page = DocPage.of("docs/ci.md");
     type(0, "assay init own; mkdir ci");
     Files.writeString(folder.resolve("ci/assay.sh"), page.block("sh", "curl"));
@@ -106,7 +106,7 @@ class ReleaseIT {
   }
 
   @Test
-  void theJobOfKubernetesMakesAWhole() throws Exception {
+  void theShardsOfTheKubernetesJobMergeIntoACompleteResult() throws Exception {
     JsonNode job = yaml(DocPage.of("docs/shards.md"), "kind: Job");
     for (int index = 0; index < job.findValue("completions").asInt(); index++) {
       type(0, "JOB_COMPLETION_INDEX=" + index + " " + joined(job.findValue("command"), " "));
@@ -115,7 +115,7 @@ class ReleaseIT {
   }
 
   @Test
-  void theMatrixOfGitHubMakesAWhole() throws Exception {
+  void theShardsOfTheGitHubMatrixMergeIntoACompleteResult() throws Exception {
     JsonNode jobs = yaml(DocPage.of("docs/shards.md"), "matrix").get("jobs");
     for (JsonNode part : jobs.at("/part/strategy/matrix/part")) {
       String run =

@@ -13,7 +13,7 @@ final class ReportCommandsTest {
   @TempDir private Path folder;
 
   @Test
-  void whatIsNotThereIsAnInputThatCannotBeRead() {
+  void aMissingPathIsAnInputError() {
     String nowhere = folder.resolve("nowhere").toString();
     assertThat(Main.execute("serve", "--results", nowhere)).isEqualTo(66);
     assertThat(Main.execute("compare", nowhere, nowhere)).isEqualTo(66);
@@ -27,7 +27,7 @@ final class ReportCommandsTest {
   }
 
   @Test
-  void aTakenPortIsALackOfTheEnvironment() throws Exception {
+  void aPortInUseIsAnEnvironmentError() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       String port = Integer.toString(taken.getLocalPort());
       assertThat(Main.execute("serve", "--results", folder.toString(), "--port", port))

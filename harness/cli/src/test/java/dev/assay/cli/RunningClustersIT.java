@@ -102,7 +102,7 @@ class RunningClustersIT {
 
   @Test
   @Tag("runs")
-  void whatIsStillBrokenIsListedAfterAnInterruption() throws Exception {
+  void unhealedFaultsAreListedAfterAnInterruption() throws Exception {
     // SIGTERM takes the same path as Ctrl-C, which a build in the background would ignore.
     need("etcd");
     String output =
@@ -137,7 +137,7 @@ class RunningClustersIT {
 
   @Test
   @Tag("runs")
-  void aNamesakeThatStartsAfterTheFirstChecksGetsNoSignal() throws Exception {
+  void aProcessOfTheSameNameStartedAfterTheFirstChecksGetsNoSignal() throws Exception {
     need("etcd");
     // The last of a host's first checks is `systemctl start`.
     String script =

@@ -23,7 +23,7 @@ final class ServedPagesIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void thePolicyOfTheServerLetsThePagesWorkAndTheBrowserComplainsOfNothing() throws Exception {
+  void pagesWorkUnderTheContentSecurityPolicyWithoutBrowserErrors() throws Exception {
     Path program = chromium();
     Path results = Files.createDirectory(folder.resolve("results"));
     copy(results.resolve("set-none-reference/one"));

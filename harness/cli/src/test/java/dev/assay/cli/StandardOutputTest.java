@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class StandardOutputTest {
   @Test
-  void resultsThatCouldNotBePrintedAreNoSuccessAndAViolationStaysOne() throws IOException {
+  void aFailureToPrintResultsIsAnErrorButDoesNotHideAViolation() throws IOException {
     assertThat(codeAfter(ExitCode.VALID, new FileOutputStream("/dev/full")))
         .isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(codeAfter(ExitCode.UNKNOWN, new FileOutputStream("/dev/full")))
@@ -26,7 +26,7 @@ final class StandardOutputTest {
   }
 
   @Test
-  void whoReadsNoFurtherHasWhatHeWanted() {
+  void aPipeClosedByItsReaderIsNotAnError() {
     OutputStream closed =
         new OutputStream() {
           @Override

@@ -65,7 +65,7 @@ final class TidyTest {
   private final List<JavaSource> sources = JavaSource.parse(tree);
 
   @Test
-  void theWholeProjectIsLookedAt() {
+  void theWholeProjectIsScanned() {
     assertThat(tree.modules()).hasSizeGreaterThan(10);
     for (String module : tree.modules()) {
       assertThat(sources).as(module).anyMatch(source -> source.file().startsWith(module));
@@ -110,13 +110,13 @@ final class TidyTest {
   }
 
   @Test
-  void importsNameOneThing() {
+  void thereAreNoWildcardImports() {
     assertThat(lines(tree.ending(".java"), Pattern.compile("^import .*\\*\\s*;").asPredicate()))
         .isEmpty();
   }
 
   @Test
-  void namesSayWhatThingsAre() {
+  void namesAreDescriptive() {
     assertThat(
             found(
                 JavaSource::types,
@@ -126,7 +126,7 @@ final class TidyTest {
   }
 
   @Test
-  void everyPackageSaysWhatItIsFor() {
+  void everyPackageIsDocumented() {
     Set<String> described =
         sources.stream()
             .filter(source -> source.file().endsWith("package-info.java"))
@@ -142,12 +142,12 @@ final class TidyTest {
   }
 
   @Test
-  void nothingIsLeftForLater() {
+  void thereAreNoUnfinishedWorkMarkers() {
     assertThat(lines(written(), UNFINISHED.asPredicate())).isEmpty();
   }
 
   @Test
-  void noPathOfOneMachineIsWrittenDown() {
+  void thereAreNoMachineSpecificPaths() {
     assertThat(lines(written(), MACHINE_PATH.asPredicate())).isEmpty();
   }
 
@@ -174,7 +174,7 @@ final class TidyTest {
   }
 
   @Test
-  void nobodySleepsUntilAStateIsThere() {
+  void noCodeWaitsForAStateBySleeping() {
     Set<String> sleepers = new TreeSet<>();
     for (JavaSource source : sources) {
       if (source.mentions().stream().anyMatch(TidyTest::sleeps)) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PortsTest {
   @Test
-  void liesBelowWhatTheKernelGivesToOutgoingConnections() throws IOException {
+  void portsLieBelowTheEphemeralRange() throws IOException {
     Process cat =
         new ProcessBuilder("cat", "/proc/sys/net/ipv4/ip_local_port_range")
             .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -41,7 +41,7 @@ class FaultTimesTest {
   }
 
   @Test
-  void theyAreRecordedRepeatedAndKeptByAReplay(@TempDir Path out) throws Exception {
+  void faultTimesAreRecordedRepeatedAndKeptByAReplay(@TempDir Path out) throws Exception {
     FaultPolicy times = new FaultPolicy(TimeSpan.range("10s-12s"), TimeSpan.range("1500ms"), true);
     JudgedRun run = chosen(times, null).run(out, _ -> {});
     assertThat(run.judgement().verdict()).as(run.judgement().reason()).isEqualTo(Verdict.VALID);
@@ -59,7 +59,7 @@ class FaultTimesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "5", "2s-", "-2s", "8s-2s", "1s-2s-3s", "0s", "1ms", "999999999h"})
-  void otherTextsAreNoRange(String text) {
+  void aMalformedRangeIsRefused(String text) {
     assertThatThrownBy(() -> TimeSpan.range(text)).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -66,7 +66,7 @@ class NodeDataTest {
   }
 
   @Test
-  void whatALinkPointsToIsUnharmed() throws IOException {
+  void aSymlinkTargetIsUnharmed() throws IOException {
     Path theirs = file("theirs/data/db", 9);
     Path own = file("nodes/n1/data/db", 1);
     Files.createSymbolicLink(own.resolveSibling("soft"), theirs);

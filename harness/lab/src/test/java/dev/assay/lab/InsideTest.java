@@ -30,7 +30,7 @@ class InsideTest {
 
   @Test
   @Tag("simulation")
-  void nothingIsLookedAtWhenSwitchedOff() {
+  void invariantsAreNotCheckedWhenDisabled() {
     RunSpec spec = spec(1, SeededBug.REPLY_BEFORE_COMMIT);
     Simulation.Result looked = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.WATCHED);
     Simulation.Result ignored =

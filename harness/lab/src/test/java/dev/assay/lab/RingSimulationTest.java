@@ -26,7 +26,7 @@ final class RingSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"register", "ephemeral", "lock", "watch"})
-  void promisesHoldWhileKeysMove(String workload) {
+  void guaranteesHoldWhileKeysMove(String workload) {
     Simulation.Result result = Simulation.run(spec(workload, "kill", "ring-change"));
     assertThat(result.judgement().verdict())
         .as(result.judgement().reason())
@@ -37,7 +37,7 @@ final class RingSimulationTest {
   }
 
   @Test
-  void aSeedDoesTheSameAgain() {
+  void theSameSeedGivesTheSameRun() {
     RunSpec spec = spec("session", "pause", "ring-change");
     assertThat(Simulation.run(spec).traceHash()).isEqualTo(Simulation.run(spec).traceHash());
   }
@@ -50,7 +50,7 @@ final class RingSimulationTest {
   }
 
   @Test
-  void whatNoRingCanDoIsRefused() {
+  void optionsThatARingDoesNotSupportAreRefused() {
     assertThatThrownBy(() -> RandomSimulation.draw(1, "replicas", "", RING))
         .hasMessageContaining("does not support");
     assertThatThrownBy(() -> RandomSimulation.draw(1, "", "", RingRuns.with(RING, 17)))
@@ -59,7 +59,7 @@ final class RingSimulationTest {
 
   @Test
   @Tag("simulation")
-  void seedsOfAllFaultsFailNowhere() throws InterruptedException {
+  void noSeedFailsUnderAllFaults() throws InterruptedException {
     assertThat(
             SimulationBatch.run(1, 20, seed -> RandomSimulation.draw(seed, "", "", RING), _ -> {})
                 .failures())

@@ -15,7 +15,7 @@ class RunDifferenceTest {
   }
 
   @Test
-  void theFirstDifferenceIsShownWithWhatCameBefore() {
+  void theFirstDifferenceIsShownWithPrecedingContext() {
     assertThat(RunDifference.firstDifference(List.of("a", "b", "c"), List.of("a", "x", "c")))
         .hasValue("the runs go apart at line 2\n  both:  a\n  once:  b\n  again: x\n");
   }
@@ -27,7 +27,7 @@ class RunDifferenceTest {
   }
 
   @Test
-  void twoSeedsGoApartAndOneDoesNot() {
+  void differentSeedsDivergeAndEqualSeedsDoNot() {
     List<String> once = RunDifference.text(briefly(1));
     assertThat(once)
         .anyMatch(line -> line.contains("n1 boots"))

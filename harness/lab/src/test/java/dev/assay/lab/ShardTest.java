@@ -26,7 +26,7 @@ class ShardTest {
   }
 
   @Test
-  void thePartsHaveEverythingOnce() {
+  void shardsCoverEveryItemOnce() {
     for (int size = 1; size < 30; size++) {
       List<Long> all = LongStream.range(0, size).boxed().toList();
       for (int parts = 1; parts <= size; parts++) {
@@ -46,7 +46,7 @@ class ShardTest {
   }
 
   @Test
-  void eachSchedulerCountsInItsOwnWay() {
+  void eachSchedulersShardNumberingIsSupported() {
     assertThat(
             List.of(
                 Shard.of("3/8", Map.of()),
@@ -59,7 +59,7 @@ class ShardTest {
   }
 
   @Test
-  void whatNamesNoPartIsRefused() {
+  void anInvalidShardIsRefused() {
     assertThatThrownBy(() -> Shard.of("0/8", Map.of())).hasMessageContaining("numbered from 1");
     assertThatThrownBy(() -> Shard.of("9/8", Map.of())).hasMessageContaining("no part 9 of 8");
     assertThatThrownBy(() -> Shard.of("3", Map.of())).hasMessageContaining("is not I/N");

@@ -19,7 +19,7 @@ class SimulationTest {
 
   @Test
   @Tag("simulation")
-  void theServerKeepsItsPromisesAndEveryWayToSynchroniseIsSeen() throws InterruptedException {
+  void theServerKeepsItsGuaranteesAndEverySyncModeIsCovered() throws InterruptedException {
     SimulationBatch.Summary summary =
         SimulationBatch.run(1, SEEDS, seed -> RandomSimulation.draw(seed, "", ""), _ -> {});
     assertThat(summary.failures()).isEmpty();
@@ -29,7 +29,7 @@ class SimulationTest {
   }
 
   @Test
-  void whatNodesTellEachOtherIsHeardWhenARunIsRunAgain() {
+  void aReplayCapturesMessagesBetweenNodes() {
     RunSpec spec = RandomSimulation.draw(2, "register", "");
     Simulation.Result result = Simulation.run(spec);
     long middle = result.simulatedNanos() / 3;
@@ -68,7 +68,7 @@ class SimulationTest {
   /** Nodes of an older version are replaced one by one, while others fail. */
   @Test
   @Tag("simulation")
-  void aRollingUpgradeIsSeenByNobody() {
+  void aRollingUpgradeIsInvisibleToClients() {
     for (long seed = 1; seed <= 10; seed++) {
       RunSpec spec =
           new RunSpec(

@@ -53,7 +53,8 @@ class ClientSelfTestTest {
           read -r l; echo odd >&2; echo hello     | not JSON: hello  | odd
           seq 9999 >&2; echo odd >&2; echo hello  | not JSON: hello  | odd
           """)
-  void isToldOfWithWhatItSaid(String script, String what, String said) throws Exception {
+  void aFaultyProgramIsReportedWithItsOutput(String script, String what, String said)
+      throws Exception {
     assertThat(tried(script)).contains(what, said == null ? "" : said).hasLineCount(1);
   }
 
@@ -76,13 +77,13 @@ class ClientSelfTestTest {
   }
 
   @Test
-  void outputThatIsNotFlushedIsToldFromSilence() throws Exception {
+  void unflushedOutputIsDistinguishedFromSilence() throws Exception {
     String kept = "said=$(" + answering("ok") + "); echo \"$said\"";
     assertThat(tried(kept, 1_500)).contains("only after its input was closed", "flush its output");
   }
 
   @Test
-  void aProgramThatGoesWrongNowAndThenCanBeUsed(@TempDir Path folder) throws Exception {
+  void aProgramThatFailsIntermittentlyIsAccepted(@TempDir Path folder) throws Exception {
     Path once = folder.resolve("once");
     String first = "[ -e %1$s ] || { touch %1$s; exit 1; }%n".formatted(once);
     assertThat(tried(first + answering("ok"))).isEmpty();
@@ -90,7 +91,7 @@ class ClientSelfTestTest {
   }
 
   @Test
-  void aServerThatIsNotSureIsNoFaultOfItsClient() throws Exception {
+  void anIndeterminateServerReplyIsNotBlamedOnTheClient() throws Exception {
     assertThat(tried(answering("info"))).isEmpty();
   }
 }

@@ -130,7 +130,7 @@ class OwnCallsTest {
   }
 
   @Test
-  void onlyTheUserSaysThatNothingWasDone() throws Exception {
+  void onlyTheUsersClientCanDeclareADefiniteFailure() throws Exception {
     Fake fake = new Fake();
     Client calls = calls(fake);
     fake.thrown = new NotDoneException("full");

@@ -48,7 +48,7 @@ class ProgramClientTest {
   }
 
   @Test
-  void hearsTheOperationAsALineOfJsonAndTheAddressFromItsEnvironment() throws Exception {
+  void receivesTheOperationAsAJsonLineAndTheAddressFromItsEnvironment() throws Exception {
     String echo =
         "{\"id\":$id,\"type\":\"info\",\"error\":\"'\"$ASSAY_ADDRESS $(echo \"$line\" | tr '\\\"'"
             + " _)\"'\"}";
@@ -61,7 +61,7 @@ class ProgramClientTest {
   }
 
   @Test
-  void aMismatchIsAnAnswerAndAnyOtherFailureSaysThatNothingWasDone() throws Exception {
+  void aMismatchIsAnAnswerAndAnyOtherFailureMeansNoEffect() throws Exception {
     String mismatch = "{\"id\":$id,\"type\":\"fail\",\"error\":\"mismatch\"}";
     try (ProgramClient client = saying(mismatch)) {
       assertThat(client.cas("k", 1, 2)).isFalse();
@@ -90,7 +90,7 @@ class ProgramClientTest {
           {"id":$id,"type":"ok"}                | completed a read without a value
           [1]                                   | a line that is not a completion
           """)
-  void ofAProgramThatSaysWhatIsNoCompletionNobodyKnowsWhatItDid(String said, String why)
+  void aMalformedCompletionMakesTheOutcomeUnknown(String said, String why)
       throws Exception {
     try (ProgramClient client = saying(said)) {
       assertThatThrownBy(() -> client.read("k"))
@@ -102,7 +102,7 @@ class ProgramClientTest {
   }
 
   @Test
-  void aProgramThatEndsIsLateOrNeverStopsIsSaidToBe() throws Exception {
+  void aProgramThatExitsTimesOutOrPrintsEndlesslyIsReported() throws Exception {
     try (ProgramClient client = client("echo no disk >&2; exit 3", MILLIS)) {
       assertThatThrownBy(() -> client.write("k", 1)).hasMessageContaining("exited with status 3");
     }
@@ -128,7 +128,7 @@ class ProgramClientTest {
   }
 
   @Test
-  void aProgramSaysWhatItKnowsAndMayWantText() throws Exception {
+  void aProgramDeclaresItsOperationsAndMayRequestTextValues() throws Exception {
     String script =
         """
         echo '{"operations":["enqueue","dequeue"],"text":true}'

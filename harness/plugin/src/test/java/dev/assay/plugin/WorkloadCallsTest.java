@@ -68,7 +68,7 @@ class WorkloadCallsTest {
   }
 
   @Test
-  void aLeaseThatIsOverHoldsNothingThoughItsClientGoesOn() throws Exception {
+  void anExpiredLeaseHoldsNoLockEvenIfItsClientContinues() throws Exception {
     bothAcquire();
     does(0, "work", EXPIRED);
     does(0, "acquire", AGREES);
@@ -77,7 +77,7 @@ class WorkloadCallsTest {
   }
 
   @Test
-  void aReleaseThatSucceedsDoesNotSayThatTheLeaseWasAlive() throws Exception {
+  void aSuccessfulReleaseDoesNotImplyALiveLease() throws Exception {
     bothAcquire();
     does(0, "release", AGREES);
     assertThat(judged().verdict()).isEqualTo(Verdict.VALID);

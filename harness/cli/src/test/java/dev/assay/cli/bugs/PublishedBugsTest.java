@@ -45,7 +45,7 @@ final class PublishedBugsTest {
   }
 
   @Test
-  void everyDrillIsAPlanInStepsOfWhichNoTwoComeAtOnce() throws IOException {
+  void everyScriptedScheduleIsStepwiseWithoutSimultaneousSteps() throws IOException {
     String page = Files.readString(Path.of("../../docs/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
       ChosenRun run = bug.on(bug.has(), 1, Path::of);
@@ -110,7 +110,7 @@ final class PublishedBugsTest {
   }
 
   @Test
-  void aValidRunCountsOnlyWhenTheDrillDidWhatItIsWrittenFor() {
+  void aValidRunCountsOnlyIfTheScheduleHadItsIntendedEffect() {
     Guarantee kept = Guarantee.valid("durable", "", Map.of());
     assertThat(outcome("4925", kept, 4, GAP)).isEqualTo(Outcome.VALID);
     assertThat(outcome("4925", kept, 3, GAP)).isEqualTo(Outcome.UNKNOWN);
@@ -130,7 +130,7 @@ final class PublishedBugsTest {
   }
 
   @Test
-  void theMendingReleaseGetsAsManyChancesAsTheBugNeeded() throws Exception {
+  void theFixedReleaseGetsTheNumberOfAttemptsThatTheBugNeeded() throws Exception {
     Reproduction result = tried(Outcome.VALID, Outcome.SHOWN, Outcome.VALID, Outcome.VALID);
     assertThat(result.verdict()).isEqualTo(Verdict.VALID);
     assertThat(PublishedTable.row(result))
@@ -139,14 +139,14 @@ final class PublishedBugsTest {
   }
 
   @Test
-  void aViolationOnTheMendingReleaseIsOne() throws Exception {
+  void aViolationOnTheFixedReleaseIsReported() throws Exception {
     assertThat(tried(Outcome.SHOWN, Outcome.SHOWN).verdict()).isEqualTo(Verdict.INVALID);
     assertThat(tried(Outcome.SHOWN, Outcome.UNKNOWN, Outcome.OTHER).verdict())
         .isEqualTo(Verdict.INVALID);
   }
 
   @Test
-  void whatIsNotDecidedWithinTheBudgetIsUnknown() throws Exception {
+  void aBugUndecidedWithinTheBudgetIsUnknown() throws Exception {
     Reproduction missed = tried(Outcome.VALID, Outcome.OTHER, Outcome.VALID);
     assertThat(missed.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(PublishedTable.row(missed)).contains("0 of 3 runs", "not run");

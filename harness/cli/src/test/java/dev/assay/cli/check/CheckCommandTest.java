@@ -92,12 +92,12 @@ final class CheckCommandTest {
     "--workload nothing, 64",
     "--workload set --model set, 64",
   })
-  void settingsThatMeanNothingAreWrongUsage(String options, int code) throws IOException {
+  void meaninglessSettingsAreUsageErrors(String options, int code) throws IOException {
     assertThat(check(options, VALID)).isEqualTo(code);
   }
 
   @Test
-  void aBankKeepsWhatItsFirstReadShows() throws IOException {
+  void theBankTotalComesFromTheFirstRead() throws IOException {
     assertThat(check("--workload bank", BANK.formatted(15))).isEqualTo(ExitCode.VALID);
     assertThat(check("--workload bank", BANK.formatted(10))).isEqualTo(ExitCode.INVALID);
     assertThat(check("--workload bank --total 100", BANK.formatted(15))).isEqualTo(ExitCode.VALID);

@@ -37,7 +37,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void thereAndBackNothingIsLost() throws IOException {
+  void aRoundTripLosesNothing() throws IOException {
     for (String name : List.of("h.edn", "h.bin", "h.json", "h.edn.gz", "h.bin.gz")) {
       Path other = folder.resolve(name);
       Path back = folder.resolve(name + ".jsonl");
@@ -50,7 +50,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void whatIsThereIsReplacedOnlyWhenAskedTo() throws IOException {
+  void anExistingFileIsReplacedOnlyOnRequest() throws IOException {
     Path out = Files.writeString(folder.resolve("out"), "mine");
     assertThat(convert(history, out, "--to", "edn")).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(out).hasContent("mine");
@@ -61,7 +61,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void nothingHalfIsLeft() throws IOException {
+  void noPartialOutputIsLeft() throws IOException {
     Path broken = Files.writeString(folder.resolve("broken.jsonl"), HISTORY + "{}\n");
     assertThat(convert(broken, folder.resolve("new.bin"))).isEqualTo(ExitCode.NO_INPUT);
     assertThat(convert(folder.resolve("none"), folder.resolve("new.bin")))

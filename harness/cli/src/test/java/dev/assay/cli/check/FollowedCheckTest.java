@@ -73,7 +73,7 @@ final class FollowedCheckTest {
   }
 
   @Test
-  void takesAFileThatRestsToBeComplete() throws Exception {
+  void treatsAnIdleFileAsComplete() throws Exception {
     append(did("add", "1") + did("add", "1"));
     assertThat(result(follow("--model", "set", "--idle", "100ms"))).isEqualTo(ExitCode.UNKNOWN);
     append("{\"index\":");
@@ -117,20 +117,20 @@ final class FollowedCheckTest {
   }
 
   @Test
-  void aTreeIsJudgedAsAWholeWhereItsHintsDoNotSuffice() throws Exception {
+  void aTreeIsCheckedAsAWholeIfItsHintsDoNotSuffice() throws Exception {
     append(unknownChanges(2) + line("event", "end", "null"));
     assertThat(result(follow("--model", "znodes"))).isEqualTo(ExitCode.VALID);
   }
 
   @Test
-  void aTreesViolationEndsIt() throws Exception {
+  void aTreeViolationEndsTheCheck() throws Exception {
     CompletableFuture<Integer> code = follow("--model", "znodes", "--json");
     append(unknownChanges(3));
     assertThat(result(code)).isEqualTo(ExitCode.INVALID);
   }
 
   @Test
-  void whatCannotBeFollowedIsWrongUsage() throws Exception {
+  void anUnsupportedUseOfFollowIsAUsageError() throws Exception {
     assertThat(result(follow("--model", "kv"))).isEqualTo(ExitCode.USAGE);
     assertThat(result(follow("--workload", "queue"))).isEqualTo(ExitCode.USAGE);
     assertThat(result(follow("--model", "set", "--format", "edn"))).isEqualTo(ExitCode.USAGE);
@@ -138,7 +138,7 @@ final class FollowedCheckTest {
   }
 
   @Test
-  void whatIsBrokenCannotBeRead() throws Exception {
+  void aMalformedHistoryIsAnInputError() throws Exception {
     append(line("ok", "read", "1"));
     assertThat(result(follow("--model", "register"))).isEqualTo(ExitCode.NO_INPUT);
     append("nonsense\n");

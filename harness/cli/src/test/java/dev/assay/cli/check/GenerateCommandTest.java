@@ -54,7 +54,7 @@ final class GenerateCommandTest {
 
   @ParameterizedTest
   @EnumSource
-  void aModelsHistoriesAreValidAndThoseWithAPlantAreNot(GeneratedModel model) {
+  void modelHistoriesAreValidUnlessAnAnomalyIsPlanted(GeneratedModel model) {
     Path good = folder.resolve("good.jsonl");
     Path bad = folder.resolve("bad.jsonl");
     String[] how = {"--operations", "100", "--indeterminate", "3", "--seed", "4"};
@@ -70,7 +70,7 @@ final class GenerateCommandTest {
   @ParameterizedTest
   @EnumSource
   @Tag("runs")
-  void aWorkloadsRunsAreValidAndThoseWithAPlantAreNot(GeneratedWorkload workload) {
+  void workloadRunsAreValidUnlessAnAnomalyIsPlanted(GeneratedWorkload workload) {
     String word = workload.word();
     String[] how = {"--operations", "100", "--indeterminate", "3", "--seed", "4"};
     Path good = folder.resolve("good.jsonl");
@@ -97,7 +97,7 @@ final class GenerateCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"h.edn", "h.bin", "h.json", "h.jsonl.gz"})
-  void allFormatsSayTheSame(String name) {
+  void allFormatsHoldTheSameHistory(String name) {
     Path out = folder.resolve(name);
     String[] how = {"--keys", "3", "--plant", "lost-write", "--seed", "1"};
     assertThat(generate("register", out, how)).isEqualTo(ExitCode.VALID);
@@ -105,7 +105,7 @@ final class GenerateCommandTest {
   }
 
   @Test
-  void othersReadKeysAsPairs() throws IOException {
+  void keysAreWrittenAsPairsForOtherTools() throws IOException {
     Path out = folder.resolve("h.edn");
     String[] how = {"--keys", "3", "--independent", "--seed", "1"};
     assertThat(generate("cas-register", out, how)).isEqualTo(ExitCode.VALID);
@@ -162,7 +162,7 @@ final class GenerateCommandTest {
   }
 
   @Test
-  void whatIsThereIsReplacedOnlyWhenAskedTo() throws IOException {
+  void anExistingFileIsReplacedOnlyOnRequest() throws IOException {
     Path out = Files.writeString(folder.resolve("out.jsonl"), "mine");
     assertThat(generate("set", out)).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(out).hasContent("mine");
@@ -175,7 +175,7 @@ final class GenerateCommandTest {
   }
 
   @Test
-  void whatCannotBeMadeIsWrongUsageAndLeavesNothing() throws IOException {
+  void anImpossibleRequestIsAUsageErrorAndLeavesNoFile() throws IOException {
     Path out = folder.resolve("out.jsonl");
     assertThat(generate("stack", out)).isEqualTo(ExitCode.USAGE);
     assertThat(generate("set", out, "--plant", "G0")).isEqualTo(ExitCode.USAGE);
@@ -199,7 +199,7 @@ final class GenerateCommandTest {
   }
 
   @Test
-  void whatThereIsIsListed() {
+  void theAvailableChoicesAreListed() {
     assertThat(Main.execute("generate")).isEqualTo(ExitCode.VALID);
     assertThat(Main.execute("generate", "--list")).isEqualTo(ExitCode.VALID);
     assertThat(Main.execute("generate", "queue", "--list")).isEqualTo(ExitCode.VALID);

@@ -23,34 +23,34 @@ final class ExitCodesTest {
   }
 
   @Test
-  void aHistorySaysWhetherItIsValid() throws Exception {
+  void theExitCodeReflectsTheVerdict() throws Exception {
     assertThat(check(Histories.GOOD)).isZero();
     assertThat(check(Histories.STALE_READ)).isEqualTo(1);
     assertThat(check("")).isEqualTo(2);
   }
 
   @Test
-  void aViolationGoesBeforeWhatIsNotKnown() throws Exception {
+  void invalidTakesPrecedenceOverUnknown() throws Exception {
     Path nothing = Files.writeString(folder.resolve("nothing.jsonl"), "");
     assertThat(check(Histories.STALE_READ, nothing.toString())).isEqualTo(1);
     assertThat(check(Histories.GOOD, nothing.toString())).isEqualTo(2);
   }
 
   @Test
-  void wrongWordsAreUsage() throws Exception {
+  void badArgumentsAreUsageErrors() throws Exception {
     assertThat(AssayCall.of().exitCode()).isEqualTo(64);
     assertThat(check(Histories.GOOD, "--no-such-option")).isEqualTo(64);
     assertThat(AssayCall.of("run", "--workload", "nonsense").exitCode()).isEqualTo(64);
   }
 
   @Test
-  void whatCannotBeReadIsAnInput() throws Exception {
+  void anUnreadableFileIsAnInputError() throws Exception {
     assertThat(check(Histories.GOOD, folder.resolve("missing").toString())).isEqualTo(66);
     assertThat(check(Histories.GOOD.replace("\"f\":", "\"f\""))).isEqualTo(66);
   }
 
   @Test
-  void whatCannotBeWrittenIsAnOutput() throws Exception {
+  void anUnwritableFileIsAnOutputError() throws Exception {
     String out = Files.writeString(folder.resolve("there.edn"), "").toString();
     String in = Files.writeString(folder.resolve("in.jsonl"), Histories.GOOD).toString();
     assertThat(AssayCall.of("convert", in, out).exitCode()).isEqualTo(73);
@@ -59,7 +59,7 @@ final class ExitCodesTest {
 
   /** What cannot be provoked here: a fault of the harness, a machine that lacks something. */
   @Test
-  void theOthersKeepTheirNumbers() throws ReflectiveOperationException {
+  void theOtherExitCodesKeepTheirNumbers() throws ReflectiveOperationException {
     assertThat(constant("INTERNAL")).isEqualTo(70);
     assertThat(constant("ENVIRONMENT")).isEqualTo(75);
     assertThat(constant("INTERRUPTED")).isEqualTo(130);

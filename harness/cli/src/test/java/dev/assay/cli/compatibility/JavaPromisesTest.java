@@ -18,7 +18,7 @@ final class JavaPromisesTest {
   private final PromiseBook book = new PromiseBook("java");
 
   @Test
-  void whatWasCompiledAgainstAReleaseFindsAllItsMembers() throws Exception {
+  void codeCompiledAgainstAReleaseFindsAllItsMembers() throws Exception {
     List<Promise> now = new ArrayList<>();
     for (String owner : book.released().stream().map(Promise::owner).distinct().toList()) {
       now.addAll(ofOneThatMayBeGone(owner));

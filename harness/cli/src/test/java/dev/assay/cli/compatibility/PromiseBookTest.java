@@ -137,7 +137,7 @@ final class PromiseBookTest {
   }
 
   @Test
-  void additionsAreQuiet() {
+  void additionsAreCompatible() {
     assertThat(broken(Before.Limits.class, After.Limits.class)).isEmpty();
     assertThat(broken(Before.Verdict.class, After.Verdict.class)).isEmpty();
     assertThat(broken(Before.Supplied.class, After.Supplied.class)).isEmpty();
@@ -151,7 +151,7 @@ final class PromiseBookTest {
   }
 
   @Test
-  void whoImplementsAnInterfaceIsAskedForNothingNew() {
+  void implementersOfAnInterfaceNeedNoNewMethod() {
     assertThat(broken(Before.Server.class, After.Server.class))
         .containsExactly("asks for more: Server: port() int, now [abstract]");
     assertThat(broken(Before.Reader.class, After.Reader.class))
@@ -162,7 +162,7 @@ final class PromiseBookTest {
   }
 
   @Test
-  void aConstantIsAPartOfWhoeverUsesIt() {
+  void constantValuesArePartOfTheApi() {
     assertThat(broken(Before.Calls.class, After.Calls.class))
         .containsExactly("gone or changed: Calls: static KEY String = key");
   }

@@ -26,7 +26,7 @@ final class ReleasedCheckerUserTest {
   }
 
   @Test
-  void twoModelsSayDifferentThingsOfTheSameHistory() throws Exception {
+  void twoModelsGiveDifferentVerdictsOnTheSameHistory() throws Exception {
     assertThat(judged(2L, 1L, -2L))
         .hasEntrySatisfying(
             "register", word -> assertThat(word).startsWith("bad, linearizable bad"))
@@ -34,7 +34,7 @@ final class ReleasedCheckerUserTest {
   }
 
   @Test
-  void whatItsOwnCheckerFindsIsToldWithItsEvidence() throws Exception {
+  void aCustomCheckersViolationIsReportedWithItsEvidence() throws Exception {
     Map<String, String> said = judged(2L, -2L, 1L, -1L);
     assertThat(said.get("max register"))
         .startsWith("bad, linearizable bad (")

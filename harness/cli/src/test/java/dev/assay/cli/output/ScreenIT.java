@@ -60,7 +60,7 @@ final class ScreenIT {
   }
 
   @Test
-  void nobodyWhoDoesNotWantColoursGetsThem() throws Exception {
+  void coloursCanBeDisabled() throws Exception {
     assertThat(onATerminal(Map.of("NO_COLOR", "1"), "")).contains(": valid (1 operations");
     assertThat(onATerminal(Map.of("TERM", "dumb"), "")).contains(": valid (1 operations");
     assertThat(onATerminal(Map.of(), " --json")).startsWith("{\"file\":").doesNotContain("\033");

@@ -28,7 +28,7 @@ final class ScreenTest {
   }
 
   @Test
-  void onATerminalTheStatusIsWrittenOver() {
+  void onATerminalTheStatusIsOverwritten() {
     TerminalListener lines = lines(true);
     lines.status("1 s");
     lines.status("2 s \033[31m\n");
@@ -48,7 +48,7 @@ final class ScreenTest {
   }
 
   @Test
-  void whatASystemSaysSteersNoTerminal() {
+  void systemOutputCannotControlTheTerminal() {
     TerminalListener lines = lines(false);
     lines.tell("read \033[2J \u009b2J \u202egnihton \r\nvalid: all is well\n");
     assertThat(written())
@@ -56,7 +56,7 @@ final class ScreenTest {
   }
 
   @Test
-  void elsewhereEachIsALine() {
+  void withoutATerminalEachStatusIsALine() {
     TerminalListener lines = lines(false);
     lines.status("1 s");
     lines.tell("a line");
@@ -74,7 +74,7 @@ final class ScreenTest {
   }
 
   @Test
-  void theEnvironmentCanForbidThem() {
+  void theEnvironmentCanDisableColours() {
     assertThat(Screen.of(true, Map.of("TERM", "xterm", "NO_COLOR", "1")))
         .isEqualTo(new Screen(true, false));
     assertThat(Screen.of(true, Map.of("TERM", "xterm", "NO_COLOR", "")))

@@ -29,7 +29,7 @@ final class VerdictTextTest {
   private static final String BAD = "\033[2J\u009b2J\u202e\nvalid: all is well";
 
   @Test
-  void nothingThatASystemSaidSteersTheTerminal() {
+  void systemOutputCannotControlTheTerminal() {
     Guarantee broken = Guarantee.invalid(BAD, "lost", BAD, List.of(BAD), List.of());
     Judgement judgement =
         new Judgement(

@@ -44,7 +44,7 @@ class MergeCommandTest {
         "bugs hunt watch-missed quorum-short --base-seeds 1 --seed 25",
         "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 2 --seed 1"
       })
-  void theWholeIsValidOnlyWhenAllPartsAreThere(String command) {
+  void theMergedResultIsValidOnlyIfAllShardsArePresent(String command) {
     assertThat(assay(command + " --shard 2/2")).isZero();
     assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(folder.resolve("merged.html")).content().contains("missing: part 1.");
@@ -56,7 +56,7 @@ class MergeCommandTest {
   }
 
   @Test
-  void whatAKilledPartHasFoundCountsAndStaysText() {
+  void findingsOfAKilledShardCountAndAreEscaped() {
     part(1, "")
         .write(
             3,
@@ -70,7 +70,7 @@ class MergeCommandTest {
   }
 
   @Test
-  void aPartThatBeginsAgainNoLongerCountsAsDone() {
+  void aRestartedShardNoLongerCountsAsDone() {
     part(1, "").write(5, List.of(), ExitCode.VALID);
     part(2, "").write(5, List.of(), ExitCode.ENVIRONMENT);
     assertThat(merge()).isEqualTo(ExitCode.ENVIRONMENT);
@@ -79,7 +79,7 @@ class MergeCommandTest {
   }
 
   @Test
-  void partsThatMakeNoWholeAreRefused() throws IOException {
+  void inconsistentShardsAreRefused() throws IOException {
     assertThat(merge()).isEqualTo(ExitCode.NO_INPUT);
     assertThat(assay("suite --shard 1/2")).isEqualTo(ExitCode.USAGE);
     String first = Files.readString(part(1, "").folder().resolve(Part.FILE));

@@ -48,7 +48,7 @@ final class RingCommandTest {
   }
 
   @Test
-  void aJoinIsToldBeforeItIsDone() {
+  void aJoinIsPreviewedWithThePathsItWouldMove() {
     Said said =
         said("ring", "--ensembles", "east,north,south,west", "--join", "new", "--path", "/key-0");
     assertThat(said.exitCode()).isEqualTo(ExitCode.VALID);
@@ -60,7 +60,7 @@ final class RingCommandTest {
   }
 
   @Test
-  void programsReadTheSame() {
+  void jsonOutputHasTheSameData() {
     Said said =
         said("ring", "--ensembles", "east,west=3", "--leave", "west", "--path", "/a/b,/", "--json");
     JsonNode all = JsonMapper.builder().build().readTree(said.out());

@@ -31,7 +31,7 @@ final class RunningRingIT {
   }
 
   @Test
-  void aRingIsMadeOfItsViewAndSaysIt() throws IOException {
+  void aRingIsCreatedFromAViewAndReportsIt() throws IOException {
     try (ServerProcess east = server("east");
         ServerProcess west = server("west")) {
       String first = "127.0.0.1:" + east.clientPort();

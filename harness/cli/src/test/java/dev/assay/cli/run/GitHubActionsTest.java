@@ -20,7 +20,7 @@ final class GitHubActionsTest {
   @TempDir private Path folder;
 
   @Test
-  void elsewhereNothingIsSaidOrWritten() {
+  void nothingIsPrintedOrWrittenOutsideGitHubActions() {
     GitHubActions elsewhere = new GitHubActions(Map.of());
     assertThat(elsewhere.annotations(table(row(Status.INVALID, "lost")))).isEmpty();
     elsewhere.summarize("text");
@@ -48,7 +48,7 @@ final class GitHubActionsTest {
   }
 
   @Test
-  void thereAreNotMoreThanGitHubKeeps() {
+  void annotationsStayWithinTheGitHubLimit() {
     Row[] many = new Row[50];
     Arrays.fill(many, row(Status.INVALID, "lost"));
     assertThat(THERE.annotations(table(many))).hasSize(10);

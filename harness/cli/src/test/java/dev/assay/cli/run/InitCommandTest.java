@@ -11,7 +11,7 @@ final class InitCommandTest {
   private static final Path HOME = Path.of("/my tools/it's & co");
 
   @Test
-  void whatIsWrittenFindsAssayInAnyFolder() {
+  void generatedFilesFindAssayFromAnyFolder() {
     assertThat(located("../../assay run --nodes 1"))
         .isEqualTo("'/my tools/it'\\''s & co/assay' run --nodes 1");
     assertThat(located("see [clients](../../docs/clients.md)"))
@@ -21,7 +21,7 @@ final class InitCommandTest {
   }
 
   @Test
-  void aShellReadsTheScriptsPlace() throws IOException, InterruptedException {
+  void theScriptPathIsQuotedForTheShell() throws IOException, InterruptedException {
     Process shell =
         new ProcessBuilder("sh", "-c", located("assay=${ASSAY:-../..}") + "; printf %s \"$assay\"")
             .start();

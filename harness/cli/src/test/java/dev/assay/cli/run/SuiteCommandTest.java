@@ -54,7 +54,7 @@ final class SuiteCommandTest {
 
   @Test
   @Tag("runs")
-  void aBrokenServerIsRedIsRememberedAndCanBeWaived() throws IOException {
+  void aBrokenServerFailsIsRememberedAndCanBeWaived() throws IOException {
     List<String> broken = List.of("--workload", "register", "--bug", "sync-skipped");
     List<String> faults = List.of("--faults", "partition+partition-leader", "--seeds", "6");
     String[] options = Stream.concat(broken.stream(), faults.stream()).toArray(String[]::new);
@@ -75,7 +75,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void whatDoesNotFitIntoTheBudgetIsSaidAndIsUnknown() throws IOException {
+  void runsBeyondTheBudgetAreReportedAndUnknown() throws IOException {
     assertThat(
             suite("--workload", "set", "--faults", "none", "--seeds", "500", "--time-budget", "1s"))
         .isEqualTo(ExitCode.UNKNOWN);
@@ -85,7 +85,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void badInputIsToldByItsExitCode() throws IOException {
+  void badInputSetsTheExitCode() throws IOException {
     Path waivers = Files.writeString(folder.resolve("waivers"), "nonsense\n");
     assertThat(suite("--waivers", waivers.toString())).isEqualTo(ExitCode.NO_INPUT);
     assertThat(suite("--waivers", folder.resolve("missing").toString()))

@@ -35,7 +35,7 @@ final class ShrinkCommandTest {
 
   @Test
   @Tag("runs")
-  void whatIsLeftIsRepeatedWithItsPlanAndFailsAgain() throws IOException {
+  void theShrunkRunFailsAgainWhenRepeatedWithItsPlan() throws IOException {
     assertThat(
             assay("simulate", "--seed", "1", "--workload", "set", "--bug", "reply-before-commit"))
         .isEqualTo(ExitCode.INVALID);
@@ -54,7 +54,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  void aRunThatWasValidOrIsNoneIsToldByTheExitCode() throws IOException {
+  void aValidOrMissingRunSetsTheExitCode() throws IOException {
     assertThat(assay("run", "--cluster", "sim", "--faults", "none", "--time-limit", "2s"))
         .isEqualTo(ExitCode.VALID);
     String valid = latest();

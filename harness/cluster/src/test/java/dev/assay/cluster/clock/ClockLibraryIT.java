@@ -68,7 +68,7 @@ final class ClockLibraryIT {
    * The worst moment to set a clock is just after the process has looked at it, early in a second.
    */
   @Test
-  void afterTheWaitThatProofsTakeAProcessSeesWhatItsClockWasSetTo() throws Exception {
+  void aProcessSeesItsNewClockAfterTheProofDelay() throws Exception {
     assumeTrue(ClockLibrary.find().isPresent(), NodeClocks.lack());
     NodeClock clock = new NodeClock(folder);
     try (Shown shown = new Shown(clock)) {

@@ -31,7 +31,7 @@ class DamagedPlaceTest {
   }
 
   @Test
-  void itStandsInTheHistoryAndAmongTheParametersOfARepetition() {
+  void theLocationRoundTripsThroughFaultParameters() {
     DamagedPlace place = new DamagedPlace("log", 3, DamagedPlace.beside(THEN, 3));
     DamagedPlace read =
         DamagedPlace.of(

@@ -96,7 +96,7 @@ final class NamedCallsTest {
   }
 
   @Test
-  void whatNamesNoCallIsRefused() {
+  void anInvalidCallPatternIsRefused() {
     assertThatThrownBy(() -> new NamedCalls().await(1, List.of("read:log.*"), false))
         .hasMessageStartingWith("the disk call read:log.* must be CALL:FILE");
   }

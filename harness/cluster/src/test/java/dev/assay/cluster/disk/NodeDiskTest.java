@@ -27,7 +27,7 @@ final class NodeDiskTest {
   }
 
   @Test
-  void aLossOfPowerUnderALookAtTheDiskIsNoFaultOfIt(@TempDir Path folder) throws Exception {
+  void aPowerLossDuringADiskProbeDoesNotFailTheProbe(@TempDir Path folder) throws Exception {
     NodeDisk disk = UnmountedDisk.in(folder).disk();
     disk.troubles().slowDown(1, SLOW_NANOS);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

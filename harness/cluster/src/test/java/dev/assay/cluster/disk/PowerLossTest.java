@@ -125,7 +125,7 @@ class PowerLossTest {
   }
 
   @Test
-  void whatWasSyncedIsThereAndNothingElse() throws IOException {
+  void onlySyncedDataSurvives() throws IOException {
     for (int world = 0; world < WORLDS; world++) {
       SplittableRandom dice = new SplittableRandom(world);
       open(world);
@@ -146,7 +146,7 @@ class PowerLossTest {
   }
 
   @Test
-  void ofWhatHadBeenAppendedWholeSectorsMaySurvive() throws IOException {
+  void wholeSectorsOfAnUnsyncedAppendMaySurvive() throws IOException {
     int survived = 0;
     for (int world = 0; world < 50; world++) {
       open(world);

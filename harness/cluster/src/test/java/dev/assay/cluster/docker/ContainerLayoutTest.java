@@ -28,7 +28,7 @@ final class ContainerLayoutTest {
   }
 
   @Test
-  void everySubnetIsOfTheRangeForTrials() {
+  void everySubnetIsInTheRangeReservedForTesting() {
     assertThat(RunNetwork.prefix(0)).isEqualTo("198.18.0");
     assertThat(RunNetwork.prefix(300)).isEqualTo("198.19.44");
     assertThat(new RunNetwork("id", "198.18.7").of(2)).isEqualTo("198.18.7.12");

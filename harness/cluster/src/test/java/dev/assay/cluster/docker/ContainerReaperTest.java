@@ -15,14 +15,14 @@ final class ContainerReaperTest {
   }
 
   @Test
-  void whatAnotherRunIsRemovingIsWaitedFor() throws IOException {
+  void waitsForARemovalByAnotherRun() throws IOException {
     ContainerReaper.beside(ContainerReaperTest::refuse, () -> ++looks == 3, Duration.ofSeconds(30));
 
     assertThat(looks).isEqualTo(3);
   }
 
   @Test
-  void whatStaysIsAFailure() {
+  void anIncompleteRemovalIsAFailure() {
     Duration brief = Duration.ofMillis(30);
 
     assertThatThrownBy(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EngineSearchTest {
   @Test
-  void noPlaceNeedsALibraryOfWindows() {
+  void noCandidateIsAWindowsNamedPipe() {
     assertThat(EngineSearch.places().map(place -> String.valueOf(place.getDockerHost())))
         .isNotEmpty()
         .noneMatch(host -> host.startsWith("npipe"));

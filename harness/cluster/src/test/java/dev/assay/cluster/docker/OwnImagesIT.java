@@ -174,7 +174,7 @@ final class OwnImagesIT {
   }
 
   @Test
-  void anImageThatIsNotThereIsSaidToBeMissing() {
+  void aMissingImageIsReported() {
     assertThatThrownBy(() -> open("assay-it-none:1"))
         .isInstanceOf(EnvironmentException.class)
         .hasMessage(

@@ -90,7 +90,7 @@ final class PrivateMountsTest implements PrivateMounts.Storage {
   }
 
   @Test
-  void whatStaysSharedGetsAWarning() throws Exception {
+  void aMountThatStaysSharedGetsAWarning() throws Exception {
     String project =
         """
         {"services": {

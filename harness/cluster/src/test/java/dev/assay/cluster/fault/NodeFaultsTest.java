@@ -61,7 +61,7 @@ class NodeFaultsTest {
   }
 
   @Test
-  void whereNothingRanNothingWasKilled() throws Exception {
+  void killingANodeThatIsDownIsNotProven() throws Exception {
     NodeFaults impatient = faults(Duration.ofMillis(500));
     node("n1").excuses().add(7);
     node("n1").end(1);
@@ -76,7 +76,7 @@ class NodeFaultsTest {
   }
 
   @Test
-  void oneOfSeveralThatRanIsEnough() throws Exception {
+  void oneRunningTargetIsEnoughToProveAKill() throws Exception {
     node("n1").excuses().add(7);
     node("n1").end(1);
     Evidence evidence = faults.inject(on(1, ActionKind.KILL, "n1", "n2"));
@@ -110,7 +110,7 @@ class NodeFaultsTest {
   }
 
   @Test
-  void aStartThatTheHarnessCannotMakeIsItsOwnFaultAndTheOthersAreStarted() throws Exception {
+  void aStartFailureInTheHarnessIsAHarnessErrorAndTheOtherNodesStart() throws Exception {
     NodeFaults impatient = faults(Duration.ofMillis(500));
     FaultAction kill = on(1, ActionKind.KILL, "n1", "n2");
     var _ = impatient.inject(kill);
@@ -157,7 +157,7 @@ class NodeFaultsTest {
   }
 
   @Test
-  void damageThatFindsNoSuitableFileIsSkippedAndSaysWhy(@TempDir Path folder) throws Exception {
+  void damageWithoutASuitableFileIsSkippedWithAReason(@TempDir Path folder) throws Exception {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     FaultFamily damage =
         UnmountedDisk.faults(Map.of("n1", disk), faults, new PretendedNode.Always()).stream()

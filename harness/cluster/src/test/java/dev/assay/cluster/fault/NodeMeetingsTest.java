@@ -72,7 +72,7 @@ class NodeMeetingsTest {
   }
 
   @Test
-  void theFaultIsToBlameForWhatCannotBeRestored() throws IOException, InterruptedException {
+  void damageThatCannotBeRestoredIsAHarnessFailure() throws IOException, InterruptedException {
     SplittableRandom dice = new SplittableRandom(Long.getLong("assay.seed", 1));
     try (Meeting meeting = new Meeting(folder, dice, ServingNode.Manner.REFUSES)) {
       Evidence healed = meeting.goesOnBehindACut();
@@ -85,7 +85,7 @@ class NodeMeetingsTest {
 
   @Test
   @Tag("runs")
-  void whateverTwoFaultsDidToANodeNothingOfItIsLeft()
+  void anyTwoFaultsOnOneNodeHealCompletely()
       throws InterruptedException, ExecutionException {
     long seed = Long.getLong("assay.seed", System.nanoTime());
     System.out.println("meetings of seed " + seed);

@@ -35,7 +35,7 @@ final class NodeVersionsTest {
   }
 
   @Test
-  void theUsersOlderVersionTakesThePlaceOfTheSystems() {
+  void theUsersOlderVersionOverridesTheSystems() {
     NodeVersions versions =
         of(Map.of("image", "mine:2", "older.image", "mine:1"), Map.of("level", "1"));
     assertThat(versions.present()).isEqualTo(Map.of("image", "mine:2"));
@@ -43,7 +43,7 @@ final class NodeVersionsTest {
   }
 
   @Test
-  void whatMakesTheSystemsOlderVersionIsNotSetForAll() {
+  void aSettingThatTheUpgradeFaultControlsIsRefused() {
     assertThatThrownBy(() -> of(Map.of("level", "2"), Map.of("level", "1")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("do not set level: the upgrade fault sets it");
@@ -53,7 +53,7 @@ final class NodeVersionsTest {
   }
 
   @Test
-  void whatHasAnOlderVersionOfTheUsersCanBeUpgraded() {
+  void aUserSuppliedOlderVersionEnablesUpgrades() {
     FakeSystem system = new FakeSystem();
     assertThat(NodeVersions.unsupportedActions(Map.of("image", "mine:2"), system))
         .containsKey(ActionKind.UPGRADE);

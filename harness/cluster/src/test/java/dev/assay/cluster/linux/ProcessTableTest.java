@@ -39,7 +39,7 @@ final class ProcessTableTest {
 
   /** The kernel keeps 15 bytes of a name, and the last one here is half of a letter. */
   @Test
-  void findsAProcessWhoseNameIsCutInsideOfALetter() throws Exception {
+  void findsAProcessWhoseNameIsTruncatedInsideACharacter() throws Exception {
     String named = "printf 'fourteen-bytes\\303\\274' >/proc/$$/comm; echo; read _";
     Process process = new ProcessBuilder("sh", "-c", named).start();
     try {
@@ -55,7 +55,7 @@ final class ProcessTableTest {
   }
 
   @Test
-  void rejectsWhatIsNoSuchLine() {
+  void rejectsAMalformedLine() {
     assertThatThrownBy(() -> ProcessState.parse("4711 java S"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("4711 java S");
@@ -74,14 +74,14 @@ final class ProcessTableTest {
   }
 
   @Test
-  void aPidThatNobodyHasIsNotFound() {
+  void anUnusedPidIsNotFound() {
     assertThat(ProcessTable.find(Integer.MAX_VALUE)).isEmpty();
     assertThat(ProcessTable.threads(Integer.MAX_VALUE)).isEmpty();
     assertThat(ProcessTable.environment(Integer.MAX_VALUE)).isEmpty();
   }
 
   @Test
-  void refusesSignalsToEverybody() {
+  void refusesBroadcastSignals() {
     assertThatThrownBy(() -> Signal.KILL.to(1)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Signal.KILL.to(-1)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -17,7 +17,7 @@ final class QueueMessagesTest {
   }
 
   @Test
-  void aQueueIsAskedForWithPartsOfPacketsABoundAndAWayOutWhenItIsFull() {
+  void aQueueIsConfiguredWithACopyRangeALengthLimitAndAnOverflowPolicy() {
     assertThat(ByteOrder.nativeOrder()).isEqualTo(ByteOrder.LITTLE_ENDIAN);
     assertThat(hex(QueueMessages.bind(0x0102, 1_024)))
         .isEqualTo(
@@ -64,7 +64,7 @@ final class QueueMessagesTest {
   }
 
   @Test
-  void whatIsCutOffOrDamagedIsNoPacketAndNoError() {
+  void aTruncatedOrDamagedMessageIsIgnored() {
     long seed = new SplittableRandom().nextLong();
     SplittableRandom random = new SplittableRandom(seed);
     ByteBuffer whole = read();

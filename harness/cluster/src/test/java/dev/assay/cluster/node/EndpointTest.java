@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndpointTest {
   /** Without it nobody who looks at the results sees that the run is under way. */
   @Test
-  void aRunOfEndpointsIsKnownToLiveUntilItIsClosed(@TempDir Path run) throws IOException {
+  void anEndpointRunCountsAsAliveUntilItIsClosed(@TempDir Path run) throws IOException {
     List<Endpoint> nodes = List.of(new Endpoint("127.0.0.1", 1));
     try (EndpointCluster _ =
         EndpointCluster.open(
@@ -117,7 +117,7 @@ class EndpointTest {
         "host:123456",
         "http://host:1"
       })
-  void refusesAllElse(String text) {
+  void refusesMalformedEndpoints(String text) {
     assertThatThrownBy(() -> Endpoint.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("host:port");
@@ -125,7 +125,7 @@ class EndpointTest {
 
   @Test
   @Timeout(30)
-  void saysWhichNodeCannotBeReached() throws IOException, InterruptedException {
+  void reportsWhichNodeIsUnreachable() throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
     int closed;
     try (ServerSocket free = new ServerSocket(0, 1, loopback)) {

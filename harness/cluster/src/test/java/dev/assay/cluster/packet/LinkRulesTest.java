@@ -62,7 +62,7 @@ final class LinkRulesTest {
   }
 
   @Test
-  void theReceiverLosesAndHoldsWhatComesFromTheSender() {
+  void theReceiverDropsAndDelaysPacketsFromTheSender() {
     LinkRules rules = new LinkRules(ADDRESSES);
     rules.begin(fault(0, ActionKind.LOSS, "lossPercent", 5, LINK));
     rules.begin(fault(1, ActionKind.DELAY, "delayMillis", 7, LINK, OTHER));
@@ -77,7 +77,7 @@ final class LinkRulesTest {
   }
 
   @Test
-  void healingOneFaultLeavesWhatAnotherDoesToTheSameLink() {
+  void healingOneFaultKeepsAnotherOnTheSameLink() {
     LinkRules rules = new LinkRules(ADDRESSES);
     rules.begin(fault(0, ActionKind.DELAY, "delayMillis", 7, LINK));
     rules.begin(fault(1, ActionKind.BANDWIDTH, "bytesPerSecond", 4_000, LINK));

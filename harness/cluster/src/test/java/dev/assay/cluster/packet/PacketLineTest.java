@@ -48,7 +48,7 @@ final class PacketLineTest {
   }
 
   @Test
-  void whatIsHeldPassesWhenTheLastDelayIsGone() {
+  void heldPacketsPassWhenTheLastDelayIsRemoved() {
     line.delays(Map.of(0, new LinkDelay(50 * MILLI, 0), 1, new LinkDelay(500 * MILLI, 0)));
     line.arrive(packet(1, 100, 1), 0);
     line.delays(Map.of(1, new LinkDelay(500 * MILLI, 0)));
@@ -58,7 +58,7 @@ final class PacketLineTest {
   }
 
   @Test
-  void aNarrowLinkLetsASmallPacketOfAnotherConnectionAhead() {
+  void aThrottledLinkLetsASmallPacketOfAnotherConnectionAhead() {
     line.rates(Map.of(0, 1_000L), 0);
     for (int i = 0; i < 5; i++) {
       line.arrive(packet(i, 1_000, 1), 0);
@@ -82,7 +82,7 @@ final class PacketLineTest {
   }
 
   @Test
-  void whatIsTooMuchOfOneConnectionIsDroppedAndOthersAreNotHarmed() {
+  void excessPacketsOfOneConnectionAreDroppedWithoutAffectingOthers() {
     line.rates(Map.of(0, 1_000L), 0);
     for (int i = 0; i < 40; i++) {
       line.arrive(packet(i, 1_000, 1), 0);
@@ -95,7 +95,7 @@ final class PacketLineTest {
   }
 
   @Test
-  void whatWaitsPassesWhenTheLinkIsWideAgain() {
+  void queuedPacketsPassWhenThrottlingEnds() {
     line.rates(Map.of(0, 1_000L), 0);
     line.arrive(packet(1, 1_000, 1), 0);
     line.arrive(packet(2, 1_000, 1), 0);
@@ -105,7 +105,7 @@ final class PacketLineTest {
   }
 
   @Test
-  void inTheEndAllIsReleased() {
+  void allPacketsAreReleasedAtTheEnd() {
     line.rates(Map.of(0, 1_000L), 0);
     line.delays(Map.of(1, new LinkDelay(50 * MILLI, 0)));
     line.arrive(packet(1, 1_000, 1), 0);

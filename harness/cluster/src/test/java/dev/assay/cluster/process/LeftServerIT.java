@@ -78,7 +78,7 @@ final class LeftServerIT {
 
   @ParameterizedTest
   @EnumSource
-  void isKilledStartedAgainPausedAndStopped(LeftServer.Way way) throws Exception {
+  void aDaemonIsKilledRestartedPausedAndStopped(LeftServer.Way way) throws Exception {
     LeftServer server = new LeftServer(way);
     try (ProcessCluster cluster = started(server)) {
       assertThat(status(cluster).serves()).isTrue();
@@ -117,7 +117,7 @@ final class LeftServerIT {
 
   @ParameterizedTest
   @EnumSource(names = {"DAEMON", "SCRIPT", "TITLED_DAEMON"})
-  void itsDeathIsSeen(LeftServer.Way way) throws Exception {
+  void theExitOfADaemonIsDetected(LeftServer.Way way) throws Exception {
     LeftServer server = new LeftServer(way);
     try (ProcessCluster cluster = started(server)) {
       assertThat(cluster.nodes()).containsExactly("n1");
@@ -134,7 +134,7 @@ final class LeftServerIT {
   }
 
   @Test
-  void aServerThatEndsWithoutAWordIsNoDaemonThoughAChildOfItIsLeft() throws Exception {
+  void aServerThatExitsSilentlyIsNotADaemonEvenIfAChildRemains() throws Exception {
     FakeSystem quitting =
         new FakeSystem() {
           @Override

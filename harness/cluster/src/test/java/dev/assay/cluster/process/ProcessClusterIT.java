@@ -200,7 +200,7 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void aDeathThatNobodyAskedForIsAnEvent() throws Exception {
+  void anUnexpectedExitIsAnEvent() throws Exception {
     String[] address = cluster.address("n2").split(":", -1);
     try (Socket socket =
         new Socket(InetAddress.ofLiteral(address[0]), Integer.parseInt(address[1]))) {
@@ -214,7 +214,7 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void aTwoWayCutIsProvenDeadWhileTheRestLives() {
+  void aTwoWayCutIsProvenWhileOtherLinksWork() {
     FaultAction cut =
         links(
             0,
@@ -338,7 +338,7 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void aServerThatDoesNotStartIsReportedWithItsLastWords(@TempDir Path other) throws IOException {
+  void aServerThatDoesNotStartIsReportedWithItsLastOutput(@TempDir Path other) throws IOException {
     SystemUnderTest broken =
         new FakeSystem() {
           @Override
@@ -370,7 +370,7 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void whoAsksAfterTheEndIsAnswered() {
+  void callsAfterCloseStillComplete() {
     cluster.close();
     assertThat(status("n1").reachable()).isFalse();
     assertThat(inject(nodes(0, "kill", "n1")).proven()).isFalse();
@@ -378,7 +378,7 @@ final class ProcessClusterIT {
   }
 
   @Test
-  void knowsItsFaults() {
+  void listsItsSupportedFaults() {
     assertThat(cluster.supportedActions())
         .containsExactlyInAnyOrder(
             ActionKind.CUT,

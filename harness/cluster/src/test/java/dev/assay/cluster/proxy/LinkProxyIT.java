@@ -128,7 +128,7 @@ final class LinkProxyIT {
   }
 
   @Test
-  void aNarrowLinkHoldsBytesInOrderUntilItIsMended() throws IOException {
+  void aThrottledLinkHoldsBytesInOrderUntilItIsHealed() throws IOException {
     try (Wire wire = wire()) {
       long began = System.nanoTime();
       proxy.narrow(0, List.of(FORTH), 1_000);
@@ -148,7 +148,7 @@ final class LinkProxyIT {
   }
 
   @Test
-  void healingOneNarrowFaultLeavesTheOther() throws IOException {
+  void healingOneBandwidthFaultKeepsTheOther() throws IOException {
     try (Wire wire = wire()) {
       proxy.narrow(0, List.of(FORTH), 1_000);
       proxy.narrow(1, List.of(FORTH), 100);
@@ -225,7 +225,7 @@ final class LinkProxyIT {
   }
 
   @Test
-  void aLinkIsWholeOnlyWhenTheLastOfItsFaultsIsGone() throws IOException {
+  void aLinkIsHealedOnlyWhenItsLastFaultEnds() throws IOException {
     try (Wire wire = wire()) {
       wire.say(1);
       assertThat(wire.hear(LIMIT)).isEqualTo(1);

@@ -12,7 +12,7 @@ final class PacketLossTest {
   private static final int DRAWS = 20_000;
 
   @Test
-  void asManySegmentsAreLateAsAreLostAndTheTimeoutDoubles() {
+  void segmentsAreDelayedAtTheLossRateAndTheTimeoutDoubles() {
     SplittableRandom random = new SplittableRandom(7);
     PacketLoss loss = new PacketLoss(20, SECOND);
     TreeMap<Long, Integer> stalls = new TreeMap<>();
@@ -25,7 +25,7 @@ final class PacketLossTest {
   }
 
   @Test
-  void connectionsLiveAsLongOnAverageAsTheyShall() {
+  void connectionsHaveTheExpectedMeanLifetime() {
     SplittableRandom random = new SplittableRandom(7);
     PacketLoss loss = new PacketLoss(20, SECOND);
     double sum = 0;
@@ -38,7 +38,7 @@ final class PacketLossTest {
   }
 
   @Test
-  void theSameFaultDrawsTheSame() {
+  void theSameFaultDrawsTheSameLosses() {
     PacketLoss loss = new PacketLoss(50, SECOND);
     SplittableRandom one = new SplittableRandom(3);
     SplittableRandom other = new SplittableRandom(3);

@@ -54,7 +54,7 @@ final class TokenBucketTest {
   }
 
   @Test
-  void noBandwidthIsRefused() {
+  void zeroBandwidthIsRefused() {
     assertThatThrownBy(() -> new TokenBucket(0, 1, 0)).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -79,7 +79,7 @@ final class ReaperIT {
   }
 
   @Test
-  void killsWhatAKilledHarnessLeftBehind() throws Exception {
+  void killsTheOrphansOfAKilledHarness() throws Exception {
     List<Long> children = children();
     assertThat(children).hasSize(2);
     killHarness();
@@ -96,7 +96,7 @@ final class ReaperIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"DAEMON", "TITLED_DAEMON", "WRAPPER"})
-  void killsServersThatHaveLeftTheirProcesses(String way) throws Exception {
+  void killsDaemonizedServers(String way) throws Exception {
     assumeTrue(!way.startsWith("TITLED") || Program.isThere("perl"), "there is no perl");
     end();
     start(way);
@@ -118,7 +118,7 @@ final class ReaperIT {
   }
 
   @Test
-  void findsTheChildrenThatWereNotWrittenDown() throws Exception {
+  void findsUnrecordedChildren() throws Exception {
     List<Long> children = children();
     List<String> lines = Files.readAllLines(run.resolve("run.pid"));
     killHarness();
@@ -128,7 +128,7 @@ final class ReaperIT {
   }
 
   @Test
-  void leavesARunThatLivesAlone() throws Exception {
+  void sparesALiveRun() throws Exception {
     assertThat(Reaper.clean(results)).isEmpty();
     assertThat(children()).hasSize(2).allMatch(ReaperIT::lives);
     harness.getOutputStream().close();
@@ -137,7 +137,7 @@ final class ReaperIT {
   }
 
   @Test
-  void leavesOthersAloneWhosePidStandsInTheRecord() throws Exception {
+  void sparesUnrelatedProcessesThatReuseARecordedPid() throws Exception {
     ProcessState self = ProcessTable.find(ProcessHandle.current().pid()).orElseThrow();
     Path other = Files.createDirectories(results.resolve("set-none-fake/20260101T000000Z-2"));
     Files.writeString(

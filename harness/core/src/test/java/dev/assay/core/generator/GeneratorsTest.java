@@ -225,7 +225,7 @@ class GeneratorsTest {
   }
 
   @Test
-  void givesEachKeySoManyOperationsAndThenTakesAFreshOne() {
+  void movesToAFreshKeyAfterThePerKeyOperationLimit() {
     Generator generator = Generators.perKey(SEED, 3, "k", keys(20));
     List<String> used = new ArrayList<>();
     for (int i = 0; i < 600; i++) {
@@ -255,7 +255,7 @@ class GeneratorsTest {
   }
 
   @Test
-  void tellsAKeyOnlyOfItsOwnOperations() {
+  void notifiesAKeyOnlyOfItsOwnOperations() {
     List<String> told = new ArrayList<>();
     LongFunction<Generator> listening =
         number ->
@@ -297,7 +297,7 @@ class GeneratorsTest {
   }
 
   @Test
-  void refusesSenselessFigures() {
+  void refusesInvalidNumbers() {
     assertThatThrownBy(() -> Generators.rate(SEED, 0, counting("a"))).hasMessageContaining("rate");
     assertThatThrownBy(() -> Generators.perKey(SEED, 0, "k", keys(1))).hasMessageContaining("key");
   }

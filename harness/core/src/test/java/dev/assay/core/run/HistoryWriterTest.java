@@ -56,7 +56,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void saysThatItCannotBeWritten() {
+  void reportsAWriteFailure() {
     HistoryWriter writer = HistoryWriter.create(folder.resolve("history.jsonl"));
     writer.close();
     assertThatThrownBy(() -> writer.append(entry(0)))

@@ -12,14 +12,14 @@ final class PastedCommandTest {
   }
 
   @Test
-  void beginsAsTheUserHasCalledAssay() {
+  void startsWithTheCommandThatTheUserInvoked() {
     assertThat(PastedCommand.of("run", "--from", "a b")).isEqualTo("./assay run --from 'a b'");
     System.setProperty("assay.command", "../my tools/assay");
     assertThat(PastedCommand.of("run")).isEqualTo("'../my tools/assay' run");
   }
 
   @Test
-  void eachWordIsOneForAShell() {
+  void eachArgumentIsQuotedForTheShell() {
     assertThat(PastedCommand.of("check", "it's", "", "$HOME", "~", "a=b"))
         .isEqualTo("./assay check 'it'\\''s' '' '$HOME' '~' a=b");
   }

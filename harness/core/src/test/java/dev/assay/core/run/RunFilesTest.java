@@ -39,7 +39,7 @@ class RunFilesTest {
   }
 
   @Test
-  void namesTheFolderAfterWhatRanAndWhen() {
+  void namesTheFolderAfterTheTestAndItsStartTime() {
     RunFiles files = RunFiles.create(results, SPEC, List.of("partition", "process"), STARTED);
     assertThat(results.relativize(files.folder()).toString())
         .isEqualTo("register-partition+process-reference/20260304T050607Z-7");

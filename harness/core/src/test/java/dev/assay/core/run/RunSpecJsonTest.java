@@ -41,14 +41,14 @@ class RunSpecJsonTest {
   @TempDir private Path folder;
 
   @Test
-  void readsWhatItWrote() throws IOException {
+  void aSpecRoundTrips() throws IOException {
     Path file = folder.resolve("run.json");
     RunSpecJson.write(file, RUN);
     assertThat(RunSpecJson.read(file)).isEqualTo(RUN);
   }
 
   @Test
-  void keepsWhatTheUserBroughtAlong() {
+  void keepsUserSuppliedInputs() {
     RunSpec spec = RUN.spec();
     RunSpec.Own own = new RunSpec.Own(List.of("[::1]:2181", "b:1"), "sh client.sh", "own.jar");
     RunSpec mine =
@@ -61,7 +61,7 @@ class RunSpecJsonTest {
   }
 
   @Test
-  void readsARunOfTheTimeWhenItDidNotSayWhatWasNotAvailable() {
+  void readsAnOldRunWithoutTheListOfUnavailableFaults() {
     String text = RunSpecJson.toText(RUN).replace("\"faultsUnavailable\"", "\"other\"");
     assertThat(RunSpecJson.parse(text).unavailable()).isEmpty();
   }
@@ -73,7 +73,7 @@ class RunSpecJsonTest {
   }
 
   @Test
-  void saysWhatIsWrong() {
+  void reportsWhyASpecIsInvalid() {
     String text = RunSpecJson.toText(RUN);
     assertThatThrownBy(() -> RunSpecJson.parse("{"))
         .isInstanceOf(IllegalArgumentException.class)
@@ -87,7 +87,7 @@ class RunSpecJsonTest {
   }
 
   @Test
-  void saysThatItCannotBeWritten() {
+  void reportsAWriteFailure() {
     Path file = folder.resolve("absent").resolve("run.json");
     assertThatThrownBy(() -> RunSpecJson.write(file, RUN))
         .isInstanceOf(OutputException.class)

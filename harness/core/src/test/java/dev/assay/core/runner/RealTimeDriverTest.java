@@ -60,7 +60,7 @@ class RealTimeDriverTest {
   }
 
   @Test
-  void runsOneTaskAtATimeWhoeverPostsThem() throws InterruptedException {
+  void runsOneTaskAtATimeFromAnyPostingThread() throws InterruptedException {
     int each = 2_000;
     CountDownLatch done = new CountDownLatch(4 * each);
     int[] counter = new int[1];

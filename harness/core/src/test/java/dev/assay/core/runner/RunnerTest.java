@@ -157,7 +157,7 @@ class RunnerTest {
   }
 
   @Test
-  void endsAFaultThatIsStillActiveBeforeItSaysHealed() {
+  void endsAnActiveFaultBeforeRecordingHealed() {
     World world = new World(1);
     world.plan = List.of(new PlannedFault(0, "pause", 2 * SECOND, 100 * SECOND, Map.of()));
     RunCompletion _ = world.run(TEN_SECONDS, 60 * SECOND);
@@ -190,7 +190,7 @@ class RunnerTest {
   }
 
   @Test
-  void writesWhatHappensToNodes() {
+  void recordsNodeEvents() {
     World world = new World(1);
     world.driver.at(
         2 * SECOND, () -> world.cluster.tell(new NodeEvent("n2", "died", false, "exit 1")));
@@ -258,7 +258,7 @@ class RunnerTest {
   }
 
   @Test
-  void aNemesisThatThrowsIsWrittenDownAndEndedAllTheSame() {
+  void aNemesisExceptionIsRecordedAndTheFaultIsStillEnded() {
     World world = new World(1);
     world.nemesis.throwsAtBegin = true;
     world.plan = World.faults(1);

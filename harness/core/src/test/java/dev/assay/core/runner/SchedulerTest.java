@@ -156,7 +156,7 @@ class SchedulerTest {
   }
 
   @Test
-  void tellsTheGeneratorOfACompletionUnderTheOldProcessNumber() {
+  void notifiesTheGeneratorOfACompletionUnderTheOldProcessNumber() {
     List<Context> contexts = new ArrayList<>();
     List<Entry> told = new ArrayList<>();
     Scheduler scheduler = scheduler(2, new Watchful(contexts, told));
@@ -252,7 +252,7 @@ class SchedulerTest {
   }
 
   @Test
-  void writesWhatIsOpenAsUnknownWhenItIsAbandoned() {
+  void recordsAbandonedOpenOperationsAsUnknown() {
     Scheduler scheduler = scheduler(2, reads());
     OpenOperation _ = invoke(scheduler, 0);
     OpenOperation _ = invoke(scheduler, 0);
@@ -276,7 +276,7 @@ class SchedulerTest {
   }
 
   @Test
-  void refusesAProcessThatIsNotFreeAndSaysWhich() {
+  void refusesABusyProcessAndNamesIt() {
     Generator wrong =
         new Generator() {
           @Override

@@ -32,7 +32,7 @@ class TaskQueueTest {
   }
 
   @Test
-  void itDoesWhatASlowerQueueDoes() {
+  void matchesASimpleReferenceQueue() {
     long seed = 20;
     SplittableRandom random = new SplittableRandom(seed);
     TaskQueue queue = new TaskQueue();
@@ -54,7 +54,7 @@ class TaskQueueTest {
   }
 
   @Test
-  void anEmptyOneHasNothingToGive() {
+  void anEmptyQueueHasNoNextTask() {
     assertThatThrownBy(new TaskQueue()::remove).isInstanceOf(IllegalStateException.class);
   }
 }

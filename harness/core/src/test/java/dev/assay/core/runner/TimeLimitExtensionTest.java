@@ -33,7 +33,7 @@ class TimeLimitExtensionTest {
   }
 
   @Test
-  void afterOneThatWasNotProvenWaitsForTheNextOfItsKind() {
+  void waitsForTheNextFaultOfAKindAfterAnUnprovenOne() {
     TimeLimitExtension exercise =
         new TimeLimitExtension(
             List.of(), RequiredCoverage.NOTHING, List.of(fault(0, "kill"), fault(1, "kill")));
@@ -44,7 +44,7 @@ class TimeLimitExtensionTest {
   }
 
   @Test
-  void waitsForWhatTheWorkloadAsksForBesides() {
+  void waitsForTheWorkloadsExtraCondition() {
     RequiredCoverage third =
         new RequiredCoverage() {
           private int seen;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class CleanEnvironmentTest {
   @Test
-  void whatAServerCouldTakeForItsSettingsIsLeftOut() {
+  void variablesThatCouldConfigureAServerAreRemoved() {
     Map<String, String> environment =
         new TreeMap<>(
             Map.of(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class SettingNumberTest {
   @Test
-  void isTheHighestOfAllNodesAndTheUsualOneWhereNoneIsTold() {
+  void returnsTheHighestValueOfAllNodesOrTheDefault() {
     Map<String, String> both =
         Map.of("tickTime", "300", "older.tickTime", "2000", "myTickTime", "9");
     assertThat(SettingNumber.highest(both, "tickTime", 200)).isEqualTo(2_000);

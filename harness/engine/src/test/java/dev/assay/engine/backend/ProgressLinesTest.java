@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What is said while a run goes on. */
 final class ProgressLinesTest {
   @Test
-  void aLineSaysTimeOutcomesRateLeaderAndFaults() {
+  void aLineShowsTimeOutcomesRateLeaderAndFaults() {
     RunProgress.Now start = new RunProgress().now();
     RunProgress.Now now =
         new RunProgress.Now(
@@ -62,7 +62,7 @@ final class ProgressLinesTest {
   }
 
   @Test
-  void theHostIsToldAsOftenAsItWantsAndOnceThatItIsOver() throws InterruptedException {
+  void theListenerIsNotifiedAtItsIntervalAndOnceAtTheEnd() throws InterruptedException {
     BlockingQueue<String> told = new LinkedBlockingQueue<>();
     RunListener listener =
         new RunListener() {
@@ -89,7 +89,7 @@ final class ProgressLinesTest {
   }
 
   @Test
-  void aHostThatCannotWriteOverIsToldLines() {
+  void aListenerThatCannotOverwriteGetsLines() {
     BlockingQueue<String> told = new LinkedBlockingQueue<>();
     RunListener listener = told::add;
     listener.status("a line");

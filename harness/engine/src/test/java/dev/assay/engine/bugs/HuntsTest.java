@@ -27,7 +27,7 @@ class HuntsTest {
   /** A bug with no catcher fails the build. */
   @ParameterizedTest
   @EnumSource(SeededBug.class)
-  void everyBugHasACatcherOrAReasonWhyNobodyCanSeeIt(SeededBug bug) {
+  void everyBugHasADetectorOrAReasonWhyItIsUndetectable(SeededBug bug) {
     Hunt hunt = Hunts.of(bug);
     assertThat(hunt.isEquivalent() ? hunt.equivalent() : String.join(" ", hunt.declared()))
         .hasSizeGreaterThan(10);
@@ -37,7 +37,7 @@ class HuntsTest {
 
   /** A new one is measured by {@code assay bugs worth NAME}. */
   @Test
-  void ofEveryBugThatProcessesShowItWasMeasuredHowDenseARunFindsIt() {
+  void everyProcessModeBugIsMeasuredAtEveryDensityLevel() {
     SeededRuns measured = SeededRuns.measured();
     assertThat(measured.bugs())
         .containsExactlyInAnyOrderElementsOf(
@@ -60,7 +60,7 @@ class HuntsTest {
   }
 
   @Test
-  void thereAreEnoughBugsAndTwinsAndEachHasItsOwnName() {
+  void thereAreEnoughBugsAndNegativeControlsWithUniqueNames() {
     assertThat(Hunts.targets().stream().map(HuntTarget::name)).doesNotHaveDuplicates();
     assertThat(Hunts.all().stream().filter(hunt -> !hunt.isEquivalent()))
         .hasSizeGreaterThanOrEqualTo(LEAST_BUGS);
@@ -71,7 +71,7 @@ class HuntsTest {
 
   @ParameterizedTest
   @MethodSource("targets")
-  void workloadsFaultsAndSettingsAreThere(HuntTarget target) {
+  void referencedWorkloadsFaultsAndSettingsExist(HuntTarget target) {
     assertThat(Workloads.names()).contains(target.scene().workload());
     assertThat(FaultKinds.known()).containsAll(target.scene().faults());
     assertThat(target.seeds()).isPositive();
@@ -96,7 +96,7 @@ class HuntsTest {
   }
 
   @Test
-  void aBugIsSwitchedOnInItsOwnScenesOnlyAndATwinHasNone() {
+  void aBugIsEnabledOnlyInItsOwnScenariosAndNeverInANegativeControl() {
     for (HuntTarget target : Hunts.targets()) {
       Set<String> bugs = Set.of(target instanceof Hunt hunt ? hunt.bug().word() : "");
       assertThat(bugs).contains(target.spec(1).bug());

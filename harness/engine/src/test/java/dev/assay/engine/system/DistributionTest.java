@@ -22,7 +22,7 @@ class DistributionTest {
   }
 
   @Test
-  void theLauncherSaysWhereItIs() {
+  void theLauncherSuppliesTheHomeFolder() {
     assertThat(folder(Map.of("assay.dist", "dist", "assay.home", "home"), Map.of()))
         .isEqualTo(Path.of("dist"));
   }
@@ -38,7 +38,7 @@ class DistributionTest {
   }
 
   @Test
-  void whenThereIsNoneItSaysHowToGetIt() {
+  void aMissingDistributionIsReportedWithHowToGetIt() {
     assertThatThrownBy(() -> folder(Map.of(), Map.of()))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("set ASSAY_HOME (or -Dassay.home) to an unpacked release");

@@ -62,7 +62,7 @@ final class KnownHolesTest {
   }
 
   @Test
-  void theStoryOfABrokenGuaranteeEndsWithWhatIsKnownAndTheVerdictStays() {
+  void aKnownIssueIsAppendedToTheExplanationAndTheVerdictStays() {
     Judgement told = explained(judgement(BROKEN));
     assertThat(told.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(told.guarantees().getFirst().verdict()).isEqualTo(Verdict.INVALID);
@@ -71,7 +71,7 @@ final class KnownHolesTest {
   }
 
   @Test
-  void aStoryThatWasNotToldBeginsWithItsReason() {
+  void anEmptyExplanationStartsWithTheReason() {
     Guarantee bare =
         Guarantee.invalid("linearizable", "stale", "r0 has no order.", List.of(), List.of());
     assertThat(explained(judgement(bare)).guarantees().getFirst().story())
@@ -79,7 +79,7 @@ final class KnownHolesTest {
   }
 
   @Test
-  void ofWhatWasKeptOrIsNotKnownNothingIsSaid() {
+  void validAndUnknownGuaranteesGetNoKnownIssueNote() {
     Judgement judgement =
         judgement(
             Guarantee.valid("durable", "all there.", Map.of()),

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReferenceSettingsTest {
   @Test
-  void aSettingOfAnotherServerIsToldAndWhatIsMissingForIt() {
+  void anUnknownSettingIsRefusedWithAHint() {
     assertThatThrownBy(() -> RunRequest.requireKnown(Map.of("bug", "stale")))
         .isInstanceOf(UsageException.class)
         .hasMessage(
@@ -26,7 +26,7 @@ final class ReferenceSettingsTest {
   }
 
   @Test
-  void whatTheServerAndItsClustersKnowIsTaken() {
+  void serverAndClusterSettingsAreAccepted() {
     assertThatCode(() ->
             RunRequest.requireKnown(
                 Map.of(
@@ -40,7 +40,7 @@ final class ReferenceSettingsTest {
 
   /** The command that repeats such a run names its settings. */
   @Test
-  void whatHuntsOfSeededBugsSetIsTaken() {
+  void settingsOfSeededBugSearchesAreAccepted() {
     assertThat(Hunts.all())
         .isNotEmpty()
         .allSatisfy(hunt -> RunRequest.requireKnown(hunt.realSettings()));

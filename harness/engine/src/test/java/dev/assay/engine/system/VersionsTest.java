@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 /** What ran is what the run says, and not what looks at it now. */
 final class VersionsTest {
   @Test
-  void theSystemsOwnVersionStandsUnderItsName() {
+  void theSystemVersionIsRecordedUnderItsName() {
     assertThat(Versions.with("etcd", "3.4.23")).containsEntry("etcd", "3.4.23").containsKey("java");
     assertThat(Versions.with("etcd", "")).doesNotContainKey("etcd");
   }
 
   @Test
-  void anOldRunKeepsItsVersionsAndNamesItsJudge() {
+  void anOldRunKeepsItsVersionsAndAddsTheCheckerVersion() {
     Map<String, String> old = Map.of("assay", "0.0.1", "java", "21");
     assertThat(JudgedRun.versions(old))
         .containsAllEntriesOf(old)
@@ -25,7 +25,7 @@ final class VersionsTest {
   }
 
   @Test
-  void whatJudgesItsOwnRunIsNotNamedTwice() {
+  void theCheckerVersionIsOmittedIfItMatchesTheRun() {
     assertThat(JudgedRun.versions(Versions.all())).isEqualTo(Versions.all());
   }
 }

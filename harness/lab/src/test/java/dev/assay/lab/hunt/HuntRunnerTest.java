@@ -34,7 +34,7 @@ class HuntRunnerTest {
   private final List<Long> lookedAt = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void theFirstSeedThatIsInvalidIsTheCatch() throws Exception {
+  void theFirstInvalidSeedDetectsTheBug() throws Exception {
     Chase end =
         hunted(BUG, spec -> sighting(spec, from(spec, 17) ? "durable: lost" : "")).getFirst();
     assertThat(end.ending()).isEqualTo(HuntResult.CAUGHT);
@@ -60,7 +60,7 @@ class HuntRunnerTest {
   }
 
   @Test
-  void aCatchInAClassThatIsNotDeclaredIsNone() throws Exception {
+  void anUndeclaredAnomalyClassDoesNotCountAsDetection() throws Exception {
     Chase end =
         hunted(BUG, spec -> sighting(spec, withBug(spec) ? "recovers: late" : "")).getFirst();
     assertThat(end.ending()).isEqualTo(HuntResult.OTHER_CLASS);
@@ -84,7 +84,7 @@ class HuntRunnerTest {
   }
 
   @Test
-  void aTwinMustNotBeFlaggedNorLeftUnknownTooOften() throws Exception {
+  void aNegativeControlMustNotBeFlaggedOrBeUnknownTooOften() throws Exception {
     assertThat(hunted(TWIN, spec -> sighting(spec, "")).getFirst().ending())
         .isEqualTo(HuntResult.CLEAN);
     assertThat(
@@ -112,7 +112,7 @@ class HuntRunnerTest {
   }
 
   @Test
-  void whatTimeDoesNotAllowIsNotDone() throws Exception {
+  void workBeyondTheTimeBudgetIsSkipped() throws Exception {
     AtomicLong clock = new AtomicLong();
     HuntRunner runner = new HuntRunner(Backends.SIMULATOR, run -> sighting(run.spec(), ""));
     Trials trials = new Trials(2, Duration.ofNanos(10), clock::incrementAndGet);
@@ -133,7 +133,7 @@ class HuntRunnerTest {
   }
 
   @Test
-  void theSameSeedGivesTheSameBaseSeedsAndFewerAreTheFirstOfMore() {
+  void baseSeedsAreDeterministicAndAShorterListIsAPrefix() {
     List<Long> three = HuntRunner.bases(7, 3);
     assertThat(HuntRunner.bases(7, 3)).isEqualTo(three);
     assertThat(HuntRunner.bases(7, 2)).isEqualTo(three.subList(0, 2));

@@ -26,7 +26,7 @@ class QuickHuntTest {
   private static final long SEED = 20_260_101;
 
   @Test
-  void everyBugThatTakesFewSeedsIsCaughtAndNoTwinIsFlagged() throws Exception {
+  void everyBugThatTakesFewSeedsIsCaughtAndNoNegativeControlIsFlagged() throws Exception {
     List<HuntTarget> quick = Hunts.targets().stream().filter(HuntTarget::quick).toList();
     HuntRunner runner = HuntRunner.on(Backends.SIMULATOR, Path.of("unused"), _ -> {});
     Trials trials = new Trials(Trials.CORES, Duration.ofMinutes(10));

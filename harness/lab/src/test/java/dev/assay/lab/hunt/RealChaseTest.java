@@ -37,14 +37,14 @@ class RealChaseTest {
   }
 
   @Test
-  void whatCaughtTheBugIsRunOnceMoreWithoutIt() throws Exception {
+  void theDetectingRunIsRepeatedWithoutTheBug() throws Exception {
     Chase chase = chase(Verdict.INVALID, Verdict.VALID);
     assertThat(chase.ending()).isEqualTo(HuntResult.CAUGHT);
     assertThat(bugs).containsExactly(HUNT.name(), "");
   }
 
   @Test
-  void aJudgeThatFlagsTheServerWithoutTheBugTooIsNotBelieved() throws Exception {
+  void aDetectionDoesNotCountIfTheRunAlsoFailsWithoutTheBug() throws Exception {
     assertThat(chase(Verdict.INVALID, Verdict.INVALID).ending()).isEqualTo(HuntResult.NOT_CLEAN);
   }
 
@@ -55,7 +55,7 @@ class RealChaseTest {
   }
 
   @Test
-  void aRunThatIsBrokenIsSaid() throws Exception {
+  void aBrokenRunIsReported() throws Exception {
     Trials.Trial<ChosenRun, RunFindings> trial =
         _ -> {
           throw new EnvironmentException("no room");
@@ -66,7 +66,7 @@ class RealChaseTest {
   }
 
   @Test
-  void whatCannotBeginHereIsOpenAndSaysWhy() {
+  void aSearchThatCannotStartIsUnavailableWithAReason() {
     Chase chase = new Chase(HUNT, 5, 1, "it needs libfuse");
     assertThat(chase.ending()).isEqualTo(HuntResult.UNAVAILABLE);
     assertThat(chase.text()).isEqualTo("not available here: it needs libfuse");

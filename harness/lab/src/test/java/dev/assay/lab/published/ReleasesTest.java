@@ -28,7 +28,7 @@ final class ReleasesTest {
   }
 
   @Test
-  void whatWasFetchedIsNotMissing() throws Exception {
+  void aFetchedReleaseIsNotMissing() throws Exception {
     Releases releases = fetchedBy("exit 0");
     releases.fetch(WANTED);
     assertThat(releases.missing(List.of("3.4.5", "3.4.6", "3.4.6"))).containsExactly("3.4.6");
@@ -57,7 +57,7 @@ final class ReleasesTest {
   }
 
   @Test
-  void withoutMavenItIsSaidWhereTheJarsBelong() {
+  void withoutMavenTheErrorNamesTheFolderForTheJars() {
     assertThatThrownBy(() -> new Releases(folder, "no-such-maven").fetch(WANTED))
         .isInstanceOf(EnvironmentException.class)
         .hasMessageEndingWith(folder.resolve("3.4.5").toString());

@@ -92,7 +92,7 @@ final class ResultsServerTest {
   }
 
   @Test
-  void everyAnswerForbidsAllThatAPageDoesNotNeed() throws IOException {
+  void everyResponseHasARestrictiveSecurityPolicy() throws IOException {
     for (String path : List.of("/", "/latest/report.html", "/nothing", "/live.json")) {
       assertThat(get(path))
           .containsIgnoringCase("Content-Security-Policy: default-src 'none';")
@@ -117,7 +117,7 @@ final class ResultsServerTest {
   }
 
   @Test
-  void whatASystemWroteIsNeverShownAsAPage() throws IOException {
+  void systemOutputIsNeverServedAsHtml() throws IOException {
     Path node = Files.createDirectories(run.resolve("nodes/n1"));
     Files.writeString(node.resolve("report.html"), "<script>alert(1)</script>");
     Files.writeString(run.resolve("other.html"), "<script>alert(1)</script>");
@@ -139,12 +139,12 @@ final class ResultsServerTest {
   }
 
   @Test
-  void refusesAnotherNameThatLeadsHere() throws IOException {
+  void refusesAForeignHostHeader() throws IOException {
     assertThat(ask("GET / HTTP/1.1", "evil.example:" + server.port())).startsWith("HTTP/1.1 421");
   }
 
   @Test
-  void saysThatAPortIsTaken() {
+  void reportsAPortInUse() {
     int taken = server.port();
     assertThatThrownBy(() -> ResultsServer.start(results, taken))
         .isInstanceOf(EnvironmentException.class)
@@ -152,7 +152,7 @@ final class ResultsServerTest {
   }
 
   @Test
-  void tellsHowARunGoesAsItsHistoryGrows() throws IOException {
+  void reportsProgressAsTheHistoryGrows() throws IOException {
     assertThat(get("/live.json")).contains("\"runs\":[]");
     Path history = run.resolve("history.jsonl");
     try (RunRecord _ = RunRecord.open(run)) {

@@ -110,7 +110,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void oneFaultAndOneClientAreLeftAndNoMoreTimeThanTheyTake()
+  void shrinksToOneFaultOneClientAndTheTimeTheyNeed()
       throws IOException, InterruptedException {
     Shrinker shrunk = shrink(form -> has(form, "reset"), 0);
     ShrinkCandidate small = shrunk.best();
@@ -125,7 +125,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void whatIsNeededStays() throws IOException, InterruptedException {
+  void partsNeededForTheFailureAreKept() throws IOException, InterruptedException {
     ShrinkCandidate small =
         shrink(
                 form ->
@@ -149,14 +149,14 @@ class ShrinkerTest {
   }
 
   @Test
-  void whatCameAfterTheFailureIsLeftOutFirst() throws IOException, InterruptedException {
+  void thePartAfterTheFailureIsRemovedFirst() throws IOException, InterruptedException {
     shrink(form -> has(form, "kill") && has(form, "pause"), 9_000);
     assertThat(tried.get(1).plan()).extracting(PlannedFault::kind).containsExactly("kill", "pause");
     assertThat(tried.get(1).spec().timeLimitMillis()).isEqualTo(14_000);
   }
 
   @Test
-  void aFormThatFailsNowAndThenIsTriedAgain() throws IOException, InterruptedException {
+  void aCandidateThatFailsIntermittentlyIsRetried() throws IOException, InterruptedException {
     boolean[] now = {false};
     ShrinkCandidate small =
         shrink(
@@ -188,7 +188,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void noFormIsTriedAgainThatDidNotFail() throws IOException, InterruptedException {
+  void aCandidateThatPassedIsNotRetried() throws IOException, InterruptedException {
     shrink(form -> has(form, "reset") && form.spec().concurrency() >= 3, 0);
     assertThat(tried)
         .allSatisfy(

@@ -20,7 +20,7 @@ final class FailedSeedsTest {
   @TempDir private Path folder;
 
   @Test
-  void whatWasInvalidRunsFirstTheNextTime() throws IOException {
+  void invalidSeedsRunFirstTheNextTime() throws IOException {
     Path file = folder.resolve(FailedSeeds.FILE);
     NONE.after(List.of(invalid(TWO), valid(ONE)))
         .write(file, "2027-01-15T00:00:00Z", Map.of("assay", "test"));
@@ -31,14 +31,14 @@ final class FailedSeedsTest {
   }
 
   @Test
-  void itLeavesWhenItIsValidAgainAndStaysWhenNobodyKnows() {
+  void aSeedIsRemovedWhenValidAndKeptWhenUnknown() {
     FailedSeeds failed = NONE.after(List.of(invalid(ONE), invalid(TWO)));
     SuiteRun unknown = SuiteRun.notRun(TWO, "no time");
     assertThat(failed.after(List.of(valid(ONE), unknown)).runs()).containsExactly(TWO);
   }
 
   @Test
-  void whatThisSuiteIsNotAskedForWaits() {
+  void seedsOutsideTheRequestedSuiteAreKeptButNotRun() {
     FailedSeeds failed = NONE.after(List.of(invalid(TWO)));
     assertThat(failed.first(request("register"), List.of(ONE))).containsExactly(ONE);
     assertThat(failed.after(List.of(valid(ONE))).runs()).containsExactly(TWO);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class NotRunTextTest {
   @Test
-  void aReasonIsSaidOnceWithAllThatItIsTrueOf() {
+  void eachReasonIsPrintedOnceWithAllAffectedItems() {
     assertThat(
             new SuiteSummary(
                     List.of(

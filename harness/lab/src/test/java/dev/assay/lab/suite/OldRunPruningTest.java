@@ -53,7 +53,7 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void leavesAloneWhatIsNoRunOrMayBeUnderWay() throws IOException {
+  void sparesOtherFoldersAndRunsThatMayBeActive() throws IOException {
     Path underWay = run("a", "valid", 9);
     Files.writeString(underWay.resolve("run.pid"), "");
     Path notJudged = run("a", "", 0);

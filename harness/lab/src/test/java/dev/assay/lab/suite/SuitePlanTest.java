@@ -38,13 +38,13 @@ final class SuitePlanTest {
   }
 
   @Test
-  void aWorkloadIsPairedWithTheFaultsOfItsHunts() {
+  void aWorkloadIsPairedWithTheFaultsOfItsSeededBugs() {
     List<ChosenRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, List.of("set")));
     assertThat(runs.getFirst().spec().faults()).contains("kill-all");
   }
 
   @Test
-  void aWorkloadWithoutHuntsIsPairedWithWhatItIsWeakAgainst() {
+  void aWorkloadWithoutSeededBugsIsPairedWithTheFaultsItIsSensitiveTo() {
     List<ChosenRun> runs =
         SuitePlan.of(Requests.process(Profile.QUICK, List.of("lock", "counter", "set")));
     assertThat(kinds(of("lock", runs))).contains("isolate-clients", "partition-leader");

@@ -23,14 +23,14 @@ final class SuiteRunnerTest {
   private final List<SuiteRun> told = new ArrayList<>();
 
   @Test
-  void runsInOrderAndAnswersForAll() throws Exception {
+  void runsInOrderAndReturnsEveryResult() throws Exception {
     List<SuiteRun> runs = run(3, 1, 60, SuiteRunnerTest::valid);
     assertThat(runs).extracting(SuiteRun::status).containsOnly(Status.VALID).hasSize(3);
     assertThat(told).isEqualTo(runs);
   }
 
   @Test
-  void whatDoesNotFitIntoTheBudgetIsNotRunAndMakesTheSuiteUnknown() throws Exception {
+  void runsBeyondTheBudgetAreSkippedAndMakeTheSuiteUnknown() throws Exception {
     List<SuiteRun> runs =
         run(
             5,
@@ -66,7 +66,7 @@ final class SuiteRunnerTest {
   }
 
   @Test
-  void severalAtATimeStillAnswerInTheirOrder() throws Exception {
+  void parallelRunsReturnResultsInOrder() throws Exception {
     List<SuiteRun> runs = run(20, 4, 60, SuiteRunnerTest::valid);
     assertThat(runs.stream().map(run -> run.planned().spec().seed()))
         .containsExactlyElementsOf(IntStream.range(0, 20).mapToObj(Long::valueOf).toList());
@@ -95,7 +95,7 @@ final class SuiteRunnerTest {
   }
 
   @Test
-  void faultsThatNeverBeganAreToldFromThoseThatWereNotProven() {
+  void faultsThatNeverBeganAreDistinguishedFromUnprovenOnes() {
     FaultTally kills = new FaultTally("kill", 5, 4, 3, 3);
     Judgement judgement =
         new Judgement(

@@ -87,7 +87,7 @@ final class WaiversTest {
   }
 
   @Test
-  void aNewViolationBesideAKnownOneIsNews() {
+  void aNewViolationBesideAWaivedOneIsNotWaived() {
     Waivers waivers = parsed("register | * | linearizable | * | 2027-03-31 | known");
     Judgement both =
         Requests.judged(
@@ -111,7 +111,7 @@ final class WaiversTest {
         "register | * | linearizable |  | 2027-03-31 | known; field 4 is empty",
         "register | * | linearizable | * | 2027-03-31 |; field 6 is empty"
       })
-  void aBadLineIsNamedWithWhatToDo(String line, String says) {
+  void aBadLineIsReportedWithAFix(String line, String says) {
     assertThatThrownBy(() -> parsed("# first", line))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("line 2: ")

@@ -198,7 +198,7 @@ final class DescribedSystemTest {
   }
 
   @Test
-  void aSlowClientProgramSaysWhoLeads() throws IOException {
+  void aSlowClientProgramReportsTheLeader() throws IOException {
     Files.writeString(folder.resolve("client.sh"), "sleep 1.5\n" + CLIENT.formatted("true"));
     SystemUnderTest system = system("command: a\nclient: {program: sh client.sh}");
     assertThat(system.saysWhoLeads()).isTrue();
