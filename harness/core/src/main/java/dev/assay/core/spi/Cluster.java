@@ -3,6 +3,7 @@ package dev.assay.core.spi;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -10,8 +11,16 @@ import java.util.function.Consumer;
  * actions, and reports the result of probing each.
  */
 public interface Cluster extends AutoCloseable {
-  /** The nodes' names, in order. */
+  /** The nodes of the <em>main group</em>, the one that clients use, in order. */
   List<String> nodes();
+
+  /**
+   * The nodes of each other group, by the group's name, in start order. The nodes of {@code etcd}
+   * are named {@code etcd-1}, {@code etcd-2}, ... Every method that takes a node accepts them.
+   */
+  default Map<String, List<String>> otherGroups() {
+    return Map.of();
+  }
 
   /** The nodes that count toward a majority: all but observers. */
   default List<String> voters() {
